@@ -9,7 +9,7 @@ Start with `session`, which builds and advances a run, or `headless`, which play
 - `ledger`: what became of each acknowledged update.
 - `settling`: the final reads after the shift. `fog`: what the player learns, and when.
 - `events`: the typed events that the pager reports. `attribution`: the fault behind a wrong answer.
-- `requests`, `request_path` and `demo`: single requests sent by hand, and the messages that they cause.
+- `requests` and `request_path`: single requests sent by hand, and the messages that they cause.
 - `expectations`, `frontier`, `sweep` and `rerun`: tools built on headless runs.
 
 Nothing is imported here, so that a command loads only the modules it uses.

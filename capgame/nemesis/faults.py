@@ -103,6 +103,7 @@ class Fault:
     # The number of the page whose text gives its start and end, or only its start; 0 for the story.
     told: int | None = field(default=None, kw_only=True, compare=False, repr=False, metadata=UNSTORED)
     told_start: int | None = field(default=None, kw_only=True, compare=False, repr=False, metadata=UNSTORED)
+    say_end: str = field(default="", kw_only=True, compare=False, repr=False, metadata=UNSTORED)  # a caption
 
     def option(self, name: str, default: int | str) -> int | str:
         return dict(self.options).get(name, default)

@@ -10,10 +10,18 @@ from capgame.playground.own_levels import list_own_levels
 from capgame.records.progress import Progress
 
 FOLDER = Path(__file__).with_name("try")
+# The ids under each heading, which is the message `experiment.topic-NAME`.
+TOPICS = {
+    "answers": ("stale-read", "own-write", "cost-of-consistency"),
+    "conflicts": ("two-writes", "wrong-clock", "counted-twice"),
+    "quorums": ("quorum-overlap", "hint-and-repair"),
+    "leaders": ("election", "log-overwritten", "lost-write", "broken-chain"),
+}
 
 
-def shipped_experiments() -> list[Level]:
-    return [load_file(file) for file in sorted(FOLDER.glob("*.yaml"))]
+def shipped_experiments(topic: str = "") -> list[Level]:
+    """Return those of one topic, or all."""
+    return [load_file(FOLDER / f"{name}.yaml") for each in TOPICS if topic in ("", each) for name in TOPICS[each]]
 
 
 def own_experiments(progress: Progress) -> list[Level]:

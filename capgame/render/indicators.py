@@ -35,13 +35,6 @@ def cap_label_text(label: CapLabel, *, long: bool = False) -> str:
     return tr("chooser.neither") if long and label is CapLabel.NEITHER else tr(f"cards.label.{label.value}")
 
 
-def cap_label_spans(canvas: Canvas, label: CapLabel) -> tuple[Span, ...]:
-    """Return CP, AP or neither; nothing if the label is unknown."""
-    if label is CapLabel.UNKNOWN:
-        return ()
-    return (Span(cap_label_text(label), canvas.palette.text, bold=True),)
-
-
 def star_spans(canvas: Canvas, stars: int) -> list[Span]:
     """Return three stars, `stars` of them earned."""
     won = max(0, min(3, stars))

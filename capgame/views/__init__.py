@@ -5,7 +5,7 @@ The sentences themselves are in the `capgame.i18n` catalogues; search there for 
 
 - `shift`: the running shift, filtered to what the player may see.
 - `preview`: what a move would do, shown before the player pays for it.
-- `briefing`: the pages before a shift (offer cards, details, strategy demos).
+- `briefing`: the pages before a shift (offer cards and details).
 - `analysis`: why a finished run went as it did, established by running the night again.
 - `debrief`: the pages after a shift, built on `analysis`.
 - `sequence`: a sequence diagram for each debrief cause.

@@ -81,7 +81,7 @@ def test_editor_schema_has_the_fault_and_its_options(row: FaultSpec) -> None:
     common = [key for key in COMMON_KEYS if row.lasts or key != "for"]
     flap = ["flap"] if row.may_flap else []
     assert sorted(shape["properties"]) == sorted(
-        [row.word, "if", "told", "told-start", *common, *flap, *(option.name for option in row.options)]
+        [row.word, "if", "told", "told-start", "say-end", *common, *flap, *(option.name for option in row.options)]
     )
     assert shape["properties"][row.word]["description"] == row.help
     assert all(shape["properties"][option.name]["description"] == option.help for option in row.options)

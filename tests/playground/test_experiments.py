@@ -142,16 +142,38 @@ def test_a_read_is_stale_where_its_quorum_misses_the_writes(r, marks, read):
         ("election", "n3", "ok", set()),
         ("lost-write", "n1", "ok ✕ lost", {"stale-read", "lost-write"}),
         ("cost-of-consistency", "n3", "2", set()),
+        ("log-overwritten", "n1", "unknown → discarded", set()),
+        ("counted-twice", "n1", "2", set()),
+        ("wrong-clock", "n1", "1 ✕ stale", {"stale-read", "lost-write"}),
+        ("own-write", "n3", "0 ✕ wrong", {"lost-own-write"}),
+        ("hint-and-repair", "n4", "1", set()),
+        ("broken-chain", "n1", "unknown → took effect", set()),
     ],
 )
 @pytest.mark.slow
 def test_each_shipped_experiment_answers_its_question(name, node, last, counts):
     level, experiment = TRY[name], Experiment(TRY[name].source)
-    for _ in list_steps(level):
-        assert level.story in experiment.screen()
-        experiment.do("next")
+    assert level.story in experiment.screen()
+    while steps := experiment.pacer.activity.next_steps:
+        text = experiment.do("next").screen()
+        assert (steps[-1].caption or (level.story if experiment.pacer.activity.next_step else level.teaches)) in text
     assert level.teaches in experiment.screen()
     assert (answer(experiment, node), {*capgame.run(level).counts}) == (last, counts)
+
+
+@pytest.mark.parametrize("name", TRY)
+def test_the_title_has_every_knob_that_an_experiment_sets(name):
+    title = Experiment(TRY[name].source).screen().splitlines()[0]
+    (offer,) = TRY[name].offers
+    defaults = {"leader": "n1", "primary": "n1", "w": "2"}
+    assert all(f"{knob}={value}" in title for knob, value in offer.presets if defaults.get(knob) != value)
+
+
+def test_captions_stay_with_their_steps_and_out_of_the_hash():
+    level = TRY["wrong-clock"]
+    edited = load_text(with_step(level.source, READ, 12_950_000))
+    assert [step.caption for step in list_steps(edited) if step.caption] == [step.caption for step in list_steps(level)]
+    assert load_text(level.source.replace("stamp", "time")).hash == level.hash
 
 
 def test_a_step_in_the_middle_moves_the_later_ones_back():

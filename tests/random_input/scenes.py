@@ -35,7 +35,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "more": ("HomeScreen", "tab"),
     "runbook": ("TextPageScreen", "t", "enter", "h", "v"),
     "survivors": ("TextPageScreen", OpenLevel(PUZZLE), "2", "w"),
-    "demo": ("DemoScreen", OpenBriefing("two-rooms"), "p"),
+    "strategy experiment": ("PlaygroundScreen", OpenBriefing("two-rooms"), "p"),
     "products": ("BriefingScreen", OpenBriefing("opening-night")),
     "knobs": ("BriefingScreen", OpenBriefing("man-overboard"), "2"),
     "ending": ("EndingScreen", OpenBriefing("opening-bell"), OpenEnding()),

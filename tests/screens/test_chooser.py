@@ -12,11 +12,8 @@ from quotes import quote
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.render.glyphs import RenderMode
-from capgame.tui.briefing.demo_screen import DemoScreen
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.playground.screen import PlaygroundScreen
-from capgame.tui.preferences.options import PlayerOptions
 
 SOLD_OUT = find_level("sold-out")  # 1 is crdt, 2 is raft
 SIZES = [(80, 24), (120, 40)]
@@ -85,34 +82,15 @@ async def test_narrow_footer_keeps_key_hints_apart(tmp_path):
 
 
 @pytest.mark.slow
-async def test_the_demo_steps_through_a_partition_and_selects_nothing(tmp_path):
-    async with briefed(tmp_path, size=(80, 24)) as player:
-        await player.press("p", *["space"] * 4)
-        assert quote("demo.wrong", value="x=1") in player.text
-        await player.press("2")
-        assert quote("demo.refused") in player.text
-        await player.press(*["space"] * 4)
-        assert isinstance(player.app.screen, BriefingScreen)
-        assert "[" not in player.text
-        await player.press("p", "b")
-        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
-
-
-async def test_key_finishes_the_demo_animation_before_advancing(tmp_path, monkeypatch):
-    monkeypatch.setattr("capgame.tui.briefing.demo_screen.FRAME_S", 3600)
-    async with briefed(
-        tmp_path, options=PlayerOptions(ink=RenderMode.FULL, kernel="stepped", prepares_rewind=False)
-    ) as player:
-        await player.press("p")
-        screen, before = player.app.screen, player.text
-        assert isinstance(screen, DemoScreen)
-        screen.next_frame()
-        await player.look()
-        assert player.text != before
-        assert quote("demo.acknowledged") not in player.text
-        await player.press("space")
-        assert quote("demo.acknowledged") in player.text
-        assert screen.step.number == 1
+async def test_a_strategy_opens_in_the_playground_and_escape_returns_to_the_same_choice(tmp_path):
+    async with briefed(tmp_path, find_level("overbooked"), size=(80, 24)) as player:
+        await player.press("3")
+        choice = player.text
+        await player.press("p", "enter", "enter", "w", "ctrl+z")
+        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen) and "esc back" in player.text)
+        assert (player.shift.config.strategy.id, player.shift.config.level.workload.kind) == ("escrow", "tickets")
+        await player.press("escape")
+        assert player.text == choice
 
 
 @pytest.mark.slow

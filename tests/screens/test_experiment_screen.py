@@ -266,3 +266,12 @@ async def test_a_forms_help_has_no_moves_and_uptime_is_that_of_the_moment(tmp_pa
         await player.press("escape", "escape", "G")
         await player.frames(30, 100_000)
         assert 30 < int(player.text.partition("UPTIME")[2].partition("% now")[0]) < 70
+
+
+async def test_captions_are_hidden_under_another_strategy(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "e", "a", "enter")
+        assert "the commit mark" in player.text
+        await act(player, "N", "right", "enter")
+        assert player.shift.config.strategy.id != "raft"
+        assert "the commit mark" not in player.text

@@ -42,7 +42,7 @@ async def write(player, *inputs):
         ("b H H 3", "Playground Menu"),
         ("b n", "Playground Form"),
         ("B a", "Playground Menu"),
-        ("enter P", "Briefing Demo"),
+        ("enter P", "Briefing Playground"),
         ("d q u q enter q b t q A Q q t enter q q", "Home"),
         ("b N q", "Playground Form"),
     ],

@@ -10,7 +10,7 @@ import pytest
 from players import playing
 
 from capgame.tui.app.application import CapgameApp
-from capgame.tui.playground.start import open_smallest_cluster
+from capgame.tui.playground.start import open_new_playground
 
 
 @pytest.mark.slow
@@ -27,7 +27,7 @@ def test_a_screen_is_painted_when_it_is_first_shown(tmp_path: Path, monkeypatch:
     async def main() -> None:
         async with playing(tmp_path) as player:
             monkeypatch.setattr(CapgameApp, "_display", look)
-            player.app.switch_screen(open_smallest_cluster(player.app, "raft"))
+            player.app.switch_screen(open_new_playground(player.app))
             await player.look()
             await player.press("C")
             await player.press("escape", "question_mark")

@@ -142,6 +142,7 @@ FAULT_KEY_DESCRIPTIONS = {
     "unseen": tr_lazy("reference.unseen"),
     "say": tr_lazy("reference.what-the-pager-reads"),
     "if": tr_lazy("reference.with-which-of-the"),
+    "say-end": tr_lazy("experiment.say-end-key"),
     "told": tr_lazy("forecast.told-key"),
     "told-start": tr_lazy("forecast.told-start-key"),
 }
@@ -161,7 +162,12 @@ def fault_schema() -> JsonSchema:
     told = dict.fromkeys(TOLD_KEYS, pattern_schema(TOLD_PATTERN, tr_lazy("forecast.a-told")))
     common = {
         key: {**schema, "description": FAULT_KEY_DESCRIPTIONS[key]}
-        for key, schema in {**schemas, "if": or_list_schema(ANY_SCALAR_SCHEMA), **told}.items()
+        for key, schema in {
+            **schemas,
+            "if": or_list_schema(ANY_SCALAR_SCHEMA),
+            **told,
+            "say-end": ANY_SCALAR_SCHEMA,
+        }.items()
     }
     return _any_fault_schema(common)
 

@@ -145,7 +145,7 @@ def _read_line(text: str) -> str:
     return text.strip()
 
 
-def _read_prose(text: str) -> str:
+def read_prose(text: str) -> str:
     if len(text) > TEXT_MAX:
         raise BadInput(Problem("", text, tr("loader.a-short-text", text_max=TEXT_MAX), tr("loader.text-advice")))
     return text.strip()
@@ -214,7 +214,7 @@ SlugField = Annotated[
 ]
 LineField = Annotated[str, scalar_type(_read_line, LINE_SCHEMA, tr_lazy("reference.a-line"))]
 ProseField = Annotated[
-    str, scalar_type(_read_prose, {**ANY_SCALAR_SCHEMA, "maxLength": TEXT_MAX}, tr_lazy("reference.prose"))
+    str, scalar_type(read_prose, {**ANY_SCALAR_SCHEMA, "maxLength": TEXT_MAX}, tr_lazy("reference.prose"))
 ]
 ShareField = Annotated[int, scalar_type(parse_share, SHARE_SCHEMA, tr_lazy("reference.a-share"), format_share)]
 SloField = Annotated[int, scalar_type(_read_slo, SLO_SCHEMA, tr_lazy("reference.a-share-below-100"), format_share)]

@@ -38,3 +38,5 @@ FROM_START, FROM_FIRST_PAGE = "start", "page"
 
 # A fault's keys that name the text which gives its times.
 TOLD_KEYS, TOLD_PATTERN = ("told", "told-start"), r"^(?:story|page ([1-9][0-9]{0,3}))$"
+END_CAPTION_KEY = "say-end"
+DISPLAY_KEYS = (*TOLD_KEYS, END_CAPTION_KEY)  # those of a fault that change no run

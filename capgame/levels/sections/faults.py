@@ -6,17 +6,18 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from capgame.errors import BadInput, Problem, list_choices
 from capgame.i18n import join_names, tr
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector, not_scalar_problem, split_value_advice
 from capgame.levels.schema.suggestions import suggest_key, suggest_known_key
-from capgame.levels.schema.value_types import DURATION_MAX_US, declared_names_in
-from capgame.levels.schema.vocabulary import NEVER_PAGE, TOLD_KEYS, TOLD_PATTERN
+from capgame.levels.schema.value_types import DURATION_MAX_US, declared_names_in, read_prose
+from capgame.levels.schema.vocabulary import DISPLAY_KEYS, NEVER_PAGE, TOLD_KEYS, TOLD_PATTERN
 from capgame.levels.sections.causes import IF_KEY, read_cause_condition
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence, double_quote, scalar_items
 from capgame.nemesis.faults import Fault
@@ -46,15 +47,16 @@ def read_fault(node: YamlNode, info: ValidationInfo) -> Fault:
     if isinstance(node, YamlMapping) and IF_KEY in node:
         causes = notes.within(f".{IF_KEY}").attempt(node[IF_KEY], lambda text: read_cause_condition(text, names))
         node = _without_key(node, IF_KEY)
-    told: dict[str, int | None] = dict.fromkeys(TOLD_KEYS)
-    for key in TOLD_KEYS:
+    display: dict[str, Any] = {}
+    for key in DISPLAY_KEYS:
         if isinstance(node, YamlMapping) and key in node:
-            told[key] = notes.within(f".{key}").attempt(node[key], _read_told)
+            read: Callable[[str], object] = _read_told if key in TOLD_KEYS else read_prose
+            display[key.replace("-", "_")] = notes.within(f".{key}").attempt(node[key], read)
             node = _without_key(node, key)
     fault = try_read_fault(node, names, notes)
     notes.close()
     assert fault is not None, "an invalid fault always records a problem"
-    return replace(fault, causes=causes or (), told=told["told"], told_start=told["told-start"])
+    return replace(fault, causes=causes or (), **display)
 
 
 def _read_told(text: str) -> int:
@@ -134,7 +136,7 @@ def _with_better_advice(problem: Problem, fault: YamlMapping) -> Problem:
     kinds = [FAULTS[kind] for kind in fault if kind in FAULTS]
     options = [option.name for spec in kinds or FAULTS.values() for option in spec.options]
     options += [FLAP_KEY] if any(spec.may_flap for spec in kinds or FAULTS.values()) else []
-    known = [*([spec.word for spec in kinds] or FAULTS), *COMMON_KEYS, IF_KEY, *TOLD_KEYS, *options]
+    known = [*([spec.word for spec in kinds] or FAULTS), *COMMON_KEYS, IF_KEY, *DISPLAY_KEYS, *options]
     if key not in fault or key in known:
         return problem
     takes_names = [spec.word for spec in kinds if spec.target is TargetKind.MACHINES]

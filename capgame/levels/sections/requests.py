@@ -12,7 +12,14 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.json_schema import NON_NULL_SCALAR_SCHEMA, duration_schema, or_list_schema, pattern_schema
 from capgame.levels.schema.keys import FileKey
-from capgame.levels.schema.value_types import SlugField, SwitchField, read_choice, scalar_type, scalar_type_with_names
+from capgame.levels.schema.value_types import (
+    ProseField,
+    SlugField,
+    SwitchField,
+    read_choice,
+    scalar_type,
+    scalar_type_with_names,
+)
 from capgame.values.units import format_duration, parse_instant, parse_whole_number
 from capgame.values.wire import wire
 
@@ -66,7 +73,7 @@ def format_request_value(value: RequestValue) -> str:
     return " ".join(map(str, value)) if isinstance(value, tuple) else str(value)
 
 
-@wire("ManualRequest", "at node operation key value group product retry client")
+@wire("ManualRequest", "at node operation key value group product retry client say")
 @dataclass(frozen=True, slots=True)
 class ManualRequest:
     """One operation, sent to `node` at the instant `at`, in microseconds."""
@@ -112,6 +119,7 @@ class ManualRequest:
         ),
         FileKey("client", tr_lazy("requests.client-key"), unset=tr_lazy("requests.client-default")),
     ] = ""
+    say: Annotated[ProseField, FileKey("say", tr_lazy("experiment.say-key"), hashed=False)] = ""
 
     def as_keys(self) -> dict[str, str]:
         """Return the request's keys as they are written in a level file."""
@@ -125,5 +133,6 @@ class ManualRequest:
             "product": self.product,
             "retry": "on" if self.retry else "",
             "client": self.client,
+            "say": self.say,
         }
         return {name: text for name, text in keys.items() if text}

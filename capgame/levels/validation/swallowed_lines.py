@@ -11,7 +11,7 @@ from capgame.errors import Notice, shorten
 from capgame.i18n import ENGLISH, tr, using_language
 from capgame.levels.level import PRODUCTS_KEY, Level
 from capgame.levels.schema.keys import key_rows
-from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, SCORE_SYNONYMS, TOLD_KEYS
+from capgame.levels.schema.vocabulary import DISPLAY_KEYS, FAULT_SYNONYMS, SCORE_SYNONYMS
 from capgame.levels.sections.causes import IF_KEY
 from capgame.levels.sections.faults import FLAP_KEY
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlScalar, YamlSequence, format_position
@@ -78,7 +78,7 @@ def _keys_at(path: str) -> frozenset[str]:
 def _keys_by_path() -> list[tuple[re.Pattern[str], set[str]]]:
     options = (option.name for spec in FAULTS.values() for option in spec.options)
     keys = {
-        "faults[]": {*COMMON_KEYS, *TOLD_KEYS, IF_KEY, FLAP_KEY, *FAULTS, *FAULT_SYNONYMS, *options},
+        "faults[]": {*COMMON_KEYS, *DISPLAY_KEYS, IF_KEY, FLAP_KEY, *FAULTS, *FAULT_SYNONYMS, *options},
         "score": {*SCORE_SYNONYMS},
     }
     with using_language(ENGLISH):  # only the paths are used, so no translation needs to be loaded

@@ -8,7 +8,6 @@ from capgame.game.request_path import RequestHop
 from capgame.game.requests import Fate, RequestReport
 from capgame.history.operation import FAIL, OK
 from capgame.i18n import join_sentences, tr, tr_reason
-from capgame.render.briefing.demo import LANE_WIDTH_MAX, draw_message
 from capgame.render.canvas import Canvas, Span
 from capgame.render.text import clip, text_width
 from capgame.values.sequential import READ_OPERATIONS
@@ -20,6 +19,7 @@ from capgame.views.wording.messages import message_label
 
 IDLE_LANES_MAX = 5  # a larger cluster has lanes only for the nodes that took part
 TIME_WIDTH = 7
+LANE_WIDTH_MAX = 22
 
 
 def explain_answer(report: RequestReport, verdict: str) -> Span:
@@ -36,14 +36,14 @@ def explain_answer(report: RequestReport, verdict: str) -> Span:
             return Span(tr("requests.answer-late", answer=answer, took=took), "unanswered")
         return Span("✓ " + tr("compare.allowed", answer=answer, took=took), "ok")
     if operation.why:
-        message_id = "demo.refused" if operation.completion is FAIL else "compare.gave-up"
+        message_id = "requests.outcome-refused" if operation.completion is FAIL else "compare.gave-up"
         reason = tr(message_id, took=took, why=tr_reason(operation.why))
     else:
-        reason = tr("demo.no-answer", took=took)
+        reason = tr("requests.outcome-no-answer", took=took)
     if report.fate is not Fate.UNKNOWN:
         return Span(join_sentences(reason, tr(f"experiment.since-{report.fate}")), "unanswered")
     may_apply = operation.completion is not FAIL and operation.f not in READ_OPERATIONS
-    return Span(join_sentences(reason, tr("demo.may-apply") if may_apply else ""), "unanswered")
+    return Span(join_sentences(reason, tr("requests.outcome-may-apply") if may_apply else ""), "unanswered")
 
 
 def draw_lane_names(report: RequestReport | None, canvas: Canvas) -> int:
@@ -91,7 +91,7 @@ def _draw_hops(
         ahead = canvas.width - end - 1 if start < end else end - TIME_WIDTH
         room = max(abs(end - start) - 3, behind)
         is_ahead = text_width(label) + 2 > room and ahead > room
-        draw_message(canvas, y, start, end, clip(label, max(room, ahead) - 2), lost=hop.lost, label_ahead=is_ahead)
+        _draw_arrow(canvas, y, start, end, clip(label, max(room, ahead) - 2), lost=hop.lost, label_ahead=is_ahead)
 
 
 def _nodes_with_lanes(nodes: Sequence[str], hops: Sequence[RequestHop]) -> list[str | None]:
@@ -127,3 +127,20 @@ def _answer(report: RequestReport) -> Answer:
 
 def _format_time(time_us: int) -> str:
     return format_ms(time_us) if time_us < SECOND_US else format_seconds(time_us)
+
+
+def _draw_arrow(canvas: Canvas, y: int, start: int, end: int, label: str, *, lost: bool, label_ahead: bool) -> None:
+    """The label is next to the sender or past the arrowhead, never over it."""
+    palette, label = canvas.palette, f" {label} "
+    direction, head = (1, "▸") if end > start else (-1, "◂")
+    if not (length := abs(end - start) - (not lost)):
+        return
+    tip, colour = start + direction * length, palette.fault if lost else palette.you
+    canvas.put(min(start + direction, tip), y, "─" * length, colour)
+    canvas.put(tip, y, "✕" if lost else head, colour, bold=True)
+    if label_ahead:
+        canvas.put(end + 1 if direction > 0 else end - text_width(label), y, label, palette.text)
+    elif text_width(label) + 2 <= length:
+        canvas.put(start + 2 if direction > 0 else start - 1 - text_width(label), y, label, palette.text)
+    else:  # behind the sender
+        canvas.put(start + 1 if direction < 0 else start - text_width(label), y, label, palette.text)

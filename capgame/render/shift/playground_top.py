@@ -7,7 +7,7 @@ from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.indicators import star_spans
 from capgame.render.screen import WIDE_COLUMNS
 from capgame.render.state import RenderState
-from capgame.render.text import clip
+from capgame.render.text import clip, text_width
 from capgame.values.units import format_clock
 from capgame.views.sequence.view import format_milliseconds
 from capgame.views.shift.view import ShiftView
@@ -37,8 +37,10 @@ def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -
     elif not view.is_simple:
         right += [Span(f"  {view.score} ", palette.text, bold=True), *star_spans(canvas, view.stars)]
     canvas.put_right(canvas.width - 2, 0, *right, bg=palette.panel)
-    x = canvas.put(1, 0, clip(view.title, TITLE_WIDTH_MAX), palette.text, palette.panel, bold=True) + 2
     setting = " ".join((view.strategy, *(f"{knob.name}={knob.value}" for knob in view.changed_knobs)))
+    title = clip(view.title, TITLE_WIDTH_MAX)
+    has_room = text_width(title + setting) + spans_width(right) + 8 <= canvas.width  # the knobs decide what happens
+    x = canvas.put(1, 0, f"{title}  " if has_room else "", palette.text, palette.panel, bold=True)
     target = ("key", state.key_labels.get(STRATEGY_KEY, STRATEGY_KEY))
     max_width = max(1, canvas.width - x - spans_width(right) - 5)
     canvas.put(x, 0, f"{clip(setting, max_width)} ▾", palette.you, palette.panel, bold=True, meta=target)

@@ -29,7 +29,6 @@ SCREEN_MODULES = (
     "app.settings_screen",
     "briefing.screen",
     "puzzles.screens",
-    "briefing.demo_screen",
     "playground.form_screen",
     "debrief.screen",
     "debrief.sequence_screen",

@@ -1,1 +1,1 @@
-"""The briefing shown before a shift: choosing an offer, setting knobs and watching a demo."""
+"""The briefing shown before a shift: choosing an offer and setting knobs."""

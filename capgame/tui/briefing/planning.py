@@ -5,7 +5,7 @@ from __future__ import annotations
 from capgame.game.config import RunConfig, find_offer
 from capgame.tui.progress.campaign import Campaign
 from capgame.views.briefing.cards import find_matching_offer, offer_names_by_product
-from capgame.views.briefing.chooser import ChooserView, OfferCard, ProductChoice, config_for_product
+from capgame.views.briefing.chooser import ChooserView, ProductChoice, config_for_product
 from capgame.views.briefing.details import BriefingView
 
 
@@ -69,14 +69,8 @@ class PlanEditor:
             index = knob.steps.index(knob.value) + delta if knob.value in knob.steps else 0
             self.set_knob(knob.name, knob.steps[max(0, min(len(knob.steps) - 1, index))])
 
-    def offer_configs(self, product: int) -> list[tuple[OfferCard, RunConfig]]:
-        """Return a product's cards, each with the run configuration that it stands for."""
-        choice, experience = self.chooser.products[product], self._campaign.experience
-        picks = ({**self._picks, choice.name: card.name} for card in choice.cards)
-        return list(
-            zip(
-                choice.cards,
-                (config_for_product(self._level, selection, choice.name, experience) for selection in picks),
-                strict=True,
-            )
-        )
+    def offer_config(self, product: int) -> RunConfig:
+        """Return the run configuration of a product's selected card, or else of its first."""
+        choice = self.chooser.products[product]
+        picks = {**self._picks, choice.name: (choice.selected or choice.cards[0]).name}
+        return config_for_product(self._level, picks, choice.name, self._campaign.experience)

@@ -9,6 +9,7 @@ from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 
+from capgame.errors import BadInput, sanitize
 from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.forecast import reveals_night
@@ -70,7 +71,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         Binding("left", "move_horizontally(-1)", tr_lazy("keys.turn-down"), show=False, id="plan.left"),
         Binding("right,l", "move_horizontally(1)", tr_lazy("keys.turn-up"), id="plan.right"),
         Binding("enter", "start", tr_lazy("keys.start"), id="plan.start"),
-        Binding("p", "demo", tr_lazy("keys.how-the-strategy-works"), id="plan.paper"),
+        Binding("p", "experiment", tr_lazy("keys.how-the-strategy-works"), id="plan.paper"),
         bind(DETAILS, "details", "plan.details"),
         Binding("tab", "page(1)", tr_lazy("chooser.next-page"), id="plan.page"),
         Binding("shift+tab", "page(-1)", tr_lazy("chooser.previous-page"), show=False, id="plan.page_back"),
@@ -168,7 +169,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
                 return "↑↓ ←→" if knob_count > 1 else "←→", tr("chooser.set-key")
             case "start" if is_complete or self._product.selected:
                 return "↵", tr("keys.start" if is_complete else "chooser.next-product")
-            case "demo" if on_choice:
+            case "experiment" if on_choice:
                 return "p", tr("screens.how-key")
             case "hint" if self.plan.chooser.hints:
                 return HINT
@@ -345,13 +346,16 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def action_details(self) -> None:
         self._show_page(Page.SCENARIO if self.page is Page.CHOICE else Page.CHOICE)
 
-    def action_demo(self) -> None:
-        from capgame.tui.briefing.demo_screen import DemoScreen
+    def action_experiment(self) -> None:
+        from capgame.playground.state import PlaygroundState
+        from capgame.playground.strategy_experiment import strategy_experiment
+        from capgame.tui.playground.start import open_playground
 
-        cards, selected = self._product.cards, self._product.selected
-        self.app.push_screen(
-            DemoScreen(self.plan.offer_configs(self._product_index), cards.index(selected or cards[0]))
-        )
+        try:
+            text = strategy_experiment(self.plan.offer_config(self._product_index))
+            self.app.push_screen(open_playground(self.game, PlaygroundState(text)))
+        except BadInput as error:  # a user's strategy or workload may need more than a small cluster has
+            self.notify(sanitize(str(error)), severity="warning", markup=False)
 
     def action_hint(self) -> None:
         self._hints_asked += 1

@@ -9,7 +9,7 @@ from typing import Any
 from capgame.errors import BadInput
 from capgame.i18n import as_sentence, punctuate, tr, tr_lazy
 from capgame.levels.loader import load_text
-from capgame.levels.schema.vocabulary import TOLD_KEYS
+from capgame.levels.schema.vocabulary import DISPLAY_KEYS
 from capgame.nemesis.kinds import FAULTS, FaultOption, FaultSpec, OptionKind, TargetKind
 from capgame.nemesis.message_target import CLIENT
 from capgame.nemesis.partitions.topology import HOLDER, Topology
@@ -26,7 +26,7 @@ from capgame.values.units import SECOND_US, TENTH_US, format_duration
 NO, TO_THE_END, FLAP_SEPARATOR = tr_lazy("sandbox.no"), tr_lazy("sandbox.to-the-end"), " every "
 DURATION_CHOICES = ("1s", "2s", "5s", "10s", "20s", "30s", TO_THE_END)
 FLAP_CHOICES = (NO, "1s every 2s", "1s every 4s", "2s every 5s", "5s every 10s")
-PRESERVED_KEYS = (*TOLD_KEYS, "warn", "page", "unseen")  # the form has no rows for these and leaves them unchanged
+PRESERVED_KEYS = (*DISPLAY_KEYS, "warn", "page", "unseen")  # the form has no rows for these and leaves them unchanged
 DEFAULT_START_US = 10 * SECOND_US  # the default start once the night is over
 OPTION_STEP_COUNT = 6  # number of preset values per option
 

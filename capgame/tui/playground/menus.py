@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from capgame.i18n import punctuate, tr, tr_prose
-from capgame.playground.experiments import own_experiments, shipped_experiments
+from capgame.playground.experiments import TOPICS, own_experiments, shipped_experiments
 from capgame.playground.state import PlaygroundState
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
@@ -31,13 +31,15 @@ def model_menu(backdrop: Backdrop, choose: Callable[[str], None]) -> MenuScreen:
 
 def try_menu(backdrop: Backdrop, choose: Callable[[str], None]) -> MenuScreen:
     """Return the menu of experiments. `choose` gets a level's text."""
-    levels = [*shipped_experiments(), *own_experiments(backdrop.shift.game.progress)]
-    entries = [
-        MenuEntry(
-            tr_prose(level.title), partial(choose, level.source), SHORTCUTS[index : index + 1], tr_prose(level.story)
+    topics = {topic: shipped_experiments(topic) for topic in TOPICS}
+    topics["yours"] = own_experiments(backdrop.shift.game.progress)
+    entries, keys = [], iter(SHORTCUTS + "abcdefg")
+    for topic, levels in topics.items():
+        entries += [MenuEntry(tr(f"experiment.topic-{topic}"))] if levels else []
+        entries += (
+            MenuEntry(tr_prose(level.title), partial(choose, level.source), next(keys, ""), tr_prose(level.story))
+            for level in levels
         )
-        for index, level in enumerate(levels)
-    ]
     return MenuScreen(tr("experiment.try-title"), entries, backdrop)
 
 

@@ -6,7 +6,7 @@ from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.shift.playground_top import STRATEGY_KEY
-from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, KeyHints
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, KeyHints
 from capgame.views.requests import MESSAGE_KEY, OTHER_UPDATE_KEY, READ_KEY, TRY_KEY, WRITE_KEY
 from capgame.views.shift.view import ShiftView
 
@@ -33,11 +33,14 @@ def own_actions(view: ShiftView) -> KeyHints:
     return *common, ("G", tr("experiment.no-customers")), (TRY_KEY, tr("experiment.try"))
 
 
-def footer_keys(view: ShiftView, *, running: bool, offers_drafts: bool, narrow: bool) -> KeyHints:
+def footer_keys(
+    view: ShiftView, *, running: bool, offers_drafts: bool, narrow: bool, goes_back: bool = False
+) -> KeyHints:
     clock = ("space", tr("keys.pause" if running else "experiment.run"))
     speed, step = ("-+", tr("keys.speed")), ("→", tr("experiment.step-key"))
     menu = () if view.products else ((f"1–{min(9, len(view.nodes))}".removesuffix("–1"), tr("experiment.node-menu")),)
     undo = ("E", tr("playground.earlier")) if offers_drafts else ("ctrl+z", tr("keys.undo"))
     wide = () if narrow else (("W", tr("keys.the-cluster")), ("ctrl+s", tr("keys.save")))
+    leave = BACK_KEY if goes_back else HOME_KEY
     share = SHARE_KEY, tr("experiment.key-share")
-    return clock, step if view.is_experiment else speed, *menu, undo, share, *wide, HELP_KEY, HOME_KEY
+    return clock, step if view.is_experiment else speed, *menu, undo, share, *wide, HELP_KEY, leave

@@ -87,7 +87,7 @@ _FAULT_SPECS = tuple(spec for spec in FAULTS.values() if spec.key)
 
 
 class PlaygroundScreen(ShiftScreen):
-    """Posts `GoHome` when the player leaves."""
+    """Leaving returns to the screen below, or else posts `GoHome`."""
 
     MOUSE_HELP = tr_lazy("playground.help-click")
     REWORDED = {
@@ -174,7 +174,8 @@ class PlaygroundScreen(ShiftScreen):
         yield self._request_panel
 
     def _decorate(self, view: ShiftView, is_new: bool) -> ShiftView:
-        pacer = self._clock.attach()
+        if pacer := self._clock.attach():
+            pacer.activity.shows_captions = self.config.level.offers[0] == self.workshop.first_offer
         view = self._map.decorate(view, is_new, pacer.activity if pacer else None)
         if is_new:
             view = self._steps.decorate(view, pacer)
@@ -184,8 +185,14 @@ class PlaygroundScreen(ShiftScreen):
             running=self.live.running,
             offers_drafts=self._offers_drafts and not view.now,
             narrow=self.renderer.picture.is_narrow,
+            goes_back=self._covers_a_screen,
         )
         return view
+
+    @property
+    def _covers_a_screen(self) -> bool:
+        """Whether it was opened over a level's choice, to which it returns."""
+        return self in self.app.screen_stack[2:]
 
     async def frame(self, real_us: int) -> None:
         self._clock.follow_moves()
@@ -371,9 +378,15 @@ class PlaygroundScreen(ShiftScreen):
         elif self.workshop.close_banner():
             self.repaint()
         elif self.move_input.state.mode is InputMode.IDLE and not (self._state.drawer or self._state.focused_node):
-            self._leave(lambda: self._end(GoHome()))
+            self._leave(self._close)
         else:
             await super().action_back()
+
+    def _close(self) -> None:
+        if self._covers_a_screen:
+            self.app.pop_screen()
+        else:
+            self._end(GoHome())
 
     def try_to_save(self) -> bool:
         return self.workshop.save_draft()

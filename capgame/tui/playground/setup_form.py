@@ -100,7 +100,9 @@ class SetupForm:
         defaults = initial_knob_texts(name, nodes[0])
         for row_name, default in defaults.items():
             knob = STRATEGIES[name].knobs[row_name]
-            if not knob.needs or (knob.needs == "locks" and workload == LockWorkload.id):  # else it has no effect
+            if knob.needs in ("", "monitor") or (
+                knob.needs == "locks" and workload == LockWorkload.id
+            ):  # else it has no effect
                 cap = {**defaults, **answers}.get(knob.at_most) if isinstance(knob, Count) else None
                 if isinstance(knob, Count) and cap in _DIGITS:
                     knob = replace(knob, high=max(knob.low, min(knob.high, int(cap))))

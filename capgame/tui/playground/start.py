@@ -28,8 +28,3 @@ def open_playground(game: GameContext, state: PlaygroundState, file: Path | None
         with suppress(OSError):  # if it has been deleted, it is saved as a new file
             drafts.record_file(file, file.read_bytes())
     return PlaygroundScreen(Workshop(state.text, drafts, state.pins), new_run_at(game, state))
-
-
-def open_smallest_cluster(game: GameContext, strategy: str) -> Screen[None]:
-    """Return a playground screen with the smallest cluster that the strategy supports."""
-    return open_playground(game, PlaygroundState(level_text_from_form({**NEW_PLAYGROUND, "strategy": strategy})))

@@ -77,6 +77,7 @@ class Workshop:
 
     def __init__(self, text: str, drafts: DraftStore, pins: tuple[StrategySetting, ...] = ()) -> None:
         self._text, self._drafts, self._pins = text, drafts, pins
+        self.first_offer = PlaygroundState(text).level.offers[0]  # the one that the captions are about
         self.shows_everything = False  # the player has asked for all details
         self.stays_paused = False  # the next screen opens paused, although it has no banner to be read
         self.plays_next = False  # the next screen begins with the step that was added

@@ -54,6 +54,7 @@ class Activity:
     def __init__(self, session: Session) -> None:
         self.session, self.service = session, session.service
         self.message_count = 0
+        self.shows_captions = True
         self._messages: deque[ShownMessage] = deque(maxlen=MAX_MESSAGES)
         self._recent: deque[ShownMessage] = deque(maxlen=MAX_MESSAGES)  # including those that have arrived
         self._level, self._steps = session.level, list_steps(session.level)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import takewhile
 
 from capgame.game.inspection import ask
 from capgame.history.operation import OK
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose, tr_reason
 from capgame.strategies.knob import FailureMode
+from capgame.values.units import TENTH_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.quorums import last_quorums
 from capgame.views.requests import TRY_KEY, NodeActivity, RequestsView
@@ -32,6 +34,9 @@ def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsV
     if harms:
         keys = (KeySuggestion("V", tr("experiment.others")), *keys)
     text = _lines(lesson, join_sentences(outcome, _describe_takeover(activity)))
+    if caption := _caption(activity):
+        has_ended = lesson and activity.next_step is None and activity.session.level.teaches
+        text, keys = _lines(caption, lesson if has_ended else _describe_takeover(activity) or outcome), ()
     return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, () if lesson else keys)
 
 
@@ -45,6 +50,15 @@ def _invitation(activity: Activity, requests: RequestsView) -> Headline:
 
 def _button_keys(requests: RequestsView) -> tuple[KeySuggestion, ...]:
     return tuple(KeySuggestion(button.key, button.label) for button in requests.buttons)
+
+
+def _caption(activity: Activity) -> str:
+    """Return what the author says of the last step, and of those that were played together with it."""
+    taken = activity.steps[: activity.steps_taken]
+    if activity.last_move or not (taken and activity.shows_captions):
+        return ""
+    together = [*takewhile(lambda step: taken[-1].at - step.at <= TENTH_US, reversed(taken))]
+    return join_sentences(*(tr_prose(step.caption) for step in reversed(together) if step.caption))
 
 
 def _question(activity: Activity) -> str:

@@ -23,6 +23,10 @@ class Step(NamedTuple):
     regions: tuple[str, ...] = ()  # the level's, which a label capitalizes
 
     @property
+    def caption(self) -> str:
+        return self.event.say_end if self.ends and isinstance(self.event, Fault) else self.event.say
+
+    @property
     def is_heal(self) -> bool:
         return self.ends and isinstance(self.event, Fault) and self.event.cuts_links
 

@@ -10,6 +10,7 @@ from capgame.game.requests import Fate
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.sections.requests import ManualRequest
+from capgame.nemesis.faults import Fault
 from capgame.strategies.knob import FailureMode
 from capgame.values.units import TENTH_US
 from capgame.views.experiment.activity import Activity
@@ -29,6 +30,12 @@ class StripEntry(NamedTuple):
         return self.action if isinstance(self.action, str) else self.action.label
 
     @property
+    def takes_message(self) -> bool:
+        return (
+            isinstance(self.action, Step) and isinstance(self.action.event, Fault) and self.action.event.takes_message
+        )
+
+    @property
     def request_index(self) -> int | None:
         step = self.action
         return step.position if isinstance(step, Step) and isinstance(step.event, ManualRequest) else None
@@ -44,7 +51,7 @@ class StepStrip:
     def entries(self) -> list[StripEntry]:
         steps = (StripEntry(step.at, step) for step in self.activity.steps)
         moves = (StripEntry(own.at, own.move.text) for own in self._session.operator.records if own.accepted)
-        return sorted((*steps, *moves), key=lambda entry: entry.at)
+        return sorted((*steps, *moves), key=lambda entry: (entry.at, entry.takes_message))
 
     @property
     def latest(self) -> int:

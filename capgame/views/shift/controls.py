@@ -147,6 +147,8 @@ def knob_views(session: Session) -> tuple[KnobView, ...]:
     features = level_features(config.level)
     if session.cluster.directory is not None:
         features = (*features, DIRECTORY_REQUIREMENT)
+    if _is_playground(session):  # a cluster without a `monitor` section has the default one
+        features = (*features, "monitor")
     shown = [name for name in config.listed_knobs if declared[name].needs in ("", *features)]
     if _is_playground(session):
         shown = [name for name in shown if not isinstance(declared[name], NodeName)]
