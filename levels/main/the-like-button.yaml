@@ -26,7 +26,7 @@ duration: 30s
 seed: KIWI
 
 faults:
-  - {at: 6s, for: 16s, cut: us | eu, say: The cable is cut. Nothing gets between America and Europe.}
+  - {at: 6s, for: 16s, cut: us | eu, say: Your pager beeps. The cable between America and Europe is cut.}
 
 score:
   model: linearizable  # old counts are charged, so that the trade shows: this level mirrors the first

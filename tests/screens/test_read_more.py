@@ -34,7 +34,7 @@ async def test_the_whole_alert_comes_before_the_pages_and_escape_only_closes_it(
         await player.click(MORE)
         assert "already taken" in player.text
         await player.press("exclamation_mark")
-        assert "The cable is cut" in player.text
+        assert "Your pager beeps" in player.text
         await player.press("escape")
         assert MORE in player.text
 
