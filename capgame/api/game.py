@@ -199,6 +199,7 @@ class Game:
         self._check_open()
         script = with_all_causes(self._session.level).faults
         active = [active.fault for active in self._session.nemesis.active]
+        active += self._session.message_faults.waiting_holds
         indices = [index for index, scripted in enumerate(script) if scripted in active]
         if fault is not None:
             require_type(fault, InjectedFault, "fault", 'game.heal(game.inject("crash: n1"))')

@@ -48,6 +48,13 @@ class MessageFaults:
         """The faults whose time has come, and that have met no message so far."""
         return [own.fault for own in self._searches if not own.has_met and own.fault.at <= self._timeline.now]
 
+    @property
+    def waiting_holds(self) -> list[Fault]:
+        """The holds that are in force, but have nothing to hold yet."""
+        on_the_way = [own.fault for own in self.taken.values() if own.active is None]
+        holds = (fault for fault in (*self.unmet, *on_the_way) if fault.word == FaultKind.HOLD)
+        return [fault for fault in holds if fault.for_us is None or fault.at + fault.for_us > self._timeline.now]
+
     def add(self, fault: Fault) -> None:
         """Its time may be past if its message is still in flight."""
         self._searches.append(_Search(fault, self._services, self._take))

@@ -5,6 +5,7 @@
 2. At the start or end of another fault, it means the messages from then until the next step.
 3. At any other time, it means the messages from then on.
 4. Heartbeats, their acks, and messages that the network drops as they leave never count.
+5. A step within a tenth of a second is not yet the next one: it races with this one.
 """
 
 from __future__ import annotations
@@ -20,6 +21,7 @@ from capgame.sim.causality import SentMessage
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.sim.stream import StreamAck
 from capgame.strategies.progress import ELECTION_KINDS, MessageKind
+from capgame.values.units import TENTH_US
 
 
 class MessageSelector:
@@ -50,8 +52,7 @@ class MessageSelector:
         self._level = level = self._service.level
         times = cause_times(level)
         self._follows_request = any(request.at == self._at for request in level.requests)
-        # The API sends a request one microsecond after the faults that were injected for it.
-        later = (at for at in times if at > self._at + 1)
+        later = (at for at in times if at > self._at + TENTH_US)
         self._until_us = min(later, default=inf) if self._at in times else inf
 
     def _has_cause(self, message: SentMessage) -> bool:

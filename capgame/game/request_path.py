@@ -49,6 +49,7 @@ class RequestHop:
     carries_request: bool  # it holds the request or its update, unlike an acknowledgement or a vote
     class_name: str = field(default="", compare=False)  # the type as the strategy's source names it: "AppendEntries"
     kind: MessageKind = field(default=MessageKind.OTHER, compare=False)
+    held: bool = field(default=False, compare=False)  # by a fault, which has not let it go yet
 
 
 class RequestPath:
@@ -205,10 +206,9 @@ class RequestPath:
     def _hop(self, message: SentMessage) -> RequestHop:
         cls = type(message.payload)
         kind = message_kind(self._inspector or ReplicaInspector(self._cluster), message.payload)
-        ends, times = (_node_name(message.source), _node_name(message.target)), (message.sent_us, message.arrives_us)
-        return RequestHop(
-            *ends, *times, wire_name(cls), self._is_lost(message), self.messages[message], cls.__name__, kind
-        )
+        ends, times = (hop_end(message.source), hop_end(message.target)), (message.sent_us, message.arrives_us)
+        is_lost, carries = self._is_lost(message), self.messages[message]
+        return RequestHop(*ends, *times, wire_name(cls), is_lost, carries, cls.__name__, kind, message.is_held)
 
 
 def find_operation(attempt: SentMessage, operations: Sequence[Operation]) -> Operation | None:
@@ -236,7 +236,7 @@ def _find_inspector(cluster: Cluster) -> ReplicaInspector | None:
     return next((node.inspector_class(cluster) for node in cluster.nodes if isinstance(node, Strategy)), None)
 
 
-def _node_name(endpoint: str) -> str | None:
+def hop_end(endpoint: str) -> str | None:
     return None if endpoint.startswith(CLIENT_PREFIX) else endpoint
 
 

@@ -131,7 +131,7 @@ class Nemesis:
     workers: Mapping[str, FaultTarget] = field(default_factory=dict)  # the lock workers, by name
     begun: list[ActiveFault] = field(default_factory=list)  # every fault that has started, oldest first
     changes: list[ReachabilityChange] = field(default_factory=lambda: [ReachabilityChange(0, frozenset(), ())])
-    await_message: Callable[[Fault], None] = field(init=False)  # set by the session, which knows the strategy
+    await_message: Callable[[Fault], None] = field(init=False, repr=False, compare=False)  # set by the session
     _machine_faults: MachineFaults = field(init=False)
     _stopped: bool = False
     _frozen: bool = False

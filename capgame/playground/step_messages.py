@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.headless import ScriptRunner
-from capgame.game.request_path import RequestHop
+from capgame.game.request_path import RequestHop, hop_end
 from capgame.game.session import Session
 from capgame.playground.state import PlaygroundState
 from capgame.sim.stepped import run_headless
@@ -36,5 +36,6 @@ def trace_step(state: PlaygroundState, since_us: int, product: int) -> tuple[Req
 
 def _hop(message: ShownMessage, is_lost: bool) -> RequestHop:
     sent = message.sent
-    route = sent.source, sent.target, sent.sent_us, sent.arrives_us
-    return RequestHop(*route, wire_name(type(sent.payload)), is_lost, False, message.class_name, message.kind)
+    route = hop_end(sent.source), hop_end(sent.target), sent.sent_us, sent.arrives_us
+    name = wire_name(type(sent.payload))
+    return RequestHop(*route, name, is_lost, False, message.class_name, message.kind, sent.is_held)

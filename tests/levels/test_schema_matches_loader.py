@@ -84,6 +84,8 @@ ROWS: Rows = {
     "requests[0].value": (["12", '"12"', "[12]"], ["[]"]),
     "requests[0].from": (["us"], ["[us]"]),
     "requests[0].retry": (["off", "on"], ["twice"]),
+    "requests[0].client": (["ann"], ["Ann", "[ann]"]),
+    "requests[0].say": (["Look.", "12"], []),
     "moves.budget": (["3", "0", "20"], ["21", "-1"]),
     "moves.refill": (["20s", "1s", "15m"], ["999ms", "16m", "20"]),
     "moves.allow": (["[route, tune]"], ["[rout]", "route"]),

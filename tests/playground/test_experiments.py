@@ -145,7 +145,7 @@ def test_a_read_is_stale_where_its_quorum_misses_the_writes(r, marks, read):
         ("log-overwritten", "n1", "unknown → discarded", set()),
         ("counted-twice", "n1", "2", set()),
         ("wrong-clock", "n1", "1 ✕ stale", {"stale-read", "lost-write"}),
-        ("own-write", "n3", "0 ✕ wrong", {"lost-own-write"}),
+        ("own-write", "n3", "0 ✕ missed own write", {"lost-own-write"}),
         ("hint-and-repair", "n4", "1", set()),
         ("broken-chain", "n1", "unknown → took effect", set()),
     ],

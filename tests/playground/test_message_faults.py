@@ -21,6 +21,7 @@ from capgame.playground.step_edits import with_step
 from capgame.real.support import check_supported
 from capgame.sim.stepped import run_stepped
 from capgame.soak.trial import run_case
+from capgame.tui.playground.fault_script import move_fault
 
 REGISTERS = ("raft", "majority", "primary-backup", "quorum", "crdt", "causal", "chain")
 LOST_ANSWER = "at: 4s, lose: answer n1 -> client"
@@ -126,6 +127,30 @@ def test_the_fault_stays_with_its_request_through_edits_and_sharing():
     ):
         assert [op.value for op in operations(follow_causes(source, edited)) if op.completion == "info"] == [2]
     assert not load_text(follow_causes(source, without_requests(source, [1]))).faults
+
+
+@pytest.mark.parametrize("direction", [-1, 1])
+def test_the_fault_stays_with_a_heal_that_is_nudged_past_a_request(direction):
+    source = text("at: 4.5s, for: 1.5s, cut: us | eu", "at: 6s, lose: copy n1 -> n3")
+    for _ in range(4):
+        source = follow_causes(source, move_fault(source, load_text(source), 0, direction * 1_000_000)[0])
+        cut, loss = load_text(source).faults
+        assert loss.at == cut.at + cut.for_us
+    assert not 4_000_000 <= loss.at <= 8_000_000
+
+
+def test_a_step_just_after_a_crash_leaves_its_election_to_the_fault():
+    source = text("at: 5s, crash: n1", "at: 5s, lose: pre-vote-request n3 -> n2")
+    assert not run_level(load_text(source.replace("8s, to: n1", "5.001s, to: n1"))).session.message_faults.unmet
+
+
+def test_a_hold_that_is_healed_before_its_message_holds_nothing():
+    game = capgame.start(text())
+    game.advance_to("14s")
+    hold = game.inject("hold: request client -> n1")
+    game.advance(1)
+    assert (game.heal(hold), game.heal(hold)) == (1, 0)
+    assert game.write("n1", "x", 3).completion == "ok"
 
 
 def test_the_node_that_times_out_first_starts_the_election():

@@ -148,7 +148,7 @@ async def test_looking_back_stops_at_requests_and_shows_no_budgets_or_buttons(tm
 
 async def test_the_panel_agrees_with_the_node_about_a_lost_write(tmp_path):
     async with playground(tmp_path) as player:
-        await act(player, "e", "5", *["enter"] * 5)
+        await act(player, "e", "b", *["enter"] * 5)
         assert "write 2 → ok ✕ lost" in player.text
         await act(player, *["left_square_bracket"] * 2)
         assert "✕ n1 acknowledged" in player.text

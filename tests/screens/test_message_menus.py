@@ -30,6 +30,9 @@ async def test_a_held_request_stays_visible_until_it_is_let_go(tmp_path):
         assert "m  message" in player.text
         await player.press("m", "h", "space")
         await play_out(player)
+        await player.press("left_square_bracket")
+        assert "─‖" in player.text
+        await player.press("escape")
         await player.click("request (held)")
         await player.press("g")
         await play_out(player)

@@ -103,9 +103,16 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
         verdict = offline.until(tr("shared.tag-refused"), tr("shared.tag-undecided"), tr("site.verified-replay"))
         assert verdict == tr("site.verified-replay"), offline.text
         offline.press("Escape", "Escape")
-        offline.until(tr("tutorial.about"))
+        offline.until(first_title)
         offline.press("c")  # the level that was won is in On Call
         offline.until("★ 3 of")
+        offline.press("b")
+        offline.until("x = ")
+        offline.press("w")
+        offline.until("write 1 → ok")
+        offline.page.wait_for_timeout(5_000)  # the last messages arrive
+        offline.press("m", "5", "l")
+        offline.until("write 1 → unknown")
     assert [url for url in requested_urls if not url.startswith(address.removesuffix(f"{site.name}/"))] == []
     assert console_messages == []  # no security policy violation, and the memory image had every module
 

@@ -63,9 +63,11 @@ def draw_messages(report: RequestReport | None, canvas: Canvas) -> int:
 
 
 def draw_node_messages(canvas: Canvas, nodes: Sequence[str], hops: Sequence[RequestHop], since_us: int) -> None:
-    """Draw the names and the diagram of messages in which no client takes part."""
+    """Draw the names and the diagram of messages that belong to no single request."""
     names = _nodes_with_lanes(nodes, hops)
-    _draw_names(canvas, names, "")
+    if any(None in (hop.source, hop.target) for hop in hops):
+        names.insert(0, None)
+    _draw_names(canvas, names, tr("experiment.client-lane"))
     _draw_hops(canvas, 1, names, [(hop, message_label(hop.kind, hop.class_name)) for hop in hops], since_us)
 
 
@@ -85,13 +87,14 @@ def _draw_hops(
         for x in lanes.values():
             canvas.put(x, y, "│", canvas.palette.dim)
         start, end = lanes[hop.source], lanes[hop.target]
-        if hop.lost:
+        stop = "✕" if hop.lost else "‖" if hop.held else ""
+        if stop:
             end += width // 6 * (1 if end < start else -1)
         behind = start - TIME_WIDTH if start < end else canvas.width - start - 1
         ahead = canvas.width - end - 1 if start < end else end - TIME_WIDTH
         room = max(abs(end - start) - 3, behind)
         is_ahead = text_width(label) + 2 > room and ahead > room
-        _draw_arrow(canvas, y, start, end, clip(label, max(room, ahead) - 2), lost=hop.lost, label_ahead=is_ahead)
+        _draw_arrow(canvas, y, start, end, clip(label, max(room, ahead) - 2), stop=stop, label_ahead=is_ahead)
 
 
 def _nodes_with_lanes(nodes: Sequence[str], hops: Sequence[RequestHop]) -> list[str | None]:
@@ -117,7 +120,7 @@ def _hop_label(report: RequestReport, hop: RequestHop) -> str:
     if hop.source is None:
         return describe_request(report.request)
     replies = [other for other in report.path if other.target is None]
-    has_answer = not hop.lost and hop in replies[-1:] and report.operation.completion is not None
+    has_answer = not (hop.lost or hop.held) and hop in replies[-1:] and report.operation.completion is not None
     return _answer(report).text if has_answer else message_label(hop.kind, hop.class_name)
 
 
@@ -129,15 +132,15 @@ def _format_time(time_us: int) -> str:
     return format_ms(time_us) if time_us < SECOND_US else format_seconds(time_us)
 
 
-def _draw_arrow(canvas: Canvas, y: int, start: int, end: int, label: str, *, lost: bool, label_ahead: bool) -> None:
-    """The label is next to the sender or past the arrowhead, never over it."""
+def _draw_arrow(canvas: Canvas, y: int, start: int, end: int, label: str, *, stop: str, label_ahead: bool) -> None:
+    """The label is next to the sender or past the arrowhead, never over it. A `stop` mark replaces the head."""
     palette, label = canvas.palette, f" {label} "
     direction, head = (1, "▸") if end > start else (-1, "◂")
-    if not (length := abs(end - start) - (not lost)):
+    if not (length := abs(end - start) - (not stop)):
         return
-    tip, colour = start + direction * length, palette.fault if lost else palette.you
+    tip, colour = start + direction * length, palette.fault if stop else palette.you
     canvas.put(min(start + direction, tip), y, "─" * length, colour)
-    canvas.put(tip, y, "✕" if lost else head, colour, bold=True)
+    canvas.put(tip, y, stop or head, colour, bold=True)
     if label_ahead:
         canvas.put(end + 1 if direction > 0 else end - text_width(label), y, label, palette.text)
     elif text_width(label) + 2 <= length:

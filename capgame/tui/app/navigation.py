@@ -307,6 +307,7 @@ class Navigator:
         from capgame.tui.week.screens import DayScreen, NightScreen
 
         screen, campaign = self._app.screen_stack[1], self.campaign
+        screen = next((own for own in self._app.screen_stack if isinstance(own, PlaygroundScreen)), screen)
         if self.followed_link is not None and self.followed_link[1] in self._app.screen_stack:
             return ShareLink(code=self.followed_link[0])
         if isinstance(screen, PlaygroundScreen):

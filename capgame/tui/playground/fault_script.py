@@ -11,6 +11,7 @@ from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground import fault_list
 from capgame.playground.fault_list import raw_faults, replace_fault
+from capgame.playground.message_edits import is_ambiguous
 from capgame.render.state import PlannedFault
 from capgame.tui.shift.markers import MARKER_SUGGESTIONS
 from capgame.values.units import SECOND_US, format_clock, format_duration
@@ -56,6 +57,8 @@ def move_fault(text: str, level: Level, index: int, by_us: int) -> tuple[str, in
     """Return the level's text with a fault moved, and the earliest time that this affects."""
     old_us = level.faults[index].at
     at = with_moved_fault(level, index, by_us).faults[index].at
+    while at != old_us and is_ambiguous(level, index, at):
+        at += SECOND_US // 2
     return replace_fault(text, index, {**raw_faults(text)[index], "at": format_duration(at)}), min(old_us, at)
 
 

@@ -179,6 +179,7 @@ class Workshop:
         """Return whether an edited text is a valid level, and tell the player if it isn't."""
         try:
             load_text(text, UNNAMED_LEVEL_ID)
+            follow_causes(self._text, text)
         except BadInput as error:
             self.set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
             return False
@@ -483,6 +484,8 @@ class Workshop:
 
     async def apply_text(self, text: str, at: int | None = None) -> None:
         """Continue with another text. `at` defaults to now or, with traffic, to where the change is visible."""
+        if not self.check_text(text):
+            return
         text = follow_causes(self._text, text)
         unread = (
             self.state.banner if banners.is_plays_removed_banner(self.state.banner) else None
