@@ -245,7 +245,7 @@ def _is_retransmission(hop: RequestHop, earlier: RequestHop) -> bool:
     if hop.source is None or hop.target is None or (hop.carries_request and not earlier.carries_request):
         return False
     same_link = (hop.source, hop.target) == (earlier.source, earlier.target)
-    return same_link and (hop.message, hop.lost) == (earlier.message, earlier.lost)
+    return same_link and (hop.message, hop.lost, hop.held) == (earlier.message, earlier.lost, earlier.held)
 
 
 def walk_message(body: Any) -> Iterator[Any]:

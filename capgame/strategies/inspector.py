@@ -100,6 +100,10 @@ class ReplicaInspector:
         """Return the votes of a candidate, or those that elected a leader."""
         return None
 
+    def repaired_by(self, op: Operation) -> Sequence[str]:
+        """Return the nodes to which the latest read has passed a newer value (read repair)."""
+        return ()
+
     def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
         """Return the node that collects replies for an operation, and those that it has or had when it answered.
 

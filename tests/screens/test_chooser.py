@@ -89,6 +89,7 @@ async def test_a_strategy_opens_in_the_playground_and_escape_returns_to_the_same
         await player.press("p", "enter", "enter", "w", "ctrl+z")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen) and "esc back" in player.text)
         assert (player.shift.config.strategy.id, player.shift.config.level.workload.kind) == ("escrow", "tickets")
+        assert player.app._navigation.current_link.code
         await player.press("escape")
         assert player.text == choice
 

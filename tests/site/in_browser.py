@@ -106,6 +106,7 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
         offline.until(first_title)
         offline.press("c")  # the level that was won is in On Call
         offline.until("★ 3 of")
+        assert console_messages == []  # no security policy violation, and the memory image had every module
         offline.press("b")
         offline.until("x = ")
         offline.press("w")
@@ -114,7 +115,6 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
         offline.press("m", "5", "l")
         offline.until("write 1 → unknown")
     assert [url for url in requested_urls if not url.startswith(address.removesuffix(f"{site.name}/"))] == []
-    assert console_messages == []  # no security policy violation, and the memory image had every module
 
 
 def test_page_uses_the_browser_language(site: Path) -> None:

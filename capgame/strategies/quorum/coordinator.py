@@ -35,13 +35,14 @@ class Coordinator(NodeComponent):
         self.observer = QuorumObserver(node, replica, self.actor)
         self.written: dict[str, VersionSet] = {}  # this incarnation's latest write to each key
         self.begun: dict[int, tuple[KeyVersions, StepResult]] = {}  # updates started here, by identity
+        self.repaired: tuple[str, ...] = ()  # the homes, since the latest read began; for the inspector
         self._unreported_polls: dict[str, ReplicaPoll] = {}  # of acknowledged writes, by key
 
     @on(Read)
     async def read(self, client: str, read: Read) -> Reply:
         """Read from N replicas, wait for R, and reply with their merged versions."""
         node, spec = self.node, self.node.sequential
-        touched = spec.keys(read.f, read.key, None)
+        touched, self.repaired = spec.keys(read.f, read.key, None), ()
         if node.machine.reads == "stale":
             cells = {key: self.replica.shown(key) for key in touched}  # the operator allows local reads
         else:
@@ -63,6 +64,7 @@ class Coordinator(NodeComponent):
             if poll.asked[name] or cell.versions == merged.versions:
                 continue
             repair = ReadRepair(poll.body.key, merged)
+            self.repaired += (name,)
             if name != node.name:
                 node.send(name, repair)
             elif not node.disk.full:  # otherwise a later read repeats the repair

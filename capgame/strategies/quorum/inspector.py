@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence, Set
 from functools import cached_property
 
-from capgame.history.operation import Operation
+from capgame.history.operation import OK, Operation
 from capgame.sim.causality import SentMessage
 from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import Tally
 from capgame.strategies.quorum.conflict import visible_dot, visible_state
+from capgame.strategies.quorum.coordinator import Coordinator
 from capgame.strategies.quorum.handoff import HintedHandoff
 from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, READ_REPAIR, N, R, W
 from capgame.strategies.quorum.messages import (
@@ -24,7 +25,7 @@ from capgame.strategies.quorum.messages import (
 from capgame.strategies.quorum.placement import RingPlacement
 from capgame.strategies.quorum.store import VersionStore
 from capgame.strategies.stored import Hint, Stamped, Stored, actor_node
-from capgame.values.sequential import Feed, Register
+from capgame.values.sequential import READ_OPERATIONS, Feed, Register
 from capgame.values.vector import Dot, covers_dot
 
 
@@ -57,6 +58,12 @@ class QuorumInspector(ReplicaInspector):
         # The knob may have been tuned since the answer.
         needed = len(replied) if exchange.has_succeeded(first) else min(knob.of(cluster.knobs), homes)
         return first.source, Tally(name, tuple(node for node in cluster.copies if node in asked), replied, needed)
+
+    def repaired_by(self, op: Operation) -> Sequence[str]:
+        if op.node is None or op.f not in READ_OPERATIONS or op.completion is not OK:
+            return ()
+        coordinator = self.component(op.node, Coordinator)
+        return sorted(set(coordinator.repaired)) if coordinator else ()
 
     def stores(self, name: str, key: str) -> bool | None:
         placement = getattr(self.cluster.machines[name].node, "placement", None)

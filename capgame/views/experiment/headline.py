@@ -6,12 +6,14 @@ from collections.abc import Mapping
 from itertools import takewhile
 
 from capgame.game.inspection import ask
+from capgame.game.service import Service
 from capgame.history.operation import OK
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose, tr_reason
 from capgame.strategies.knob import FailureMode
 from capgame.values.units import TENTH_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.quorums import last_quorums
+from capgame.views.experiment.remarks import remark_on
 from capgame.views.requests import TRY_KEY, NodeActivity, RequestsView
 from capgame.views.shift.view import Headline, KeySuggestion, PagerKind, ShiftView
 
@@ -26,7 +28,7 @@ def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsV
     outcome = (
         _describe_change(view, activity) if activity.follows_change else _describe_request(activity, requests.nodes)
     )
-    lesson = _question(activity) or _quorum_rule(activity)
+    lesson = _question(activity) or _remark(activity, requests)
     number = f"{taken}/{total}" if taken < total or activity.session.level.story else taken
     tag = tr("playground.heading-moves") if activity.last_move else tr("experiment.step", number=number)
     harms = {node.answer.harm for node in requests.nodes.values() if node.is_recent} - {FailureMode.NONE}
@@ -71,16 +73,21 @@ def _question(activity: Activity) -> str:
     return tr_prose(text) if len(text) <= MAX_QUESTION_LENGTH else ""
 
 
-def _quorum_rule(activity: Activity) -> str:
-    """On a healthy network a read is fresh even without an overlap, which would suggest that none is needed."""
+def _remark(activity: Activity, requests: RequestsView) -> str:
     step, service = activity.last_step, activity.service
-    if activity.follows_change or step is None or step.position not in service.requests.sent:
+    if activity.follows_change or step is None or (sent := service.requests.sent.get(step.position)) is None:
         return ""
+    is_wrong = requests.nodes[sent.request.node].answer.harm is FailureMode.WRONG
+    return remark_on(service, sent) or _quorum_rule(service, is_wrong=is_wrong)
+
+
+def _quorum_rule(service: Service, *, is_wrong: bool) -> str:
+    """On a healthy network a read is fresh even without an overlap, which would suggest that none is needed."""
     if (sizes := last_quorums(service).sizes) is None:
         return ""
     r, w, n = sizes
     if r + w > n:
-        return tr("experiment.must-overlap", r=r, w=w, n=n)
+        return "" if is_wrong else tr("experiment.must-overlap", r=r, w=w, n=n)
     return tr("experiment.may-miss", sign="=" if r + w == n else "<", r=r, w=w, n=n)
 
 
