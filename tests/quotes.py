@@ -110,7 +110,8 @@ class QuotableText(str):
     __slots__ = ()
 
     def __contains__(self, part: Quote | str) -> bool:
-        return bool(re.search(_pattern(part), self))
+        # A leading wildcard changes no result, and makes a failing search of a screen take seconds.
+        return bool(re.search(re.sub("^" + re.escape("(?:(?s:.*?)"), "(?:", _pattern(part)), self))
 
     def startswith(self, part: Quote | str | tuple[Quote | str, ...]) -> bool:
         return any(re.match(_pattern(option), self) for option in (part if isinstance(part, tuple) else [part]))
