@@ -108,7 +108,8 @@ async def test_the_playgrounds_what_if_agrees_with_its_comparison_and_can_be_pla
         await player.press("down", "right")
         ((knob, value),) = screen.what_if.play.knobs
         await player.press("p")
-        await player.until(lambda: getattr(player.app.screen.run_config, "knob_texts", {}).get(knob) == value)
+        await player.until(lambda: f"{knob}={value} ▾" in player.text)
+        assert player.shift.config.knob_texts[knob] == value
         assert player.shift.config.offer.strategy == row.candidate.setting.strategy
 
 

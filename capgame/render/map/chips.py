@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from capgame.i18n import tr, tr_term
 from capgame.levels.sections.display import ScreenDetail
+from capgame.nemesis.kinds import FaultKind
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.cells import name_width
 from capgame.render.copies.drawing import count_spans
@@ -207,7 +208,7 @@ def _status_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: 
     wordings = [tr_term(word), tr_term(_SHORT_STATUS_WORDS.get(word, word))]
     if node.resync and word == _resync_label(node.resync):
         wordings.append(f"{node.resync.percent}%")
-    if word == "clock" and node.clock_known:
+    if word == FaultKind.CLOCK and node.clock_known:
         seconds = round(node.clock_us / SECOND_US, 1 if abs(node.clock_us) >= SECOND_US else 2)
         wordings.insert(0, f"{tr_term(word)} {seconds:+g} s")
     if word == NodeState.SLOW and _operator_flag(node):

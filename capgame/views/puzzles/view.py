@@ -149,20 +149,17 @@ def _placed_fault_view(attempt: PuzzleAttempt, index: int, *, selecting: bool) -
 
 def _explain_fault(fault: Fault) -> str:
     """Explain a fault to a new player. Kinds that the shipped puzzles do not use get the manual's description."""
-    match fault.word, fault.disk_fate or "keep":
-        case FaultKind.CUT, _:
+    match fault.word:
+        case FaultKind.CUT:
             return tr("puzzles.means-one-way") if fault.is_one_way_cut else tr("puzzles.means-cut")
-        case FaultKind.PAUSE, _:
+        case FaultKind.PAUSE:
             return tr("puzzles.means-pause")
-        case FaultKind.CRASH, "keep":
-            return tr("puzzles.means-crash")
-        case FaultKind.CRASH, "lose":
-            return tr("puzzles.means-power-cut")
-        case FaultKind.CRASH, _:
-            return tr("puzzles.means-wipe")
-        case FaultKind.LOSE_SYNC, _:
+        case FaultKind.CRASH:
+            by_fate = {"keep": "puzzles.means-crash", "lose": "puzzles.means-power-cut"}
+            return tr(by_fate.get(fault.disk_fate or "keep", "puzzles.means-wipe"))
+        case FaultKind.LOSE_SYNC:
             return tr("puzzles.means-lying-disk")
-        case kind, _:
+        case kind:
             options = ", ".join(f"{name} {format_option(kind, name, value)}" for name, value in fault.options)
             return punctuate("{}: {}.", fault_clause(fault), options) if options else describe_fault(fault)
 
