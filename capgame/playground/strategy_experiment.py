@@ -50,7 +50,8 @@ def strategy_experiment(offered: RunConfig) -> str:
     ]
     cut = {"at": format_duration(cut_at), "for": format_duration(heal_at - cut_at), "cut": "us | eu"}
     cut |= {"say": tr("experiment.tour-cut"), "say-end": tr("experiment.tour-heal")}
-    texts = {"title": tr("experiment.tour-title"), "story": tr("experiment.tour-story")}
+    source = tr("experiment.tour-paper", strategy=strategy.id, paper=strategy.paper) if strategy.paper else ""
+    texts = {"title": tr("experiment.tour-title"), "story": source or tr("experiment.tour-story")}
     return replace_keys(text, {**texts, "faults": [cut], "requests": requests})
 
 
