@@ -140,10 +140,11 @@ def test_ctrl_c_asks_before_abandoning_a_shift(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_invalid_utf8_and_mode_reports_are_handled_and_modes_are_restored(tmp_path: Path) -> None:
-    terminal = open_shift(tmp_path, *PLAY)
+    terminal = Terminal(tmp_path, *PLAY)
+    assert terminal.shows("The First Cut")
     terminal.type(b"\xff\xe9\x1b[?2048;2$y")
     assert b"\x1b[?1016h" in terminal.read(10, b"\x1b[?1016h")
-    terminal.type(b"\x11")  # ctrl+q: before the clock runs there is nothing to ask
+    terminal.type(b"\x11")  # ctrl+q: before the shift there is nothing to ask
     assert terminal.ended()[0] == 0
 
 
