@@ -48,7 +48,8 @@ def written(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     async def no_desktop(*_: object, **__: object) -> None:
         return None
 
-    monkeypatch.delenv("TMUX", raising=False)
+    for name in ("TMUX", "STY", "TERM"):
+        monkeypatch.delenv(name, raising=False)
     monkeypatch.setattr(clipboard, "_run_pyperclip", no_desktop)
     monkeypatch.setattr("textual.drivers.headless_driver.HeadlessDriver.write", lambda _, data: sequences.append(data))
     return sequences
@@ -210,7 +211,7 @@ async def test_shift_resumes_after_verifying_a_pasted_code(
     async def verified(*_: object) -> CodeView:
         return code_verdict_view(0, result, "")
 
-    monkeypatch.setattr(clipboard, "read_clipboard", fetched)
+    monkeypatch.setattr(clipboard.Clipboard, "read", fetched)
     monkeypatch.setattr(screens, "verify_code", verified)
 
     async with playing(tmp_path) as player:

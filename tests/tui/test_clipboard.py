@@ -2,32 +2,32 @@
 
 from __future__ import annotations
 
-from typing import Any
+import base64
+import re
+from unittest.mock import Mock
 
 import pytest
 
-from capgame.tui.terminal.capabilities import Platform
-from capgame.tui.widgets import clipboard
-from capgame.tui.widgets.clipboard import CopyResult
-
-
-class Terminal:
-    """A fake app with only what the clipboard uses."""
-
-    def __init__(self) -> None:
-        self.copied: list[str] = []
-        self._driver: Any = None
-
-    def copy_to_clipboard(self, text: str) -> None:
-        self.copied.append(text)
+from capgame.tui.widgets.clipboard import Clipboard, CopyResult, terminal_sequences
 
 
 @pytest.mark.parametrize(("size", "sent"), [(56_300, True), (74_994, True), (74_995, False)])
 def test_terminal_copy_is_limited_to_100000_encoded_characters(size: int, sent: bool) -> None:
     """Base64 makes the sequence a third longer than the text."""
-    app: Any = Terminal()
-    assert clipboard._copy_via_terminal(app, "x" * size, {}) is sent
-    assert len(app.copied) == sent
+    assert len(terminal_sequences("x" * size, {})) == sent
+
+
+@pytest.mark.parametrize(
+    "environment", [{"STY": "1.a"}, {"TERM": "screen.xterm-256color"}, {"STY": "1.a", "TMUX": "b", "TERM": "screen"}]
+)
+def test_gnu_screen_gets_pieces_that_fit_its_buffer(environment):
+    text = "title: 网络\n" * 300
+    pieces = [re.fullmatch(r"\x1bP(.{1,700})\x1b\\", piece)[1] for piece in terminal_sequences(text, environment)]
+    assert "".join(pieces) == f"\x1b]52;c;{base64.b64encode(text.encode()).decode()}\a"
+
+
+def test_tmux_inside_gnu_screen_gets_the_whole_sequence():
+    assert terminal_sequences("a", {"STY": "1.a", "TMUX": "b", "TERM": "tmux-256color"})[0] == "\x1b]52;c;YQ==\a"
 
 
 KEEPS = "import pathlib\nkept = pathlib.Path(__file__ + '.txt')\ncopy, paste = kept.write_text, kept.read_text"
@@ -54,8 +54,6 @@ async def test_copy_is_confirmed_only_if_it_was_read_back(tmp_path, monkeypatch,
     monkeypatch.delenv("SSH_CONNECTION", raising=False)
     if over_ssh:
         monkeypatch.setenv("SSH_CONNECTION", "somewhere")
-    app: Any = Terminal()
-    app.platform = Platform()
-    assert await clipboard.copy(app, "x" * size) is result
+    assert await Clipboard(Mock(), has_desktop=True).copy("x" * size) is result
     for message in (result.title, result.message):
         assert ("copied" in message.lower()) is (result is CopyResult.COPIED)

@@ -75,6 +75,19 @@ async def test_unmapped_characters_get_one_notification(tmp_path):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("character", "notice"),
+    [("é", "hold Shift"), ("š", "hold Shift"), ("Ě", "hold Shift"), ("&", "hold Shift"), ("ö", "ö"), ("ł", "ł")],
+)
+async def test_a_latin_layout_is_not_told_to_switch(tmp_path, character, notice):
+    async with playing(tmp_path) as player:
+        await send(player, character)
+        (note,) = player.app._notifications
+        assert notice in note.message
+        assert "Latin" not in note.message
+
+
+@pytest.mark.slow
 async def test_rebinding_to_a_capital_waits_for_the_letter(tmp_path):
     async with playing(tmp_path) as player:
         await player.press("ctrl+o", "end", "enter")

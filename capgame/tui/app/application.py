@@ -7,12 +7,12 @@ from __future__ import annotations
 
 import asyncio
 import os
-import re
 import traceback
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from functools import cached_property
 from importlib import import_module
+from itertools import dropwhile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -68,12 +68,14 @@ from capgame.tui.widgets.appearance import (
     game_themes,
     key_label_overrides,
 )
-from capgame.tui.widgets.game_screen import GameContext, GameScreen
+from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext, GameScreen
+from capgame.tui.widgets.pointer import Pointer
 
 if TYPE_CHECKING:
     from capgame.game.crashes import RunCrash
     from capgame.game.session import Session
     from capgame.tui.engine.projector import Projector
+    from capgame.tui.widgets.clipboard import Clipboard
 
 RUN_CRASH_NOTICE_S = 20
 _COLOUR_COUNTS = {None: 2, "standard": 16, "windows": 16, "256": 256, "truecolor": 1 << 24}
@@ -116,6 +118,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             "paste",
             tr_lazy("keys.paste-a-code"),
             show=False,
+            priority=True,
             tooltip=tr_lazy("keyhelp.paste"),
             id="app.paste",
         ),
@@ -161,6 +164,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.settings = PreferenceStore(progress, self.options, overrides or {})
         self.clock = clock or FrameClock(self.options.map_fps)
         self.input = InputQueue(self, self._deliver_input)
+        self.pointer = Pointer()
         self.failure = CrashRecord()
         self.runs = RunHost(on_guest_died)
         self.analysis = AnalysisWorker(self.platform.worker(), on_run_crash)
@@ -211,9 +215,29 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             await self.input.put(key)
 
     async def _deliver_input(self, event: events.Event) -> None:
-        if isinstance(event, events.Paste) and isinstance(self.focused, Input):
-            event.text = re.sub(r"\A\s*[\r\n]", "", event.text)  # it takes only the first line
+        self.pointer.track(event, self.screen)
+        if isinstance(event, events.Paste):
+            if isinstance(self.focused, Input) and not event.text.isprintable():  # it takes only the first line
+                event.text = "".join(dropwhile(str.isspace, event.text.splitlines(keepends=True)))
+            if not event.text:  # which would replace the selection
+                self.notify(tr("game.no-clipboard-text"), markup=False)
+                return
         await super().on_event(event)
+
+    @cached_property
+    def shared_clipboard(self) -> Clipboard:
+        from capgame.tui.widgets.clipboard import Clipboard
+
+        return Clipboard(self, has_desktop=self.platform.desktop)
+
+    @property
+    def clipboard(self) -> str:
+        return self.shared_clipboard.text
+
+    def copy_to_clipboard(self, text: str) -> None:
+        """Textual's widgets cut and copy through this, even when nothing is selected."""
+        if text:
+            self.shared_clipboard.copy(text)
 
     def simulate_key(self, key: str) -> None:
         self.input.put_first(events.Key(key, None))
@@ -399,20 +423,26 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         from capgame.tui.widgets.clipboard import copy_and_notify
 
         self._means_to_copy = False
-        if text := self.screen.get_selected_text():
+        if text := self.screen.get_selected_text() or self._selected_in_field:
             self.run_worker(copy_and_notify(self, text))
         else:
             self.screen.clear_selection()
             self.notify(tr("terminal.selection-gone"), markup=False)
 
+    @property
+    def _selected_in_field(self) -> str:
+        return self.focused.selected_text if isinstance(self.focused, Input) else ""
+
     def on_text_selected(self) -> None:
         self._means_to_copy |= bool(self.screen.selections)
 
     def action_paste(self) -> None:
-        """Paste from the clipboard, for terminals that pass ctrl+v through."""
-        from capgame.tui.widgets.clipboard import paste
+        """Paste as the terminal would have, had it not passed ctrl+v through. Later keys wait for the text."""
 
-        self.run_worker(paste(self))
+        async def paste() -> None:
+            self.input.put_first(events.Paste(await self.shared_clipboard.read()))
+
+        self.run_worker(paste, group=BLOCKS_INPUT)
 
     async def action_interrupt(self) -> None:
         """Quit. If a shift would be lost, ask first; a second press confirms."""
@@ -428,7 +458,9 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
         """Leave ctrl+c and ctrl+q to a screen that binds them itself; the editor copies with ctrl+c."""
         if action == "copy_selection":
-            return bool(self.screen.selections) or (self._means_to_copy and bool(self.check_action("interrupt", ())))
+            if self.screen.selections or self._selected_in_field:
+                return True
+            return self._means_to_copy and bool(self.check_action("interrupt", ()))
         if action != "interrupt":
             return True
         bindings = Binding.make_bindings(self.screen.BINDINGS)

@@ -48,8 +48,8 @@ class InputQueue:
             self._waiting.append((event, seen))
         self._start()
 
-    def put_first(self, event: events.Key) -> None:
-        """Queue a key that the current event stands for, such as a clicked hint's, ahead of what was typed since."""
+    def put_first(self, event: events.Key | events.Paste) -> None:
+        """Queue what the current event stands for, such as a clicked hint's key, ahead of what was typed since."""
         self._waiting.appendleft((event, type(self._app.screen)))
         self._start()
 

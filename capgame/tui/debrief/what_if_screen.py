@@ -30,7 +30,6 @@ from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.preferences.keys import bind
-from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.tui.widgets.text import Text, heading
@@ -260,7 +259,7 @@ class WhatIfScreen(WidgetScreen):
             self._select_play(event.option_index)
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
-        if event.button and (target := click_target(event.style)):
+        if target := self.game.pointer.dragged_onto(event, "stop"):
             self.handle_click(target, 1)
 
     async def on_mouse_scroll_up(self) -> None:

@@ -229,9 +229,9 @@ class LevelTextArea(TextArea, inherit_bindings=True):
         """Insert the pasted text with normalized line endings."""
         event.stop()
         event.prevent_default()
-        self._insert(
-            event.text.replace("\r\n", "\n").replace("\r", "\n").translate(LINE_BREAK_PLACEHOLDERS), *self.selection
-        )
+        if not self.read_only:
+            text = event.text.replace("\r\n", "\n").replace("\r", "\n")
+            self._insert(text.translate(LINE_BREAK_PLACEHOLDERS), *self.selection)
 
     def _insert(self, text: str, begin: Location, end: Location) -> None:
         result = self.replace(text, begin, end, maintain_selection_offset=False)

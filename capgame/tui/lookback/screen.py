@@ -27,7 +27,6 @@ from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.space_time_screen import SpaceTimeScreen
 from capgame.tui.preferences.keys import BACK_KEY, bind_pair, key_for_label
-from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.shift.view import Headline, ShiftView
@@ -282,8 +281,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
         """Drag the playhead."""
-        target = click_target(event.style)
-        if event.button and target is not None:
+        if target := self.game.pointer.dragged_onto(event, "second"):
             self.handle_click(target, 1)
 
     def on_mouse_scroll_up(self) -> None:

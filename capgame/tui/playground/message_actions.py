@@ -38,7 +38,7 @@ class MessageActions:
         """Note what the mouse button went down on. A message moves on before the button comes up."""
         self._pressed = target
 
-    def click(self, target: ClickTarget) -> bool:
+    def click(self, target: ClickTarget | None) -> bool:
         """Open a message's menu, unless a move is being entered. Return whether the click was used."""
         names = [own[1] for own in (self._pressed, target) if own is not None and own[0] == "message"]
         self._pressed = None

@@ -317,6 +317,10 @@ class PlaygroundScreen(ShiftScreen):
     def on_mouse_down(self, event: events.MouseDown) -> None:
         self._messages.press(click_target(event.style))
 
+    def on_click(self, event: events.Click) -> None:
+        if click_target(event.style) is None:  # a message may have left an empty cell behind
+            self._messages.click(None)
+
     def on_mouse_move(self, event: events.MouseMove) -> None:
         self._map.hover(click_target(event.style))
 

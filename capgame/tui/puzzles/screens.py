@@ -53,7 +53,6 @@ from capgame.tui.playground.survivors import survivors_screen
 from capgame.tui.preferences.keys import bind, bind_pair
 from capgame.tui.puzzles.map import PuzzleMap
 from capgame.tui.shift.markers import (
-    LEFT_BUTTON,
     MARKER_BINDINGS,
     MARKER_KINDS,
     NUDGES_US,
@@ -62,6 +61,7 @@ from capgame.tui.shift.markers import (
 )
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.pointer import LEFT_BUTTON
 from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.widget_screen import WidgetScreen

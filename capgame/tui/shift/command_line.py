@@ -95,12 +95,6 @@ class MoveCommandLine(Input, inherit_bindings=True):
             event.prevent_default()
             self.app.post_message(CodePasted(event.text))
 
-    def action_paste(self) -> None:
-        """Paste from the system clipboard; Input only knows what was copied inside the app."""
-        from capgame.tui.widgets.clipboard import paste  # deferred: keeps the first frame fast
-
-        self.run_worker(paste(self.app))
-
     async def action_submit(self) -> None:
         """Run the line, or verify it if it is a share code."""
         from capgame.records.share_code import contains_code

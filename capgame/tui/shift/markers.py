@@ -11,10 +11,10 @@ from textual.binding import Binding
 
 from capgame.i18n import tr_lazy
 from capgame.render.canvas import ClickTarget
+from capgame.tui.widgets.pointer import LEFT_BUTTON
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import KeySuggestion
 
-LEFT_BUTTON = 1
 MARKER_KINDS = ("planned", "fault", "end")  # of click targets; "end" is the last cell of a fault that can be resized
 NUDGES_US = {"earlier": -SECOND_US, "later": SECOND_US, "much_earlier": -5 * SECOND_US, "much_later": 5 * SECOND_US}
 # While a marker is selected, these keys apply to it, whatever else the screen binds them to.

@@ -16,7 +16,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from contextvars import Context
 from dataclasses import replace
 
-from textual import events
+from textual import events, on
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.message import Message
@@ -331,7 +331,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     async def on_key(self, event: events.Key) -> None:
         """Give the key to the open prompt, if there is one, before the bindings."""
         self.playback.on_any_key()
-        self._drag.release()  # a key may change the markers' indexes
+        await self._cancel_drag()  # a key may change the markers' indexes
         input_state, key = self.move_input.state, self.resolve_key(event.key)
         if key != _RECALL_KEY and self._stop_reading() and key == "escape":
             event.stop().prevent_default()
@@ -580,6 +580,12 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     def on_mouse_up(self) -> None:
         if (index := self._drag.release()) is not None:
             self.run_before_input(self.drag_marker(index, self._drag.by_us, drops=True))
+
+    @on(events.ScreenSuspend)
+    async def _cancel_drag(self) -> None:
+        """Put the marker that is held back at its time."""
+        if (index := self._drag.release()) is not None:
+            await self.drag_marker(index, 0, drops=False)
 
     def _time_under(self, event: events.MouseEvent) -> int:
         return marker_time(self.view.duration, self.size.width, event.screen_x)

@@ -39,6 +39,16 @@ LAYOUTS = {
     "Korean, shifted": ("ㅃㅉㄸㄲㅆㅒㅖ", "QWERTOP"),
     "Chinese and Japanese punctuation": ("。、【】「」『』《》・ー", ".\\[][]{}<>/-"),
 }
+# What the digit keys type without a modifier. These can't act as the digits: `é` is on 2 in France and on 0 in Czechia,
+# where `+`, a key of the game, is on 1.
+DIGIT_ROWS = {
+    "French": "&é\"'(-è_çà",
+    "Belgian": "&é\"'(§è!çà",
+    "Czech": "+ěščřžýáíé",
+    "Slovak": "+ľščťžýáíé",
+    "Lithuanian": "ąčęėįšųū",
+}
+_DIGIT_ROW_CHARACTERS = frozenset("".join(DIGIT_ROWS.values())) - frozenset("+-!")  # the game's keys on some screens
 _US_KEYS = {character: us for pair in LAYOUTS.values() for character, us in zip(*pair, strict=True)}
 
 
@@ -78,6 +88,14 @@ def to_us_key(character: str) -> str:
     return str(unicodedata.decimal(character, character))
 
 
+def shares_key_with_digit(event: events.Key) -> bool:
+    """Return whether some layout has the typed character on a digit's key, also with Caps Lock."""
+    return (event.character or "").lower() in _DIGIT_ROW_CHARACTERS
+
+
 def is_unmapped(event: events.Key) -> bool:
-    """Return whether the event typed a non-ASCII character for which no US key is known."""
-    return event.is_printable and not to_us_key(event.character or "").isascii()
+    """Return whether the event typed a character that no Latin layout has, and for which no US key is known."""
+    character = to_us_key(event.character or "")[:1]
+    if not event.is_printable or character <= "\xff":
+        return False
+    return unicodedata.category(character) != "Sc" and not unicodedata.name(character, "").startswith("LATIN")

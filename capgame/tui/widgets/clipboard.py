@@ -1,23 +1,24 @@
-"""Clipboard access through the terminal (OSC 52) and the desktop (pyperclip).
+"""The one clipboard of all pages and fields, shared with the terminal (OSC 52) and the desktop (pyperclip).
 
 1. OSC 52 reaches the player's machine even over SSH, but is never acknowledged. Text counts as copied only after it has
    been read back from the desktop clipboard, and it is always shown on screen too.
-2. Under tmux the sequence is also sent wrapped, because each form depends on a different tmux option.
+2. Under tmux the sequence is also sent wrapped, because each form depends on a different tmux option. GNU screen gets
+   it in wrapped pieces, because it prints whatever overflows its buffer.
 3. Terminals drop or truncate long sequences, so none is sent above the size that all are known to accept.
-4. pyperclip has no timeout, hangs on stale displays and writes to the terminal, so it runs in a subprocess. Call these
-   functions from a worker so that the screen does not wait for it.
+4. pyperclip has no timeout, hangs on stale displays and writes to the terminal, so it runs in a subprocess. Await it
+   in a worker so that the screen does not wait for it.
 5. In a browser, the desktop clipboard is the server's and is not used.
 """
 
 from __future__ import annotations
 
+import asyncio
 import base64
 import os
 from collections.abc import Mapping
 from enum import Enum, auto
 from typing import TYPE_CHECKING, Any, cast
 
-from textual import events
 from textual.app import App
 
 from capgame.i18n import tr
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
     from capgame.tui.widgets.game_screen import GameContext
 
 OSC52_MAX_CHARS = 100_000  # characters of the whole sequence: 74,994 bytes of text
+GNU_SCREEN_PIECE_CHARS = 200  # well within its buffer, which is 768 bytes in version 4.9
 DESKTOP_TIMEOUT_S = 8.0  # under WSL, pyperclip starts PowerShell
 MAX_PASTE_CHARS = 1_000_000
 NOTIFICATION_S = 15
@@ -56,13 +58,60 @@ class CopyResult(Enum):
         return tr("game.sent") if self is CopyResult.UNCONFIRMED else tr("game.not-sent")
 
 
+class Clipboard:
+    """Holds the text that was last copied in the game, and knows whether the desktop's is newer."""
+
+    def __init__(self, app: App[Any], *, has_desktop: bool) -> None:
+        self.text = ""
+        self._app, self._has_desktop = app, has_desktop
+        self._desktop_after_copy: str | None = None  # older text, if the desktop didn't take ours
+        self._last_copy: asyncio.Task[CopyResult] | None = None
+        self._desktop_lock = asyncio.Lock()  # two quick copies must arrive in their order
+
+    def copy(self, text: str) -> asyncio.Task[CopyResult]:
+        """Copy at once for the game and the terminal. The task copies for the desktop, even if the screen closes."""
+        self.text = text
+        is_sent = self._copy_via_terminal(text)
+        self._last_copy = asyncio.create_task(self._copy_via_desktop(text, is_sent=is_sent))
+        return self._last_copy
+
+    async def read(self) -> str:
+        """Return the desktop's text if it has changed since the game's last copy, and otherwise the game's."""
+        if not self._has_desktop or (self._last_copy and not self._last_copy.done()):
+            return self.text
+        text = await _run_pyperclip(_PASTE_SCRIPT, capture_output=True)
+        if not text or text == self._desktop_after_copy:
+            return self.text
+        self._desktop_after_copy = None
+        return text[:MAX_PASTE_CHARS]
+
+    def _copy_via_terminal(self, text: str) -> bool:
+        environment: Mapping[str, str] = os.environ if self._has_desktop else {}
+        sequences = terminal_sequences(text, environment)
+        if (driver := active_driver(self._app)) is not None:
+            for sequence in sequences:
+                driver.write(sequence)
+        if environment.get("TERM", "").startswith("screen"):  # over SSH, GNU screen may pass for tmux and print it
+            self._app.refresh()
+        return bool(sequences)
+
+    async def _copy_via_desktop(self, text: str, *, is_sent: bool) -> CopyResult:
+        """Have a second process read the text back.
+
+        pyperclip ignores the exit code of xclip, and what it copies through Qt is gone when its process ends.
+        """
+        if self._has_desktop:
+            async with self._desktop_lock:
+                await _run_pyperclip(_COPY_SCRIPT, text)
+                pasted = self._desktop_after_copy = await _run_pyperclip(_PASTE_SCRIPT, capture_output=True)
+            if pasted is not None and pasted.splitlines() == text.splitlines():
+                # Over SSH this may be the remote desktop's clipboard, not the player's.
+                return CopyResult.UNCONFIRMED if "SSH_CONNECTION" in os.environ else CopyResult.COPIED
+        return CopyResult.UNCONFIRMED if is_sent else CopyResult.FAILED
+
+
 async def copy(app: App[Any], text: str) -> CopyResult:
-    """Copy the text to every available clipboard."""
-    sent = _copy_via_terminal(app, text)
-    if _has_desktop(app) and await _copy_via_desktop(text):
-        # Over SSH this may be the remote desktop's clipboard, not the player's.
-        return CopyResult.UNCONFIRMED if "SSH_CONNECTION" in os.environ else CopyResult.COPIED
-    return CopyResult.UNCONFIRMED if sent else CopyResult.FAILED
+    return await asyncio.shield(cast("GameContext", app).shared_clipboard.copy(text))
 
 
 async def copy_and_notify(app: App[Any], text: str) -> None:
@@ -70,50 +119,23 @@ async def copy_and_notify(app: App[Any], text: str) -> None:
     app.notify(text, title=result.title, timeout=NOTIFICATION_S, markup=False)
 
 
-async def paste(app: App[Any]) -> None:
-    """Post the clipboard's text as a paste event."""
-    app.post_message(events.Paste(await read_clipboard(app)))
-
-
-async def read_clipboard(app: App[Any]) -> str:
-    """Return the desktop clipboard's text, or else what was last copied in the app."""
-    text = await _run_pyperclip(_PASTE_SCRIPT, capture_output=True) if _has_desktop(app) else None
-    return text[:MAX_PASTE_CHARS] if text else app.clipboard
-
-
-def _has_desktop(app: App[Any]) -> bool:
-    return cast("GameContext", app).platform.desktop
-
-
-def osc52_sequence(text: str) -> str:
-    """Return the escape sequence that sets the terminal's clipboard."""
-    return f"\x1b]52;c;{base64.b64encode(text.encode()).decode()}\a"
-
-
-def wrap_for_tmux(sequence: str) -> str:
-    """Wrap a sequence so that tmux passes it to the outer terminal."""
-    return "\x1bPtmux;" + sequence.replace("\x1b", "\x1b\x1b") + "\x1b\\"
-
-
-def _copy_via_terminal(app: App[Any], text: str, environment: Mapping[str, str] = os.environ) -> bool:
-    sequence = osc52_sequence(text)
+def terminal_sequences(text: str, environment: Mapping[str, str]) -> list[str]:
+    """Return what sets the terminal's clipboard; nothing if the text is too long."""
+    sequence = f"\x1b]52;c;{base64.b64encode(text.encode(errors='replace')).decode()}\a"
     if len(sequence) > OSC52_MAX_CHARS:
-        return False
-    app.copy_to_clipboard(text)
-    if environment.get("TMUX") and (driver := active_driver(app)) is not None:
-        driver.write(wrap_for_tmux(sequence))
-    return True
+        return []
+    if _is_gnu_screen(environment):
+        starts = range(0, len(sequence), GNU_SCREEN_PIECE_CHARS)
+        return [f"\x1bP{sequence[start : start + GNU_SCREEN_PIECE_CHARS]}\x1b\\" for start in starts]
+    if environment.get("TMUX"):
+        return [sequence, "\x1bPtmux;" + sequence.replace("\x1b", "\x1b\x1b") + "\x1b\\"]
+    return [sequence]
 
 
-async def _copy_via_desktop(text: str) -> bool:
-    """Return whether a second process reads the text back.
-
-    pyperclip ignores the exit code of xclip, and what it copies through Qt is gone when its process ends.
-    """
-    if await _run_pyperclip(_COPY_SCRIPT, text) is None:
-        return False
-    pasted = await _run_pyperclip(_PASTE_SCRIPT, capture_output=True)
-    return pasted is not None and pasted.splitlines() == text.splitlines()
+def _is_gnu_screen(environment: Mapping[str, str]) -> bool:
+    """SSH passes on only `TERM`. A tmux that was started inside GNU screen inherits `STY`."""
+    term = environment.get("TERM", "")
+    return term.startswith("screen.") or (bool(environment.get("STY")) and not term.startswith("tmux"))
 
 
 async def _run_pyperclip(program: str, stdin_data: str = "", *, capture_output: bool = False) -> str | None:

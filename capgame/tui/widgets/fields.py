@@ -199,12 +199,6 @@ class _TextInput(Input, _KeysToScreen, inherit_bindings=False):
     def check_consume_key(self, key: str, character: str | None) -> bool:
         return super().check_consume_key(key, character) and not (self._is_choosing and key == "space")
 
-    def action_paste(self) -> None:
-        """Paste from the system clipboard; `Input` only knows what was copied inside the app."""
-        from capgame.tui.widgets.clipboard import paste
-
-        self.run_worker(paste(self.app))
-
 
 class _ChoiceSelect(Select[str], _KeysToScreen, inherit_bindings=False):
     """Lists the choices, plus the current text if it is not among them."""

@@ -30,12 +30,14 @@ from capgame.tui.preferences.keys import KeyHints, key_for_label, key_label
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.terminal.capabilities import Platform
-from capgame.tui.terminal.keyboard_layouts import is_unmapped
+from capgame.tui.terminal.keyboard_layouts import is_unmapped, shares_key_with_digit
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import click_target
+from capgame.tui.widgets.pointer import Pointer
 
 if TYPE_CHECKING:
     from capgame.tui.engine.projector import Projector
+    from capgame.tui.widgets.clipboard import Clipboard
 
 KEY_NOTICE_S = 4.0
 _LAST_HINTS = ("page.down", "escape", "question_mark", "q")  # binding ids and keys, in the order of their hints
@@ -52,6 +54,10 @@ class GameContext(Protocol):
     runs: RunHost
     keeper: KeeperProcess  # the process that answers queries about other moments of a run
     analysis: AnalysisWorker
+    pointer: Pointer
+
+    @property
+    def shared_clipboard(self) -> Clipboard: ...
 
     @property
     def projector(self) -> Projector: ...
@@ -108,8 +114,10 @@ class GameScreen(Screen[None], inherit_bindings=False):
             await self.app.run_action(bound.binding.action, bound.node)
 
     def explain_unbound(self, event: events.Key) -> None:
-        """Say why nothing happens, if the key is a letter, Escape, or from an unknown layout or input method."""
-        if is_unmapped(event):
+        """Say why nothing happens, if the key is a letter, Escape, or peculiar to a layout or input method."""
+        if shares_key_with_digit(event):
+            self.show_key_notice(tr("terminal.digit-row-key", character=event.character))
+        elif is_unmapped(event):
             self.show_key_notice(tr("terminal.unmapped-key", character=event.character))
         elif _is_letter(event.key):
             self.show_key_notice(tr("terminal.unbound-key", key=event.key))
