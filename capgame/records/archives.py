@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import struct
 import zipfile
 import zlib
 from collections.abc import Iterator, Sequence
@@ -16,6 +17,7 @@ from capgame.records.decoding import ZIP_NAME_ENCODINGS, Decoder
 
 _OFFICE_MARKERS = ("[Content_Types].xml", "mimetype")
 _ENCRYPTED, _UTF8_NAME = 0x1, 0x800  # flag bits
+_UNICODE_PATH_FIELD = 0x7075
 # Python unpacks the other methods without a limit, whatever size the archive states.
 _BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
 _DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, OSError, OverflowError, ValueError)
@@ -69,17 +71,33 @@ def _is_clutter(member: zipfile.ZipInfo) -> bool:
 
 def _decode_paths(infos: Sequence[zipfile.ZipInfo], name: str, decoder: Decoder) -> Iterator[str]:
     """Windows writes names in the machine's code page, without saying which."""
-    paths = [_path(info) for info in infos]
+    paths = [_path(info, decoder) for info in infos]
     undecoded = b"\n".join(path for path in paths if isinstance(path, bytes))
     encoding = decoder.choose_encoding(undecoded, name, ZIP_NAME_ENCODINGS) if undecoded else ""
     return (path.decode(encoding, "replace") if isinstance(path, bytes) else path for path in paths)
 
 
-def _path(info: zipfile.ZipInfo) -> str | bytes:
+def _path(info: zipfile.ZipInfo, decoder: Decoder) -> str | bytes:
     """Return the path, as bytes if its encoding is unknown."""
-    path: str | bytes = info.filename
-    if not info.flag_bits & _UTF8_NAME:
-        with suppress(UnicodeError):
-            path = info.filename.encode("cp437")
-            path = path.decode()  # macOS writes UTF-8 without saying so
-    return path
+    if info.flag_bits & _UTF8_NAME or info.orig_filename.isascii():
+        return info.filename
+    raw = info.orig_filename.partition("\0")[0].encode("cp437")  # on Windows, `filename` has lost each byte 0x5C
+    with suppress(UnicodeError):
+        if declared := _unicode_path(info.extra, raw):
+            return declared
+        path = raw.decode()  # macOS writes UTF-8 without saying so, but some names in GBK are valid UTF-8 too
+        if "utf-8" in decoder.best_fitting(raw, ("utf-8", *ZIP_NAME_ENCODINGS)):
+            return path
+    return raw
+
+
+def _unicode_path(extra: bytes, raw_path: bytes) -> str:
+    """Return the path in Info-ZIP's extra field, or "". Python reads it only from version 3.12 on."""
+    start = struct.pack("<BL", 1, zlib.crc32(raw_path))  # the field's version, and the path that it was written for
+    fields = io.BytesIO(extra)
+    while len(header := fields.read(4)) == 4:
+        kind, size = struct.unpack("<HH", header)
+        content = fields.read(size)
+        if kind == _UNICODE_PATH_FIELD and content.startswith(start):
+            return content.removeprefix(start).decode().partition("\0")[0]
+    return ""

@@ -9,6 +9,7 @@ from itertools import islice
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
+from capgame.records.path_owners import tokenize
 from capgame.runtime.named_files import ZIP_MAGIC, decode_named_file
 
 # The first of each list is the Western one, which is assumed unless another is much more likely.
@@ -26,6 +27,7 @@ class Decoder:
 
     encoding: str = ""
     guesses: dict[str, str] = field(default_factory=dict)
+    known_words: frozenset[str] = frozenset()  # of a class list; the guess is an encoding that finds the most of them
 
     def decode(self, data: bytes, name: str, argument: str) -> str:
         """Raises BadInput, naming `argument`, if the data is not text."""
@@ -36,8 +38,22 @@ class Decoder:
     def choose_encoding(self, data: bytes, name: str, candidates: tuple[str, ...]) -> str:
         if self.encoding:
             return self.encoding
-        self.guesses[name] = _detect(data, candidates)
+        guess, fitting = _detect(data, candidates), self.best_fitting(data, candidates)
+        self.guesses[name] = guess if guess in fitting else fitting[0]
         return self.guesses[name]
+
+    def best_fitting(self, data: bytes, candidates: tuple[str, ...]) -> tuple[str, ...]:
+        """Return the encodings in which the data has the most known words: all of them, if it has none."""
+        if not self.known_words:
+            return candidates
+        sample = b"\n".join(_non_ascii_words(data))
+        counts = {encoding: self._count_known(sample.decode(encoding, "replace")) for encoding in candidates}
+        most = max(counts.values())
+        return tuple(encoding for encoding in candidates if counts[encoding] == most)
+
+    def _count_known(self, text: str) -> int:
+        """A wrong encoding may yield a single character, or cut a word down to its ASCII part, by chance."""
+        return sum(len(word) > 1 and not word.isascii() for word in self.known_words.intersection(tokenize(text)))
 
 
 def has_code_page(data: bytes) -> bool:
@@ -60,6 +76,10 @@ def check_encoding(encoding: str, argument: str) -> str:
     return encoding
 
 
+def _non_ascii_words(data: bytes) -> list[bytes]:
+    return list(dict.fromkeys(match[0] for match in islice(_NON_ASCII_WORD.finditer(data), _SAMPLE_WORDS)))
+
+
 def _detect(data: bytes, candidates: tuple[str, ...]) -> str:
     """Ask chardet about the words that are not ASCII; codes and addresses would drown them.
 
@@ -68,7 +88,7 @@ def _detect(data: bytes, candidates: tuple[str, ...]) -> str:
     """
     import chardet  # slow to import, and not part of the static site
 
-    words = dict.fromkeys(match[0] for match in islice(_NON_ASCII_WORD.finditer(data), _SAMPLE_WORDS))
+    words = _non_ascii_words(data)
     sample, western = b"\n".join(words) + b"\n", candidates[0]
     if sum(byte > 0x7F for byte in sample) < 3:
         return western

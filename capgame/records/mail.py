@@ -5,13 +5,12 @@ The standard parser recurses into nested parts, and takes quadratic time on a lo
 
 from __future__ import annotations
 
+import codecs
 import re
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from email import message_from_string
-from email.errors import HeaderParseError
-from email.header import decode_header, make_header
 from email.message import Message
 from email.policy import Compat32
 from functools import partial
@@ -20,6 +19,15 @@ from typing import Any
 
 from capgame.i18n import tr
 from capgame.records.allowance import CannotRead
+from capgame.records.decoding import has_code_page
+from capgame.records.mail_text import (
+    decode_exactly,
+    decode_leniently,
+    encodings_for,
+    extends_ascii,
+    header_text,
+    join_flowed_lines,
+)
 from capgame.records.senders import split_address, tidy_name
 from capgame.records.share_code import contains_code
 
@@ -32,7 +40,10 @@ HEADER_LENGTHS_MAX = {"from": 1_000, "subject": 8_000, "content": 2_000}  # in c
 
 _MBOX_SEPARATOR = re.compile(r"^From .*\n", re.MULTILINE)
 _ENVELOPE = re.compile(r"From (?:\S+\s*$|\S*@|.{0,200}\d:\d\d.{0,20}\d{4})")  # a sender alone, an address or a date
-_SUPERSETS = {"iso-8859-1": "cp1252", "gb2312": "gb18030"}  # what mail programs mean by these names
+_TRANSFER_ENCODING = re.compile(r'[\s"]*(base64|quoted-printable)\b', re.IGNORECASE)
+_MAIL_TYPES = ("message/rfc822", "message/global")
+_ZIP_SIGNATURE = b"PK\3\4"
+_FILE_SIGNATURES = (_ZIP_SIGNATURE, codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 _SUBJECT_HEADERS = ("subject", "thread-topic")
 _HEADER_BLOCK = re.compile(r"(?:(?:[!-9;-~]*:|[ \t]|From ).*\n)*+")
 _HEADER_NAME = re.compile(r"^(from|to|subject|date|content-type):", re.IGNORECASE | re.MULTILINE)
@@ -108,21 +119,13 @@ def _decode_raw(raw: str, charset: str, guess: Callable[[], str]) -> str:
     """UTF-8 goes first: other text is hardly ever valid in it, and an editor may have saved the mail anew."""
     data = raw.encode(RAW_BYTES)
     for encoding in ("utf-8", charset):
-        with suppress(LookupError, ValueError):
-            if b"cap1".decode(encoding) == "cap1":
-                return _decode_declared(data, encoding)
+        if extends_ascii(encoding) and (text := decode_exactly(data, encoding)) is not None:
+            return text
     return data.decode(guess(), "replace")
 
 
-def _decode_declared(data: bytes, charset: str) -> str:
-    try:
-        return data.decode(_SUPERSETS.get(charset, charset))
-    except UnicodeError:  # cp1252 leaves five bytes undefined
-        return data.decode(charset)
-
-
 def _is_transfer_encoded(part: Message) -> bool:
-    return str(part["content-transfer-encoding"]).strip().lower() in ("base64", "quoted-printable")
+    return part["content-transfer-encoding"] in ("base64", "quoted-printable")
 
 
 def _is_mail(source: str) -> bool:
@@ -151,7 +154,14 @@ class _Part(Message):
     def set_raw(self, name: str, value: str) -> None:
         if next(self._header_numbers) > HEADERS_MAX:
             raise CannotRead(tr("records.too-many-headers", most=HEADERS_MAX))
+        if name.lower() == "content-transfer-encoding" and (known := _TRANSFER_ENCODING.match(value)):
+            value = known[1].lower()  # `get_payload` decodes nothing if a space or a comment is beside it
         super().set_raw(name, value)
+
+    def get_content_type(self) -> str:
+        """Make an encoded mail an attached file. The parser would read it without decoding it."""
+        declared = super().get_content_type()
+        return "application/octet-stream" if declared in _MAIL_TYPES and _is_transfer_encoded(self) else declared
 
     def get_param(self, param: str, failobj: Any = None, header: str = "content-type", unquote: bool = True) -> Any:
         with suppress(TypeError, ValueError):  # the parser fails on some malformed parameters
@@ -173,7 +183,7 @@ def _read_message(message: Message) -> Iterator[Mail]:
     while parts:
         part = parts.pop()
         children = [child for child in part.get_payload() if isinstance(child, Message)] if part.is_multipart() else []
-        if part.get_content_type() == "message/rfc822":
+        if part.get_content_type() in _MAIL_TYPES:
             yield from (mail for child in children for mail in _read_message(child))
         elif part.is_multipart():
             parts += reversed(children)
@@ -185,7 +195,7 @@ def _read_message(message: Message) -> Iterator[Mail]:
             else:
                 attachments.append((file, content))
     name, address = split_address(str(message.get("from", "")))
-    sender, subject = tidy_name(_decode_header(name)) or address, _decode_header(message.get("subject", ""))
+    sender, subject = tidy_name(header_text(name)) or address, header_text(str(message.get("subject", "")))
     # In a pasted mail without an empty line after its headers, `Ada: CODE` and `cap1:...` look like headers too.
     lines = (f"{key}: {value}\n" for key, value in message.items() if key.lower() not in _SUBJECT_HEADERS)
     first_body = "".join([*filter(contains_code, lines), *bodies[:1]])
@@ -193,32 +203,50 @@ def _read_message(message: Message) -> Iterator[Mail]:
 
 
 def _file_name(part: Message) -> str:
-    with suppress(ValueError):  # the name's character set may be malformed
-        return _decode_header(part.get_filename(""))
-    return ""
-
-
-def _decode_header(value: object) -> str:
-    text = " ".join(str(value).split())
-    with suppress(HeaderParseError, LookupError, ValueError):
-        text = str(make_header(decode_header(text)))
-    return " ".join(text.encode(errors="replace").decode().split())  # an encoded word may hold half a surrogate pair
+    name = part.get_param("filename", header="content-disposition") or part.get_param("name") or ""
+    if isinstance(name, tuple):  # RFC 2231
+        charset, _, raw = name
+        name = decode_leniently(raw.encode("raw-unicode-escape"), charset or "")
+    return header_text(name)
 
 
 def _read_content(part: Message) -> str | bytes:
-    """Return the text, or the bytes of a part that names no character set and isn't text."""
+    """Return the text, or the bytes of a file that the part's character set doesn't apply to."""
+    content = _read_encoded(part) if _is_transfer_encoded(part) else _read_plain(part)
+    if isinstance(content, str) and _has_parameter(part, "format", "flowed"):
+        return join_flowed_lines(content, deletes_space=_has_parameter(part, "delsp", "yes"))
+    return content
+
+
+def _read_plain(part: Message) -> str:
     text = str(part.get_payload())
-    if _is_transfer_encoded(part) and isinstance(data := part.get_payload(decode=True), bytes):
-        is_body = part.get_content_maintype() == "text" and not _file_name(part)
-        try:
-            text = _decode_declared(data, part.get_content_charset(""))
-        except (LookupError, ValueError):
-            if not is_body:
-                return data
-            text = data.decode("utf-8", "replace")
-    elif "\x1b" in text:  # ISO 2022 has only seven bits, so the file passed for UTF-8
-        with suppress(LookupError, ValueError):
-            text = text.encode("ascii").decode(part.get_content_charset(""))
-    if part.get_param("format") == "flowed":  # RFC 3676: a space before a line's end continues the line
-        text = re.sub(r"(?<!\n--) \r?\n ?", "" if part.get_param("delsp") == "yes" else " ", text)
+    if "\x1b" in text and text.isascii():  # ISO 2022 has only seven bits, so the file passed for UTF-8
+        return decode_leniently(text.encode(), part.get_content_charset(""))
     return text
+
+
+def _read_encoded(part: Message) -> str | bytes:
+    source, data, charset = str(part.get_payload()), part.get_payload(decode=True), part.get_content_charset("")
+    is_body = part.get_content_maintype() == "text" and not _file_name(part)
+    if _is_already_decoded(part) or not isinstance(data, bytes):
+        return source if is_body else source.encode(errors="replace")
+    if is_body and not data.startswith(_ZIP_SIGNATURE):
+        return decode_leniently(data, charset)
+    if part.get_content_maintype() != "text" and _is_mail(data.decode(RAW_BYTES)):  # it has its own character sets
+        return data
+    # Some programs put their default character set on every file.
+    if data.startswith(_FILE_SIGNATURES) or ("cp1252" in encodings_for(charset) and not has_code_page(data)):
+        return data
+    return decode_exactly(data, charset) or data
+
+
+def _is_already_decoded(part: Message) -> bool:
+    """A program may decode a part and keep its header. Base64 has no colon, which codes and mails have."""
+    source = str(part.get_payload())
+    if part["content-transfer-encoding"] != "base64" or ":" not in source:
+        return False
+    return _is_mail(source) or contains_code(source)
+
+
+def _has_parameter(part: Message, name: str, value: str) -> bool:
+    return str(part.get_param(name)).lower().split()[:1] == [value]

@@ -18,6 +18,7 @@ from capgame.records.path_owners import Tokens, find_path_owners, holds_full_nam
 from capgame.records.recording import NothingSubmitted, Recording, folder_owner, run_identity
 from capgame.records.replay_file import Replay
 from capgame.records.senders import split_address
+from capgame.records.tables import without_number_format
 from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
 
 _FIELD_SEPARATOR = re.compile(r'[,;|<>()\[\]"，（）]')
@@ -49,6 +50,12 @@ class ClassList(NamedTuple):
     headings: tuple[str, ...] = ()
     id_headings: tuple[str, ...] = ()
     notices: tuple[str, ...] = ()  # about the rows that were skipped
+
+    @property
+    def words(self) -> frozenset[str]:
+        """The words of all names and IDs, as `tokenize` gives them."""
+        texts = (text for student in self.students for text in (*student.spellings, *student.ids))
+        return frozenset(word for text in texts for word in tokenize(text))
 
 
 class NotedRun(NamedTuple):
@@ -91,7 +98,7 @@ class Roster:
             for address in student.addresses:
                 self._by_address[address].add(index)
             for identifier in filter(None, student.ids):
-                self._by_id[identifier.casefold()].add(index)
+                self._by_id[_id_key(identifier)].add(index)
         self._by_path = find_path_owners((run.file for run in recordings), arguments, _path_keys(students))
 
     def count_students(self, runs: Iterable[tuple[str, Recording]]) -> Counter[str]:
@@ -160,13 +167,13 @@ class Roster:
         if recording.doubt:
             return set()
         if (cell := cell_under(recording, self._column)) is not None:
-            return self._find_named(split_address(cell)) or set(self._by_id.get(cell.casefold(), ()))
+            return self._find_named(split_address(cell)) or set(self._by_id.get(_id_key(cell), ()))
         return self._find_in_record(recording) or self._find_in_path(recording)
 
     def _find_in_record(self, recording: Recording) -> set[int]:
         """A table's IDs count under the roster's own headings, except for a bare `ID`, which numbers a form's rows."""
         cells = (cell_under(recording, heading) for heading in self._id_headings if _name_key(heading) != "id")
-        identified = (self._by_id.get(cell.casefold(), set()) for cell in cells if cell)
+        identified = (self._by_id.get(_id_key(cell), set()) for cell in cells if cell)
         return self._find_named(list(_identifying_fields(recording)), (min(own) for own in identified if len(own) == 1))
 
     def _find_in_path(self, recording: Recording) -> set[int]:
@@ -265,6 +272,10 @@ def _identifying_fields(recording: Recording) -> Iterator[str]:
     yield from map(folder_owner, recording.file.parents)
 
 
+def _id_key(identifier: str) -> str:
+    return without_number_format(identifier).casefold()
+
+
 def _name_key(name: str) -> str:
     """Ignore case, and the punctuation that file names have in place of spaces."""
-    return " ".join(re.sub(r"[-_.,]", " ", normalize_name(name).replace("’", "'")).split())
+    return " ".join(re.sub(r"[-_.,]", " ", normalize_name(without_number_format(name)).replace("’", "'")).split())

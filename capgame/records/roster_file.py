@@ -12,7 +12,7 @@ from capgame.i18n import tr
 from capgame.records.path_owners import tokenize
 from capgame.records.roster import ClassList, Student, find_heading
 from capgame.records.senders import split_address
-from capgame.records.tables import TITLE_ROWS_MAX, Row, read_rows
+from capgame.records.tables import TITLE_ROWS_MAX, Row, read_rows, without_number_format
 from capgame.values.seed import normalize_name
 
 
@@ -125,7 +125,7 @@ def _count_filled(row: Row) -> int:
 
 def _read_student(row: Row, layout: _Layout, where: str) -> Student | None:
     """Return None for a row with no name, ID or address. A student without a name goes by their first ID."""
-    padded = row.cells + ("",) * (len(layout.headings) - len(row.cells))
+    padded = tuple(map(without_number_format, row.cells)) + ("",) * (len(layout.headings) - len(row.cells))
     split = [split_address(cell) if "@" in cell else (cell, "") for cell in padded]
     addresses = tuple(dict.fromkeys(address for _, address in split if address))
     cells, ids = [text for text, _ in split], tuple(padded[index] for index in layout.ids)

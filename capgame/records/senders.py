@@ -33,6 +33,7 @@ _MESSAGE_HEADER = re.compile(  # a line for `Mia  16:05`, `Mia — Today at 4:05
 _DATED_HEADER = re.compile(rf"(?=\[\d+[./-]){_TIMESTAMP}{_NAME}", re.IGNORECASE)  # `[12/20/2026 4:05 PM] Mia`
 _FORWARDED_HEADER = re.compile(r"^[> \t]{0,20}From:(.{1,200})$", re.MULTILINE)
 _ADDRESS = re.compile(r"(?:mailto:)?([^\s<>()\[\]\",;:@]+@[^\s<>()\[\]\",;:@]+)")
+_QUOTED_NAME = re.compile(r'"((?:[^"\\]|\\.)*+)"|\(((?:[^()\\]|\\.)*+)\)')  # a quoted string, or a comment
 _CODE_LABELS = ("capgame replay", "capgame try", "as a code:")  # all that the game has ever printed before a code
 _TELEGRAM_SENDER = re.compile(r'(?:class="from_name">|"from": ")([^"<]+)')  # by Telegram, as HTML or JSON
 _NAME_PREFIX = re.compile(rf"{_NAME}:(?:\s|$)")  # `Mia: look`
@@ -88,9 +89,17 @@ def split_address(header: str) -> tuple[str, str]:
     """Return the name and the address in a `From:` header. Unlike `parseaddr`, this keeps `Wang, Anna` whole."""
     matches = list(_ADDRESS.finditer(header))
     if not matches:
-        return header.strip(' \t\r\n"'), ""
-    name = header[: matches[-1].start()].strip(" \t\r\n\"'<[(") or header[matches[-1].end() :].strip(" \t\r\n>])(")
-    return name, matches[-1][1].lower()
+        return _unquote(header, '"'), ""
+    before, after = header[: matches[-1].start()].rstrip(" \t\r\n<[("), header[matches[-1].end() :].lstrip(" >]")
+    return _unquote(before, "\"'<[(") or _unquote(after, ">])("), matches[-1][1].lower()
+
+
+def _unquote(name: str, punctuation: str) -> str:
+    """Remove the punctuation around a name and, inside quotes or a comment, the backslashes (RFC 5322, 3.2.1)."""
+    name = name.strip()
+    if "\\" in name and (quoted := _QUOTED_NAME.match(name)):
+        return re.sub(r"\\(.)", r"\1", quoted[1] or quoted[2] or "") + name[quoted.end() :]
+    return name.strip(f" \t\r\n{punctuation}")
 
 
 def looks_like_name(text: str) -> bool:

@@ -12,6 +12,8 @@ TABLE_SUFFIXES = (".csv", ".tsv")
 TITLE_ROWS_MAX = 10  # with the headings
 _SEPARATORS = "\t;|,"  # the comma is last because it is also in `Wang, Anna;anna@example.org`
 _SAMPLE_LENGTH = 50_000
+_WHOLE_NUMBER = re.compile(r"(\d+)[.,]00?")  # three zeros may be thousands
+_SCIENTIFIC_NUMBER = re.compile(r"(\d)[.,](\d+)[eE]\+?(\d\d?)")
 
 
 class Row(NamedTuple):
@@ -29,6 +31,15 @@ def read_rows(text: str) -> list[Row]:
     csv.field_size_limit(max(csv.field_size_limit(), len(text)))  # an open quote makes one cell of the rest
     samples = {separator: _split(text[:_SAMPLE_LENGTH], separator) for separator in _SEPARATORS}
     return _split(text, max(samples, key=lambda separator: _regularity(samples[separator])))
+
+
+def without_number_format(cell: str) -> str:
+    """Return `51001` for `51001.0` or `5.1001E+04`, as spreadsheets save an ID. One that has lost digits stays."""
+    if match := _WHOLE_NUMBER.fullmatch(cell):
+        return match[1]
+    if (match := _SCIENTIFIC_NUMBER.fullmatch(cell)) and len(match[2]) == int(match[3]):
+        return match[1] + match[2]
+    return cell
 
 
 def _split(text: str, separator: str) -> list[Row]:

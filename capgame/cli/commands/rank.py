@@ -6,6 +6,7 @@ import argparse
 import re
 from collections.abc import Container, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 
 from capgame.cli import arguments, week_codes
@@ -83,6 +84,8 @@ def run_rank(options: argparse.Namespace) -> int:
     assignment = _read_assignment(options)
     decoder = Decoder("" if options.encoding is None else check_encoding(options.encoding, "--encoding"))
     class_list = _read_class_list(options, decoder, skip)
+    if class_list:
+        decoder = replace(decoder, known_words=class_list.words)
     recordings = load_class_recordings(options.file_or_dir_or_code, skip, decoder)
     roster = _match_roster(class_list, recordings, options) if class_list else None
     for doubt in dict.fromkeys(run.doubt for run in recordings if run.doubt):
