@@ -17,16 +17,13 @@ import base64
 import os
 from collections.abc import Mapping
 from enum import Enum, auto
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, Protocol, cast
 
 from textual.app import App
 
 from capgame.i18n import tr
 from capgame.tui.compat.common import active_driver
 from capgame.tui.terminal.helper_process import run_python
-
-if TYPE_CHECKING:
-    from capgame.tui.widgets.game_screen import GameContext
 
 OSC52_MAX_CHARS = 100_000  # characters of the whole sequence: 74,994 bytes of text
 GNU_SCREEN_PIECE_CHARS = 200  # well within its buffer, which is 768 bytes in version 4.9
@@ -110,8 +107,13 @@ class Clipboard:
         return CopyResult.UNCONFIRMED if is_sent else CopyResult.FAILED
 
 
+class ClipboardOwner(Protocol):
+    @property
+    def shared_clipboard(self) -> Clipboard: ...
+
+
 async def copy(app: App[Any], text: str) -> CopyResult:
-    return await asyncio.shield(cast("GameContext", app).shared_clipboard.copy(text))
+    return await asyncio.shield(cast("ClipboardOwner", app).shared_clipboard.copy(text))
 
 
 async def copy_and_notify(app: App[Any], text: str) -> None:

@@ -37,7 +37,6 @@ from capgame.tui.widgets.pointer import Pointer
 
 if TYPE_CHECKING:
     from capgame.tui.engine.projector import Projector
-    from capgame.tui.widgets.clipboard import Clipboard
 
 KEY_NOTICE_S = 4.0
 _LAST_HINTS = ("page.down", "escape", "question_mark", "q")  # binding ids and keys, in the order of their hints
@@ -55,9 +54,6 @@ class GameContext(Protocol):
     keeper: KeeperProcess  # the process that answers queries about other moments of a run
     analysis: AnalysisWorker
     pointer: Pointer
-
-    @property
-    def shared_clipboard(self) -> Clipboard: ...
 
     @property
     def projector(self) -> Projector: ...
