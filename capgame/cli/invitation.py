@@ -2,24 +2,39 @@
 
 from __future__ import annotations
 
-import shlex
+import os
 from collections.abc import Sequence
 
-from capgame.cli.recordings import STDIN, names_a_file
+from capgame.cli.recordings import STDIN
 from capgame.i18n import tr
 from capgame.records.recording import Recording
+from capgame.records.share_code import clean_code
 from capgame.render.text import pad, text_width, to_printable
+from capgame.runtime import shell
 from capgame.runtime.user_files import load_arguments
 from capgame.views.rival import describe_target
 
 
-def print_invitation(recording: Recording, outcome: str, words: Sequence[str], *, is_week: bool = False) -> None:
-    """`words` named the recording. A code is not repeated, so that this output can be pasted as one run."""
-    is_file = len(words) == 1 and words[0] != STDIN and names_a_file(words[0])
-    source = shlex.join([words[0] if is_file else "CODE", *load_arguments()])
+def recording_arguments(recording: Recording, words: Sequence[str], code: str = "") -> str:
+    """Return the quoted arguments with which another command opens the recording that `words` named.
+
+    A pipe can't be read again, so a replay that came through one is named by its `code`, if it has one.
+    """
+    code = clean_code(recording.code) or code
+    source = [code] if code and not all(map(_can_be_read_again, words)) else words
+    return shell.join([*map(shell.as_operand, source), *load_arguments()])
+
+
+def print_invitation(recording: Recording, outcome: str, arguments: str, *, is_week: bool = False) -> None:
+    """`records/text_search.py` knows these labels, so that a copy of this output counts as one run."""
     commands = {tr("rival.take-on"): "try"}
     commands |= {tr("rival.read"): "report"} if is_week else {tr("rival.watch"): "replay --look"}
     width = max(map(text_width, commands))
     print(to_printable(describe_target(outcome, recording.player)))
     for label, command in commands.items():
-        print(to_printable(f"  {pad(label, width)}  capgame {command} {source}"))
+        print(to_printable(f"  {pad(label, width)}  capgame {command} {arguments}"))
+
+
+def _can_be_read_again(word: str) -> bool:
+    is_stream = word == STDIN or word.startswith(("/dev/stdin", "/dev/fd/"))
+    return not is_stream and (os.path.isfile(word) or os.path.isdir(word))  # noqa: PTH112, PTH113 (these take any name)

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from capgame import week as weeks
 from capgame.cli.arguments import EXIT_INTERRUPTED
 from capgame.cli.class_ranking import RankedRow, RankingLayout, show_class_ranking, table_page
-from capgame.cli.invitation import print_invitation
+from capgame.cli.invitation import print_invitation, recording_arguments
 from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import allow_partial_results, make_pool
@@ -93,7 +93,8 @@ def _print_week(recording: Recording, replayed: ReplayedWeek, options: argparse.
     print(tr("cli.week-verified" if replayed.is_verified else "cli.week-rescored", name=name, record=outcome))
     print(*(line.lstrip("#") for line in weeks.share_lines(replayed.week, record)[1:]), sep="\n", flush=True)
     if invites:
-        print_invitation(recording, tr("week.served", score=f"{record.score:,}"), options.file_or_code, is_week=True)
+        arguments = recording_arguments(recording, options.file_or_code)
+        print_invitation(recording, tr("week.served", score=f"{record.score:,}"), arguments, is_week=True)
 
 
 def _replay_as_json(recording: Recording, replayed: ReplayedWeek) -> dict[str, Any]:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import os
+from base64 import b64encode
 from collections.abc import Sequence
 from dataclasses import replace
+from pathlib import PurePath
 
 from capgame.game.headless import HeadlessRun, RunChoices, plan_knob_values
 from capgame.game.results.schema import RunResult
@@ -20,6 +23,14 @@ def rerun_command(result: RunResult, level: Level, level_arguments: Sequence[str
     knobs, moves = tuple(plan_knob_values(result, level).items()), tuple(move.line for move in result.moves)
     command = rerun_command_for_choices(RunChoices(result.offer, result.seed, knobs, moves), level, level_arguments)
     return command if result.stopped_us is None else f"{command} --until {format_duration(result.stopped_us)}"
+
+
+def self_contained_command(result: RunResult, level: Level) -> str:
+    """Like `rerun_command`, but a level without a file, such as a shared one, is piped into the command."""
+    if level.shipped or os.path.isfile(level.path):  # noqa: PTH113 (this one takes any name)
+        return rerun_command(result, level)
+    encoded = b64encode(level.source.encode()).decode()  # so that no shell can take its author's text for commands
+    return f"echo {encoded} | base64 -d | {rerun_command(result, level, ['-', *load_arguments_for(level)])}"
 
 
 def rerun_command_for_choices(choices: RunChoices, level: Level, level_arguments: Sequence[str] = ()) -> str:
@@ -60,8 +71,15 @@ def load_arguments_for(level: Level) -> list[str]:
     return [word for file in files if file for word in ("--load", file)]
 
 
+def command_for_recipient(command: str, source: str, level: Level) -> str:
+    """Return a command that opens a code, link or file elsewhere. It omits the sender's folders, which are private."""
+    loads = shell.join(PurePath(word).name for word in load_arguments_for(level))
+    is_link = source.startswith(("http://", "https://"))  # a chat would take a quote for part of it
+    return f"capgame {command} {source if is_link else shell.quote(shell.as_operand(source))} {loads}".rstrip()
+
+
 def _level_argument(level: Level) -> str:
     """Return the LEVEL argument for a command; `-` for a level that was read from standard input."""
     if level.shipped or not level.path:
         return pinned_name(level)
-    return "-" if level.path == "stdin" else level.path
+    return "-" if level.path == "stdin" else shell.as_operand(level.path)

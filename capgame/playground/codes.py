@@ -18,22 +18,21 @@ from capgame.moves.parser import parse_immediate_move
 from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.playground.settings import StrategySetting, make_setting
 from capgame.playground.state import PlaygroundState
-from capgame.records.code_body import ByteReader, MalformedCode, StringTable, encode_varint
+from capgame.records.code_body import ByteReader, MalformedCode, StringTable, deflate, encode_varint, inflate
 from capgame.records.replay_file import MOVES_MAX
 from capgame.records.share_code import (
     CONTENT_BYTES_MAX,
     PLAYGROUND_CODE_FORMAT,
     PLAYGROUND_FLAG,
     decode_frame,
-    deflate,
     encode_frame,
-    inflate,
 )
 from capgame.records.verification import load_embedded_level
 from capgame.strategies import STRATEGIES
 from capgame.values.units import TENTH_US
 
 PINS_MAX = 100
+PIN_NAMES_MAX = 50_000  # characters in all, since the comparison shows each in full
 # Part of the format: any change to it makes earlier codes unreadable.
 _ZLIB_DICTIONARY = b"""\
 story: teaches: majority: primary-backup: {primary: n1, crdt: {} causal: escrow: chain: model: linearizable
@@ -110,14 +109,13 @@ def _read_content(content: bytes) -> PlaygroundState:
         raise MalformedCode
     body = ByteReader(inflate(content[1:], _ZLIB_DICTIONARY))
     at, moves = 0, []
-    for _ in range(body.number(MOVES_MAX)):
+    for _ in body.items(MOVES_MAX):
         at += body.number()
         moves.append((at, parse_immediate_move(body.text())))
     at += body.number()
-    pins = tuple(
-        StrategySetting(body.text(), tuple((body.text(), body.text()) for _ in range(body.number())))
-        for _ in range(body.number(PINS_MAX))
-    )
+    pins = tuple(StrategySetting(body.text(), tuple(body.knobs().items())) for _ in body.items(PINS_MAX))
+    if sum(len(pin.name) for pin in pins) > PIN_NAMES_MAX:
+        raise MalformedCode
     return PlaygroundState(body.remaining_text(), tuple(moves), at, pins)
 
 

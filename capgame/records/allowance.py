@@ -14,6 +14,9 @@ UNPACKED_BYTES_MAX = 256_000_000
 # Keeps the work in proportion to the submitted file's size. Ordinary text packs to a third or a tenth.
 RATIO_MAX = 30
 DENSE_BYTES_MAX = 4_000_000  # unpacked beyond that ratio
+# Sizes of decoded codes, as `ByteReader` counts them. A hundred characters of a code can stand for 10,000 moves.
+ORDINARY_CODE_SIZE = 20_000
+LARGE_CODES_SIZE_MAX = 50_000_000  # beyond the ordinary size, in all codes together
 
 
 class CannotRead(Exception):
@@ -28,6 +31,7 @@ class Allowance:
     runs: int = RUNS_MAX
     size_bytes: int = UNPACKED_BYTES_MAX
     dense_bytes: int = DENSE_BYTES_MAX
+    large_codes_size: int = LARGE_CODES_SIZE_MAX
 
     def take_files(self, count: int) -> None:
         if count > self.files:
@@ -38,6 +42,13 @@ class Allowance:
         if count > max(self.runs, ORDINARY_RUNS):
             raise CannotRead(tr("records.too-many-runs", most=RUNS_MAX))
         self.runs -= count
+
+    def take_decoded(self, size: int, code_size: int) -> None:
+        """`code_size` is that of the code so far, with this part. An ordinary code is free."""
+        extra = max(0, min(size, code_size - ORDINARY_CODE_SIZE))
+        if extra > self.large_codes_size:
+            raise CannotRead(tr("records.too-many-large-codes"))
+        self.large_codes_size -= extra
 
     def take_unpacked(self, size_bytes: int) -> None:
         if size_bytes > self.size_bytes:

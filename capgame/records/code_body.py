@@ -9,10 +9,13 @@
    the rest. The level's text is included only if it is not shipped; an attack on a shipped puzzle has the short form
    from `puzzles/defence.py`.
 4. The bytes are untrusted. Anything that does not fit this format raises `MalformedCode`.
+5. Compression and repeats make a short code stand for a lot, so `ByteReader` limits every count and length, and the
+   size of all that it has read.
 """
 
 from __future__ import annotations
 
+import zlib
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
@@ -20,7 +23,9 @@ from capgame.errors import BadInput
 from capgame.game.headless import plan_knob_values
 from capgame.game.results.schema import MoveResult, RunResult
 from capgame.levels.level import Level
+from capgame.levels.yaml.tree import FILE_BYTES_MAX as LEVEL_BYTES_MAX
 from capgame.moves.parser import parse_timed_move
+from capgame.records.allowance import Allowance
 from capgame.records.replay_file import MOVES_MAX, Replay, check_replay_value
 from capgame.values.units import format_duration
 
@@ -30,6 +35,13 @@ STAR_VALUES = 4  # 0 to 3
 HASH_BYTES = 8
 NUMBER_BYTES_MAX = 9
 NUMBER_MAX = 1 << 62
+KNOBS_MAX = 1_000
+STRING_BYTES_MAX = 10_000
+BODY_BYTES_MAX = LEVEL_BYTES_MAX + 60_000
+ITEM_SIZE = 200  # about the bytes that a move or a knob takes in memory, besides its text
+DECODED_SIZE_MAX = 4_000_000  # fits the largest level with `MOVES_MAX` moves of 100 characters
+
+_RAW_DEFLATE = -15  # deflate without zlib's own header and checksum
 
 
 class MalformedCode(Exception):
@@ -77,6 +89,23 @@ def encode_varint(value: int) -> bytes:
     return bytes([*groups, value])
 
 
+def deflate(body: bytes, dictionary: bytes = b"") -> bytes:
+    compressor = zlib.compressobj(9, zlib.DEFLATED, _RAW_DEFLATE, zdict=dictionary)
+    return compressor.compress(body) + compressor.flush()
+
+
+def inflate(payload: bytes, dictionary: bytes = b"", most: int = BODY_BYTES_MAX) -> bytes:
+    """Raises MalformedCode, also if the result would have more than `most` bytes."""
+    decompressor = zlib.decompressobj(_RAW_DEFLATE, zdict=dictionary)
+    try:
+        body = decompressor.decompress(payload, most)
+    except zlib.error:
+        raise MalformedCode from None
+    if not decompressor.eof or decompressor.unused_data:
+        raise MalformedCode
+    return body
+
+
 class StringTable:
     """Encodes strings, replacing repeats by their index."""
 
@@ -94,11 +123,16 @@ class StringTable:
 
 @dataclass(slots=True)
 class ByteReader:
-    """Reads values from bytes in sequence. Every method raises MalformedCode if the data does not fit."""
+    """Reads values from bytes in sequence. Every method raises MalformedCode if the data does not fit.
+
+    The codes of one file share an `allowance`, which raises CannotRead when it is used up.
+    """
 
     data: bytes
     at: int = 0
     texts: list[str] = field(default_factory=list)
+    allowance: Allowance = field(default_factory=Allowance)
+    decoded_size: int = 0
 
     def take(self, count: int) -> bytes:
         if count > len(self.data) - self.at:
@@ -116,13 +150,26 @@ class ByteReader:
                 return value
         raise MalformedCode
 
+    def items(self, most: int) -> range:
+        """Read the length of a list, and return its indexes."""
+        count = self.number(most)
+        self._grow(count * ITEM_SIZE)
+        return range(count)
+
+    def knobs(self) -> dict[str, str]:
+        return {self.text(): self.text() for _ in self.items(KNOBS_MAX)}
+
     def text(self) -> str:
         """Read a new string or a reference to an earlier one."""
         length_or_index, is_repeat = divmod(self.number(), 2)
         if is_repeat:
             if length_or_index >= len(self.texts):
                 raise MalformedCode
+            self._grow(len(self.texts[length_or_index]))
             return self.texts[length_or_index]
+        if length_or_index > STRING_BYTES_MAX:
+            raise MalformedCode
+        self._grow(length_or_index)
         text = _decode_utf8(self.take(length_or_index))
         if not text.isprintable():
             raise MalformedCode
@@ -130,13 +177,21 @@ class ByteReader:
         return text
 
     def remaining_text(self) -> str:
-        return _decode_utf8(self.take(len(self.data) - self.at))
+        length = len(self.data) - self.at
+        self._grow(length)
+        return _decode_utf8(self.take(length))
+
+    def _grow(self, size: int) -> None:
+        self.decoded_size += size
+        if self.decoded_size > DECODED_SIZE_MAX:
+            raise MalformedCode
+        self.allowance.take_decoded(size, self.decoded_size)
 
 
-def read_body(data: bytes, name: str) -> Replay:
-    """Decode a run. `name` stands for it in messages. Raises MalformedCode, or BadInput for an invalid value."""
+def read_body(data: bytes, name: str, allowance: Allowance | None = None) -> Replay:
+    """Decode a run. `name` stands for it in messages. Raises like `ByteReader`, or BadInput for an invalid value."""
     try:
-        return _read_replay(ByteReader(data), name)
+        return _read_replay(ByteReader(data, allowance=allowance or Allowance()), name)
     except BadInput as error:
         raise BadInput(*(replace(problem, where=name) for problem in error.problems)) from None
 
@@ -145,8 +200,7 @@ def _read_replay(body: ByteReader, name: str) -> Replay:
     level, level_hash, offer, seed = body.text(), body.take(HASH_BYTES).hex(), body.text(), body.text()
     check_replay_value("level", level)
     check_replay_value("seed", seed)
-    knobs = {body.text(): body.text() for _ in range(body.number(MOVES_MAX))}
-    moves, stop = _read_moves(body), body.number()
+    knobs, moves, stop = body.knobs(), _read_moves(body), body.number()
     went_back, claims = _read_claims(body)
     return Replay(
         name=name,
@@ -167,7 +221,7 @@ def _read_replay(body: ByteReader, name: str) -> Replay:
 
 def _read_moves(body: ByteReader) -> tuple[str, ...]:
     at, moves = 0, []
-    for _ in range(body.number(MOVES_MAX)):
+    for _ in body.items(MOVES_MAX):
         at += body.number()
         moves.append(parse_timed_move(f"{format_duration(at)} {body.text()}").line)
     return tuple(moves)

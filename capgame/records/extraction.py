@@ -160,7 +160,7 @@ class _Reader:
         if len(text) > BYTES_MAX:
             return [Recording(name, Unreadable(Problem("replay", name, tr("errors.a-file-within", most=BYTES_MAX))))]
         self.allowance.take_runs(len(_RUN_START.findall(text)))
-        return search_text(text, name, lines=lines)
+        return search_text(text, name, self.allowance, lines=lines)
 
     def _read_archive(self, data: bytes, name: str) -> list[Submission]:
         from capgame.records.archives import list_archive

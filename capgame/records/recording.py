@@ -46,6 +46,7 @@ class Recording:
     ids: tuple[str, ...] = ()  # that student's, by the roster's columns
     top_rows: tuple[tuple[str, ...], ...] = ()  # of its table, above the first run; one may have the headings
     doubt: str = ""  # why its place in a table doesn't show whose it is
+    replay_text: str = ""  # without any quoting; empty for a code
 
     @property
     def who(self) -> str:

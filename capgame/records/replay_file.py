@@ -234,7 +234,7 @@ class _ReplayParser:
                 tr("records.newer-form", version=version[:9], format=REPLAY_FORMAT, newer=NEWER_VERSION_ADVICE),
                 of=self.name,
             )
-        if not rules.isdigit():
+        if not rules.isdecimal():
             advice = tr("records.rules-advice", rules=RULES_VERSION)
             raise BadInput(Problem("rules", rules, tr("records.a-rules-version"), advice, f"{self.name}:{first + 1}"))
         self.rules = check_rules_version(int(rules[:9]), self.name)

@@ -29,9 +29,16 @@ from capgame.errors import BadInput, Problem, Undecided
 from capgame.game.results.schema import RULES_VERSION, RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.yaml.tree import FILE_BYTES_MAX as LEVEL_BYTES_MAX
-from capgame.records.code_body import ByteReader, MalformedCode, encode_varint, read_body, write_body
-from capgame.records.replay_file import NEWER_VERSION_ADVICE, Replay, check_rules_version, is_replay, parse_replay
+from capgame.records.allowance import Allowance, CannotRead
+from capgame.records.code_body import ByteReader, MalformedCode, deflate, encode_varint, inflate, read_body, write_body
+from capgame.records.replay_file import (
+    NEWER_VERSION_ADVICE,
+    Replay,
+    check_rules_version,
+    find_replays,
+    is_replay,
+    parse_replay,
+)
 from capgame.values.seed import LOOKALIKE_CHARACTERS, SEED_ALPHABET
 
 RUN_CODE_FORMAT, PLAYGROUND_CODE_FORMAT, WEEK_CODE_FORMAT = "1", "3", "7"
@@ -60,7 +67,6 @@ _TO_CROCKFORD, _TO_BASE32HEX = str.maketrans(_BASE32HEX, SEED_ALPHABET), str.mak
 _PLAIN, _DEFLATED = b"\0", b"\1"
 # A week's content is one final deflate block, so it never starts with one of these.
 _FORMAT_BY_FLAG = {_PLAIN: RUN_CODE_FORMAT, _DEFLATED: RUN_CODE_FORMAT, PLAYGROUND_FLAG: PLAYGROUND_CODE_FORMAT}
-_RAW_DEFLATE = -15  # deflate without zlib's own header and checksum
 _CHECKSUM_BYTES = 4
 
 
@@ -81,6 +87,14 @@ def encode_run(result: RunResult, level: Level, went_back: bool | None = None) -
     return encode_frame(content, result.rules)
 
 
+def encode_run_if_it_fits(result: RunResult, level: Level, went_back: bool | None = None) -> str:
+    """Return a run's share code, or "" if its embedded level is too large."""
+    try:
+        return encode_run(result, level, went_back)
+    except BadInput:
+        return ""
+
+
 def encode_frame(content: bytes, rules: int, form: str = RUN_CODE_FORMAT) -> str:
     """Wrap any content as a code. `form` is the number in its prefix, such as `WEEK_CODE_FORMAT`."""
     frame = encode_varint(rules) + encode_varint(len(content)) + content
@@ -93,6 +107,16 @@ def decode_frame(text: str, name: str, form: str = RUN_CODE_FORMAT) -> tuple[int
     return check_rules_version(rules, name), content
 
 
+def clean_code(text: str) -> str:
+    """Return the first code in a text as one word, without any wrapping or quoting; "" if it is missing or damaged."""
+    form = code_format(text)
+    try:
+        rules, content = decode_frame(text, "", form)
+    except (BadInput, Undecided):
+        return ""
+    return encode_frame(content, rules, form)
+
+
 def contains_code(text: str) -> bool:
     """Return whether a text contains a code. One that has its prefix may still be incomplete."""
     return _CODE_HINT.search(text) is not None and bool(code_format(text))
@@ -103,18 +127,26 @@ def code_format(text: str) -> str:
     return next((start.form for start in _find_starts(text)), "")
 
 
+def replay_comes_first(text: str) -> bool:
+    """Return whether a text has a replay before any code. Such a replay's level may itself mention codes."""
+    replay = next(find_replays(text.replace("\r", "\n")), None)  # terminals paste line ends as CR
+    return replay is not None and not contains_code(text[: replay[0]])
+
+
 def is_playground_code(text: str) -> bool:
     return code_format(text) == PLAYGROUND_CODE_FORMAT
 
 
-def decode_run(text: str, name: str = "code") -> Replay:
-    """Decode the first code in a text. `name` stands for it in messages.
+def decode_run(text: str, name: str = "code", allowance: Allowance | None = None) -> Replay:
+    """Decode the first code in a text. `name` stands for it in messages, and `allowance` is that of its file.
 
     Raises BadInput for an invalid code, or Undecided if a newer capgame wrote it.
     """
     rules, content = decode_frame(text, name)
     try:
-        return replace(read_body(_decompress(content), name), rules=rules)
+        return replace(read_body(_decompress(content), name, allowance), rules=rules)
+    except CannotRead as error:
+        raise BadInput(Problem(name, "", str(error), missing=True)) from None
     except MalformedCode:
         advice = tr("records.only-capgame")
         raise BadInput(Problem(name, "", tr("records.of-a-run"), advice)) from None
@@ -129,23 +161,6 @@ def find_codes(text: str) -> list[tuple[int, str]]:
 def read_replay_or_code(text: str, name: str) -> Replay:
     """Parse a text as a replay file or a share code. Raises like `decode_run` and `parse_replay`."""
     return decode_run(text, name) if contains_code(text) and not is_replay(text) else parse_replay(text, name)
-
-
-def deflate(body: bytes, dictionary: bytes = b"") -> bytes:
-    compressor = zlib.compressobj(9, zlib.DEFLATED, _RAW_DEFLATE, zdict=dictionary)
-    return compressor.compress(body) + compressor.flush()
-
-
-def inflate(payload: bytes, dictionary: bytes = b"") -> bytes:
-    """Raises MalformedCode, also for a decompression bomb."""
-    decompressor = zlib.decompressobj(_RAW_DEFLATE, zdict=dictionary)
-    try:
-        body = decompressor.decompress(payload, LEVEL_BYTES_MAX + CONTENT_BYTES_MAX)
-    except zlib.error:
-        raise MalformedCode from None
-    if not decompressor.eof or decompressor.unused_data:
-        raise MalformedCode
-    return body
 
 
 def _find_starts(text: str) -> Iterator[_CodeStart]:

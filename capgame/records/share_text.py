@@ -21,6 +21,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from capgame.errors import NotVerified, sanitize
+from capgame.game.rerun import command_for_recipient
 from capgame.game.results.schema import RunResult, budget_burn_series
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr, tr_lazy
@@ -73,11 +74,11 @@ def format_share_text(
     code = ShareLink(code).at(site) if site else code
     game = homepage_lines("" if site else home)
     if level.is_attack and not result.moves:
-        return "\n".join([_format_attack_challenge(level), f"capgame try {code}", *game])
+        return "\n".join([_format_attack_challenge(level), command_for_recipient("try", code, level), *game])
     lines = [
         f"#capgame {level.id}, night {result.seed.strip()}: {ending} of 1000",
         f"#uptime {unserved} {uptime.points} #correctness {wrong} {truth.points}",
-        f"capgame replay {code}",
+        command_for_recipient("replay", code, level),
         *([] if went_back else _best_known_lines(result.score, best_known)),
         *game,
     ]

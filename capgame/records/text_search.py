@@ -6,11 +6,13 @@ import re
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import cache
 from itertools import groupby, takewhile
 from typing import NamedTuple
 
 from capgame.errors import CapgameError
-from capgame.i18n import tr
+from capgame.i18n import languages, tr, using_language
+from capgame.records.allowance import Allowance
 from capgame.records.documents import Passage, is_markup, read_json, read_markup
 from capgame.records.links import strip_trailing_url
 from capgame.records.recording import Recording
@@ -24,14 +26,16 @@ from capgame.records.senders import (
     looks_like_name,
     tidy_name,
 )
-from capgame.records.share_code import decode_run, find_codes
+from capgame.records.share_code import clean_code, decode_run, find_codes
 from capgame.records.share_text import add_header_claims
 from capgame.records.tables import TABLE_SUFFIXES, TITLE_ROWS_MAX, Row, read_rows
 
 # These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
 _REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
+_REPORT_DATA = re.compile(f"({re.escape(_REPORT_MARKERS[0])})[A-Za-z0-9+/=]+(?=</script>)")
 _TABLE_LINES_MAX, _CELLS_MAX = 200_000, 100
 _JSON_KEY = re.compile(r'"(\w{1,40})": ?"[^"\n]{0,200}\Z')  # in JSON that could not be parsed
+_LABELLED_COMMAND = re.compile(r"(.+)capgame (?:try|report|replay --look) ")
 _OPENING_FENCE = re.compile(r"```\w{0,20}\s*\Z")
 
 
@@ -55,8 +59,9 @@ class _Context(NamedTuple):
     doubt: str = ""
 
 
-def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Recording]:
+def search_text(text: str, name: str, allowance: Allowance, *, lines: Sequence[int] = ()) -> list[Recording]:
     """Return the recordings in a text. Several get their line numbers; `lines` are those in an enclosing file."""
+    text = _REPORT_DATA.sub(r"\1", text)  # base64 has thousands of words that start like a code
     passages = read_json(text)
     is_page = passages is None and is_markup(text, name)
     if is_page:
@@ -85,7 +90,7 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
             place = next(names)
             if passage.is_repeat:
                 continue
-            replay = _read_match(match, place if match.is_code or passages else name)
+            replay = _read_match(match, place if match.is_code or passages else name, allowance)
             code = match.content if match.is_code else ""
             fields = passage.fields or cells or (sender or guess,)
             label = sender if author else label
@@ -100,6 +105,7 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
                     fields=fields,
                     top_rows=top_rows,
                     doubt=doubt,
+                    replay_text="" if match.is_code else match.content,
                 )
             )
     return recordings
@@ -116,7 +122,7 @@ def is_report(text: str) -> bool:
 
 def read_replay(text: str, name: str) -> Recording:
     """Return a text that should be a replay file as a recording, with the error if it is not."""
-    return Recording(name, _read_match(_Match(1, text, False, ""), name))
+    return Recording(name, _read_match(_Match(1, text, False, ""), name, Allowance()))
 
 
 def _table_rows(text: str, name: str) -> list[Row]:
@@ -163,7 +169,7 @@ def _find_matches(text: str) -> Iterator[_Match]:
     starts = [start for start, _, _ in replays]
     codes = [
         (start, start, code)
-        for start, code in find_codes(text)
+        for start, code in _without_echoes(find_codes(text), text)
         if not (index := bisect_right(starts, start)) or start >= replays[index - 1][1]
     ]
     previous_start, previous_end, line = 0, 0, 1
@@ -173,21 +179,49 @@ def _find_matches(text: str) -> Iterator[_Match]:
         previous_start, previous_end = start, end
 
 
+def _without_echoes(codes: list[tuple[int, str]], text: str) -> list[tuple[int, str]]:
+    """Leave out the copies of a code in the commands that `capgame replay` suggests for it."""
+    suggested = {start for start, _ in codes if _is_suggestion(text[max(0, start - SEARCHED_LINE_MAX) : start])}
+    if not suggested:
+        return codes
+    originals: dict[str, int] = {}
+    for start, code in sorted(codes, key=lambda entry: entry[0] in suggested):
+        originals.setdefault(clean_code(code), start)
+    echoes = suggested.difference(originals.values())
+    return [(start, code) for start, code in codes if start not in echoes]
+
+
+def _is_suggestion(before: str) -> bool:
+    command = _LABELLED_COMMAND.fullmatch(before.rpartition("\n")[2])
+    return command is not None and command[1].strip("> \t") in _suggestion_labels()
+
+
+@cache
+def _suggestion_labels() -> frozenset[str]:
+    labels = []
+    for language in languages():
+        with using_language(language):
+            labels += [tr("rival.take-on"), tr("rival.watch"), tr("rival.read"), tr("puzzles.attack-try", command="")]
+    return frozenset(map(str.strip, labels))
+
+
 def _guess_senders(matches: Sequence[_Match]) -> Iterator[str]:
     author = forwarded = ""
     for match in matches:
         author = last_author(match.before) or author
         forwarded = forwarded_author(match.before) or forwarded
         guess = guess_sender(_OPENING_FENCE.sub("", match.before), author)
-        if (key := _JSON_KEY.search(match.before)) and guess.strip('"') == key[1]:
+        key = _JSON_KEY.search(match.before)
+        if (key and guess.strip('"') == key[1]) or (not author and _is_suggestion(match.before)):
             guess = ""
         yield guess if looks_like_name(guess) else forwarded or guess
 
 
-def _read_match(match: _Match, name: str) -> Replay | CapgameError:
+def _read_match(match: _Match, name: str, allowance: Allowance) -> Replay | CapgameError:
     try:
         if match.is_code:
-            return add_header_claims(decode_run(match.content, name), match.before)
+            return add_header_claims(decode_run(match.content, name, allowance), match.before)
         return parse_replay(match.content, name, first_line=match.line)
     except CapgameError as error:
-        return error.with_traceback(None)  # which would keep the whole file alive
+        error.__context__ = None  # tracebacks would keep the whole file, and each unpacked code, alive
+        return error.with_traceback(None)

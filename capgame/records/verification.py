@@ -10,6 +10,7 @@ not, or its edition of the level is missing, it is reported as `Unverified` rath
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -26,9 +27,11 @@ from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.puzzles import defence as attack_defence
-from capgame.records.replay_file import ASSISTED_KEY, PLAIN_SPACES, Replay, claims_of_result
+from capgame.records.replay_file import ASSISTED_KEY, PLAIN_SPACES, REPLAY_SUFFIX, Replay, claims_of_result
+from capgame.records.share_code import encode_run_if_it_fits
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.runtime import shell
+from capgame.runtime.user_files import load_arguments
 from capgame.values.units import format_duration
 
 DIFFERENCES_SHOWN_MAX = 8
@@ -191,10 +194,10 @@ class Unverified(Undecided):
             lines.append(tr("records.by-today", came=outcome))
         advice, words = "records.night-again", ["play", replay.level, "--seed", replay.seed]
         if replay.source is not None and today:
-            advice, words = "records.look-and-take-over", ["replay", "--look", replay.name if replay.whole else "CODE"]
+            advice, words = "records.look-and-take-over", ["replay", "--look", _name_for_command(replay, today)]
         elif replay.source is not None:
             advice, words[1] = "records.night-again-own", f"{replay.level}.yaml"
-        self.command = shell.join(["capgame", *words])
+        self.command = shell.join(["capgame", *words, *load_arguments()])
         super().__init__("\n  ".join([*lines, tr(advice, command=self.command)]), of=replay.name)
         self.replay = replay
         self.why = why
@@ -231,6 +234,14 @@ def older_rules_notice(replay: Replay, today: RunResult) -> str:
     then = _describe_outcome(tr(f"records.ended-{claims['outcome']}"), claims["score"], claims["stars"])
     now = _describe_outcome(OUTCOME_LABELS[today.outcome], today.score, today.stars)
     return tr("editions.older-rules", theirs=replay.rules, ours=RULES_VERSION, then=then, now=now)
+
+
+def _name_for_command(replay: Replay, today: RunResult) -> str:
+    """Return the replay's file, or today's code if it has no file of its own, as in a chat, a zip or a pipe."""
+    has_file = replay.name.endswith(REPLAY_SUFFIX) and os.path.isfile(replay.name)  # noqa: PTH113 (takes any name)
+    if has_file or not today.digest:
+        return shell.as_operand(replay.name)
+    return encode_run_if_it_fits(today, load_replay_level(replay), replay.went_back) or replay.name
 
 
 def _summarize_replay(replay: Replay) -> str:

@@ -19,7 +19,6 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.report.capture import CapturedRun
 from capgame.values.units import SECOND_US
-from capgame.views.shift.view import ShiftView
 
 DEFAULT_SIZE = (120, 40)
 MAX_SIZE = (400, 200)
@@ -49,10 +48,10 @@ def asciicast(captured: CapturedRun, size: tuple[int, int] = DEFAULT_SIZE) -> st
 
 def draw_frames(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tuple[float, Canvas]]:
     """Yield the shift screen at each recorded frame, with its time in seconds."""
-    animator = Animator()
+    animator, state = Animator(), RenderState(keys=(("capgame", captured.play_arguments),))
     for view in captured.views[captured.run.judged.services.index(captured.run.service)]:
         at = view.now / SECOND_US
-        yield at, draw_shift(size, view, animator.frame(view, _render_state(view), at, 1.0))
+        yield at, draw_shift(size, view, animator.frame(view, state, at, 1.0))
 
 
 def _output_events(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tuple[float, str, str]]:
@@ -68,10 +67,6 @@ def _output_events(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tup
         yield end, "o", f"{RESET}{CLEAR}\x1b[H" + "\r\n".join(lines[: first + rows][-rows:])
         end += DEBRIEF_HOLD_S
     yield end, "o", f"{RESET}{SHOW_CURSOR}\r\n"
-
-
-def _render_state(view: ShiftView) -> RenderState:
-    return RenderState(keys=(("capgame", f"play {view.level} --seed {view.seed.strip()}"),))
 
 
 def _row_update(canvas: Canvas, previous: Canvas, y: int) -> str:

@@ -5,15 +5,17 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
 
-from capgame.errors import BadInput, sanitize
+from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun, RunChoices, SessionHook
-from capgame.game.rerun import rerun_command_for_run
+from capgame.game.rerun import command_for_recipient, rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
-from capgame.records.share_code import encode_run
-from capgame.report.text import text_report
+from capgame.records.share_code import encode_run_if_it_fits
+from capgame.report.text import report_without_command, text_report
+from capgame.runtime import shell
 from capgame.trials.runner import Runner
 from capgame.views.debrief.plays import PlayPoint, compared_plays, play_point
 from capgame.views.debrief.summary import summarize_run
@@ -70,17 +72,22 @@ class CapturedRun:
 
     @property
     def text(self) -> str:
-        """The report that `capgame run` prints, with any help marked."""
-        text = text_report(self.run, self.summary)
+        """The report that `capgame run` prints, with any help marked. Its command would need a custom level's file."""
+        report = text_report if self.level.shipped else report_without_command
+        text = report(self.run, self.summary)
         return f"{text.replace('★', '✧')}\n\n{tr('overview.assisted')}" if self.went_back else text
 
     @cached_property
     def code(self) -> str:
         """The share code, or "" if the level is too large to encode."""
-        try:
-            return encode_run(self.result, self.level, self.went_back)
-        except BadInput:
+        return encode_run_if_it_fits(self.result, self.level, self.went_back)
+
+    @property
+    def play_arguments(self) -> str:
+        """What follows `capgame` to play the same night, or "" if the reader doesn't have the level."""
+        if not self.level.shipped:
             return ""
+        return shell.join(["play", pinned_name(self.level), "--seed", self.result.seed.strip()])
 
     @property
     def commands(self) -> list[str]:
@@ -88,8 +95,8 @@ class CapturedRun:
 
         A level that is not shipped is reproduced from the share code alone, since it may not exist as a file.
         """
-        run = [sanitize(rerun_command_for_run(self.run))] if self.level.shipped or not self.code else []
-        return [*run, *([f"capgame try {self.code}"] if self.code else [])]
+        run = [sanitize(rerun_command_for_run(self.run))] if self.level.shipped else []
+        return [*run, *([command_for_recipient("try", self.code, self.level)] if self.code else [])]
 
 
 class FrameRecorder:

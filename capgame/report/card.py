@@ -9,7 +9,6 @@ from capgame.game.decisions import describe_decisions
 from capgame.game.results.schema import RunResult, TimelineRow
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr, tr_prose
-from capgame.levels.catalogue import pinned_name
 from capgame.records.share_text import OUTCOME_LABELS, STARS_MAX
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.text import clip_middle, text_width
@@ -120,10 +119,10 @@ def _served_bars(rows: Sequence[TimelineRow]) -> Iterator[str]:
 
 
 def _footer_elements(captured: CapturedRun) -> Iterator[str]:
-    """Yield the share code if it is short enough to retype, else the command that plays the same seed."""
+    """Yield the share code if it is short enough to retype, else any command that plays the same seed."""
     code = captured.code
     if not 0 < len(code) <= MAX_CODE_LENGTH:
-        code = f"capgame play {pinned_name(captured.level)} --seed {captured.result.seed.strip()}"
+        code = f"capgame {captured.play_arguments}" if captured.play_arguments else ""
     for line, start in enumerate(range(0, len(code), CODE_LINE_LENGTH)):
         yield _svg_text(
             MARGIN,

@@ -87,6 +87,8 @@ def _closing_parts(captured: CapturedRun, file_name: str, site: str) -> Iterator
     if invitation.command:
         yield ["```sh", sanitize(invitation.command), "```"]
     yield from ([f"[{label}]({url})"] for label, url in invitation.links)
+    if not captured.commands:
+        return
     yield [
         f"<details><summary>{tr('overview.code')}</summary>",
         "",

@@ -4,18 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from pathlib import PurePath
 
 from capgame.game.config import RunConfig
 from capgame.game.decisions import describe_plan
-from capgame.game.rerun import load_arguments_for
+from capgame.game.rerun import command_for_recipient, load_arguments_for
 from capgame.game.results.schema import RunResult
 from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose, tr_term
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.share_text import format_outcome
 from capgame.report.capture import CapturedRun
-from capgame.runtime import shell
 from capgame.values.units import format_clock, format_fraction, format_ms, format_share
 from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
@@ -86,9 +84,8 @@ def invitation(captured: CapturedRun, file_name: str, site: str = "") -> Invitat
         links.insert(0, (tr("overview.in-browser"), night.at(site)))
     if not captured.code:
         return Invitation(tr("overview.no-code"), "", tuple(links))
-    loads = [PurePath(word).name for word in load_arguments_for(level)]  # the author's folders are private
-    text = join_sentences(tr("overview.try"), tr("overview.needs-strategy") if loads else "")
-    return Invitation(text, shell.join(["capgame", "try", file_name, *loads]), tuple(links))
+    text = join_sentences(tr("overview.try"), tr("overview.needs-strategy") if load_arguments_for(level) else "")
+    return Invitation(text, command_for_recipient("try", file_name, level), tuple(links))
 
 
 def default_file_stem(result: RunResult) -> str:

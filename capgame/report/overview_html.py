@@ -38,7 +38,7 @@ def closing(captured: CapturedRun, file_name: str, site: str) -> Markup:
     links = "".join(f'<p><a href="{escape_html(url)}">{escape_html(label)}</a></p>' for label, url in invitation.links)
     folded = _element("summary", tr("overview.code")) + _element("pre", "\n".join(captured.commands))
     body = _element("p", invitation.text) + _element("pre", invitation.command) + links
-    return Markup(_section(tr("overview.play"), f"{body}<details>{folded}</details>"))
+    return Markup(_section(tr("overview.play"), f"{body}<details>{folded}</details>" if captured.commands else body))
 
 
 def _section(heading: str, body: str) -> str:

@@ -50,11 +50,14 @@ _REST_MESSAGES = {
 
 def text_report(run: HeadlessRun, lines: DebriefSummary | None = None) -> str:
     """Return the full report. `lines` is the run's summary; it is computed if not given."""
+    return f"{report_without_command(run, lines)}\n{sanitize(rerun_command_for_run(run))}"
+
+
+def report_without_command(run: HeadlessRun, lines: DebriefSummary | None = None) -> str:
     judge = run.service.judge
     level = run.config.level
     fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
-    text = debrief_text(run.result, level, fewest, lines or summarize_run(level, run))
-    return f"{text}\n{sanitize(rerun_command_for_run(run))}"
+    return debrief_text(run.result, level, fewest, lines or summarize_run(level, run))
 
 
 def debrief_text(result: RunResult, level: Level, fewest: str = "", lines: DebriefSummary | None = None) -> str:

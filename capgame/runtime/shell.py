@@ -28,6 +28,11 @@ def join(words: Iterable[str]) -> str:
     return " ".join(map(quote, words))
 
 
+def as_operand(path: str) -> str:
+    """Return a path that no command takes for an option. A lone `-` stays standard input."""
+    return f"./{path}" if path.startswith("-") and path != "-" else path
+
+
 def _quote_for_cmd(word: str) -> str:
     # A doubled quote keeps cmd.exe inside the quotes, where `\"` would expose a later `&` or `>` to it.
     escaped = _BACKSLASHES_BEFORE_QUOTE.sub(r"\1\1", word).replace('"', '""')

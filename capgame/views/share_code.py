@@ -14,8 +14,8 @@ from capgame.nemesis.descriptions import fault_label
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.replay_file import Replay
-from capgame.records.share_code import encode_run, find_codes
-from capgame.records.share_text import format_outcome, format_share_text
+from capgame.records.share_code import encode_run, find_codes, replay_comes_first
+from capgame.records.share_text import STARS_MAX, format_outcome, format_share_text
 from capgame.values.units import format_duration
 from capgame.views.rival import describe_target
 
@@ -95,18 +95,20 @@ def pending_code_view(replay: Replay) -> CodeView:
     """Return the view shown while a code is being replayed, which presents its claims as unverified."""
     claims = replay.claims
     what = tr("shared.run", level=replay.level, offer=replay.offer, seed=replay.seed)
-    outcome = format_outcome(claims["outcome"], int(claims["stars"]), claims["score"], went_back=bool(replay.went_back))
+    stars = min(STARS_MAX, int(float(claims["stars"])))  # a replay may claim any number
+    outcome = format_outcome(claims["outcome"], stars, claims["score"], went_back=bool(replay.went_back))
     claim = tr("shared.claim", what=what, claims=outcome)
     return CodeView(tr("shared.pasted"), CodeState.PLAYING, (tr("shared.claims", says=claim),))
 
 
 def verify_pasted_code(text: str) -> CodeView:
-    """Replay the first code in the text, however long that takes, and return the verdict."""
+    """Replay the first code or replay in the text, however long that takes, and return the verdict."""
     from capgame.records.extraction import extract_recordings
     from capgame.records.verification import Unverified, verify
 
-    first_code_end = next((begin for begin, _ in find_codes(text)[1:]), len(text))
-    recording = extract_recordings(text[:first_code_end], PASTED_CODE_NAME)[0]
+    if not replay_comes_first(text):
+        text = text[: next((begin for begin, _ in find_codes(text)[1:]), len(text))]
+    recording = extract_recordings(text, PASTED_CODE_NAME)[0]
     try:
         replay = recording.replay
         run = verify(replay)

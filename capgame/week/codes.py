@@ -9,13 +9,13 @@ A code from older rules may have another result today. It is then not verified, 
 from __future__ import annotations
 
 import re
-import zlib
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput, CapgameError, NotVerified, Problem, Undecided
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import languages, tr, using_language
+from capgame.records.code_body import ByteReader, MalformedCode, deflate, inflate
 from capgame.records.extraction import extract_recordings
 from capgame.records.share_code import (
     WEEK_CODE_FORMAT,
@@ -89,11 +89,10 @@ class ReplayedWeekView(CodeView):
 
 def encode_week(record: WeekRecord) -> str:
     """Return the share code of the record's finished nights."""
-    packer = zlib.compressobj(9, zlib.DEFLATED, -15, zdict=_ZLIB_DICTIONARY)
     # The coffee's night may be unfinished, or the week may end before it under the current rules.
     coffee = record.coffee if record.coffee in range(len(record.nights)) else None
     text = serialize_record(replace(record, tonight=None, until=0, coffee=coffee))
-    return encode_frame(packer.compress(text.encode()) + packer.flush(), RULES_VERSION, WEEK_CODE_FORMAT)
+    return encode_frame(deflate(text.encode(), _ZLIB_DICTIONARY), RULES_VERSION, WEEK_CODE_FORMAT)
 
 
 def is_week_code(code: str) -> bool:
@@ -109,8 +108,8 @@ def replay_week_code(code: str, name: str = "code", before: str = "") -> Replaye
     """
     rules, content = decode_frame(code, name, WEEK_CODE_FORMAT)
     text = ""
-    with suppress(zlib.error, UnicodeDecodeError):
-        text = zlib.decompressobj(-15, zdict=_ZLIB_DICTIONARY).decompress(content, _MAX_RECORD_BYTES).decode()
+    with suppress(MalformedCode):
+        text = ByteReader(inflate(content, _ZLIB_DICTIONARY, _MAX_RECORD_BYTES)).remaining_text()
     claimed = parse_record(text)
     if claimed is None and re.match(r"\[\d+,", text) and text[1:].partition(",")[0] not in map(str, EDITIONS):
         raise Undecided(tr("week.code.edition"), of=name)

@@ -159,7 +159,8 @@ def parse_record(text: object) -> WeekRecord | None:
             ] if edition in EDITIONS and len(nights) <= NIGHTS and coffee in (None, *range(NIGHTS)):  # fmt: skip
                 name = name_in_edition(word, edition)
                 if (
-                    word == strip_edition(word)
+                    not isinstance(edition, bool)
+                    and word == strip_edition(word)
                     and is_valid_name(name)
                     and 0 <= until <= NIGHT_US
                     and re.fullmatch(f"[{WON_MARK}{LOST_MARK}{SPLIT_BRAIN_MARK}]{{,7}}", marks)

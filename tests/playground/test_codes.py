@@ -99,11 +99,11 @@ def test_bad_code_is_refused_with_its_reason(command, code, exit_code, reason):
 def test_commands_for_scored_runs_say_what_opens_it(words):
     result = capgame(*words, SAMPLE_CODE)
     assert result.returncode != 0
-    assert "capgame playground CODE" in " ".join((result.stdout + result.stderr).split())
+    assert "`try`" in " ".join((result.stdout + result.stderr).split())
 
 
 def test_playground_refuses_a_runs_code_and_options_that_it_would_ignore():
-    assert "capgame try CODE" in capgame("playground", encode_frame(b"\0", RULES_VERSION)).stderr
+    assert "`try`" in capgame("playground", encode_frame(b"\0", RULES_VERSION)).stderr
     assert quote("cli.with-code") in capgame("playground", SAMPLE_CODE, "--strategy", "crdt").stderr
 
 

@@ -240,7 +240,7 @@ def test_level_id_in_a_code_cannot_be_a_path(blink: RunResult) -> None:
 
 
 def test_decompression_bomb_is_rejected() -> None:
-    packer = zlib.compressobj(9, zlib.DEFLATED, codes._RAW_DEFLATE)
+    packer = zlib.compressobj(9, zlib.DEFLATED, -15)
     bomb = b"".join(packer.compress(bytes(1_000_000)) for _ in range(50)) + packer.flush()
     assert quote("records.of-a-run") in bad(spelled(b"\1" + bomb))
 

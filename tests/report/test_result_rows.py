@@ -10,10 +10,13 @@ import pytest
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.levels.template import new_level_text
+from capgame.records.replay_file import format_replay
 from capgame.report.capture import CapturedRun
 from capgame.report.overview import lesson
 from capgame.report.overview_html import chart_and_lesson, opening
-from capgame.report.playback_page import playback_page
+from capgame.report.playback_page import page_of_replay, playback_page
 from capgame.report.result_rows import report_table, table_html
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.views.debrief.rows import Reading, ResultRow, ResultTable
@@ -47,6 +50,17 @@ async def test_report_has_the_rows_and_plays_of_the_result(level_id, choices):
 
     assert figures(report_table(captured)) == figures(analysis.table)
     assert {play.choices for play in captured.trade_off.others} == {play.choices for play in analysis.trade_off.others}
+
+
+@pytest.mark.slow
+async def test_page_of_a_custom_level_has_the_best_plays_of_the_result():
+    level = load_text(new_level_text("my-level", ""), "my level.yaml")
+    result, offers = RunChoices("", "PEAR").run(level).result, [offer.name for offer in level.offers]
+    analysis = DebriefAnalysis(InlineWorker(), level, result, best=None, unlocked=offers)
+    await analysis.load_rows()
+    page = page_of_replay(format_replay(result, level), "my level.html", "")
+    assert re.findall(r"<td>([^<]+)</td></tr>", page) == [row.verdict for row in analysis.table.rows]
+    assert analysis.trade_off.describe(analysis.trade_off.better_play) in unescape(page)
 
 
 @pytest.mark.slow

@@ -37,4 +37,4 @@ def test_replay_says_whose_score_it_is_and_how_to_watch_or_beat_it(before, name)
     result, code = shared()
     lines = capgame("replay", before, code).stdout.splitlines()
     assert lines[1] == tr("rival.named-to-beat" if name else "rival.to-beat", outcome=result.score, **name)
-    assert [line.partition("capgame ")[2] for line in lines[2:4]] == ["try CODE", "replay --look CODE"]
+    assert [line.partition("capgame ")[2] for line in lines[2:4]] == [f"try {code}", f"replay --look {code}"]

@@ -42,7 +42,7 @@ async def test_pasted_playground_keeps_earlier_ones_and_can_be_shared_again(tmp_
 
 @pytest.mark.parametrize(
     ("code", "reason"),
-    [(SAMPLE_CODE[:-9], quote("records.whole")), (SAMPLE_CODE, "capgame playground CODE")],
+    [(SAMPLE_CODE[:-9], quote("records.whole")), (SAMPLE_CODE, "`playground`")],
     ids=["truncated", "too slow"],
 )
 async def test_code_that_cannot_be_opened_says_why(tmp_path, code, reason):

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from functools import partial
 from typing import Any
 
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
-from capgame.cli.invitation import print_invitation
+from capgame.cli.invitation import print_invitation, recording_arguments
 from capgame.cli.output import print_error, print_json
 from capgame.cli.recordings import (
     load_distinct_recordings,
@@ -24,12 +23,11 @@ from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
 from capgame.i18n import join_names, tr, tr_lazy
-from capgame.levels.level import Level
 from capgame.puzzles.defence import describe_attack
 from capgame.records.recording import Recording
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
-from capgame.records.share_code import encode_run
-from capgame.records.verification import Unverified
+from capgame.records.share_code import encode_run_if_it_fits
+from capgame.records.verification import Unverified, VerifiedRun
 from capgame.render.text import to_printable
 from capgame.runtime.named_files import write_text
 
@@ -87,15 +85,23 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
     if options.json:
         print_json(as_json(run.result) | _assisted_json(recording.replay))
     else:
-        print(_verified_line(run.result, recording.replay))
-        if run.level.is_attack:
-            print(*map(sanitize, describe_attack(run.level, run.result)), tr("puzzles.attack-try"), sep="\n")
-        else:
-            print_invitation(recording, str(run.result.score), options.file_or_code)
-        print(tr("cli.digest", digest=run.result.digest))
-        if recording.replay.whole:
-            _print_code(run.result, run.level, recording.replay.went_back)
+        _print_run(recording, run, options.file_or_code)
     return 0
+
+
+def _print_run(recording: Recording, run: VerifiedRun, words: Sequence[str]) -> None:
+    replay = recording.replay
+    code = encode_run_if_it_fits(run.result, run.level, replay.went_back) if replay.whole else ""
+    source = recording_arguments(recording, words, code)
+    print(_verified_line(run.result, replay))
+    if run.level.is_attack:
+        invitation = tr("puzzles.attack-try", command=f"capgame try {source}")
+        print(*map(sanitize, (*describe_attack(run.level, run.result), invitation)), sep="\n")
+    else:
+        print_invitation(recording, str(run.result.score), source)
+    print(tr("cli.digest", digest=run.result.digest))
+    if code:
+        print(tr("cli.as-code", code=code))
 
 
 def _open_replay_screen(replay: Replay, result: RunResult, *, verified: bool = True) -> int:
@@ -149,12 +155,6 @@ def _verified_line(result: RunResult, replay: Replay) -> str:
     if replay.went_back:
         outcome = join_names([outcome, tr("records.assisted")], "")
     return tr("cli.verified", id=result.level.id, offer=result.offer, seed=result.seed, how=outcome)
-
-
-def _print_code(result: RunResult, level: Level, went_back: bool | None) -> None:
-    """Print the run's share code, unless its level is too large for one."""
-    with suppress(BadInput):
-        print(tr("cli.as-code", code=encode_run(result, level, went_back)))
 
 
 REPLAY_COMMAND = CliCommand(REPLAY_ARGUMENTS, REPLAY_EXAMPLES, run_replay)

@@ -28,6 +28,7 @@ from capgame.report.card import social_card
 from capgame.report.history_page import history_page
 from capgame.report.markdown import markdown_report
 from capgame.report.playback_page import playback_page
+from capgame.runtime import shell
 from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import write_text
 from capgame.tui.terminal.capabilities import configured_site_url
@@ -154,7 +155,9 @@ def _output_formats(options: argparse.Namespace, name: str, formats: Collection[
         outputs[Path(f"{name}.{format_}")] = format_
     for path in outputs:
         if not path.parent.is_dir():
-            raise BadInput(Problem("--out", str(path), tr("cli.a-file-in-folder"), f"mkdir {path.parent}"))
+            missing = [str(folder) for folder in reversed(path.parents) if not folder.is_dir()]
+            advice = shell.join(["mkdir", *map(shell.as_operand, missing)])
+            raise BadInput(Problem("--out", str(path), tr("cli.a-file-in-folder"), advice))
         if path.is_file() and not options.replace:
             raise BadInput(Problem("--out", str(path), tr("cli.a-new-file"), tr("cli.file-there")))
     return outputs

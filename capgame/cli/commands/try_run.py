@@ -10,6 +10,7 @@ from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.commands.playground import open_shared_playground
 from capgame.cli.commands.week import open_week
 from capgame.cli.diff_text import format_diff
+from capgame.cli.invitation import recording_arguments
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import load_one_recording, verify_with_progress
@@ -21,6 +22,7 @@ from capgame.records.recording import Recording
 from capgame.records.share_code import is_playground_code
 from capgame.records.verification import Unverified, load_replay_level
 from capgame.rewind.race import Opponent
+from capgame.runtime import shell
 from capgame.views.debrief.diff import diff_results
 from capgame.week.rival import WeekStanding
 
@@ -42,7 +44,9 @@ def run_try(options: argparse.Namespace) -> int:
         return _try_week(recording, options)
     if not has_terminal():
         replay = recording.replay
-        alternative = f"run {replay.level} --seed {replay.seed}" if replay.source is None else "replay FILE|CODE"
+        alternative = shell.join(["run", replay.level, "--seed", replay.seed])
+        if replay.source is not None:
+            alternative = f"replay {recording_arguments(recording, options.file_or_code)}"
         print_error(tr("cli.no-terminal-to-try", again=alternative))
         return 2
     rival = _replay_rival(recording)
@@ -74,7 +78,8 @@ def _replay_rival(recording: Recording) -> Opponent:
 
 def _try_week(recording: Recording, options: argparse.Namespace) -> int:
     if not has_terminal():
-        print_error(tr("cli.no-terminal-to-try", again="replay FILE|CODE"))
+        alternative = f"replay {recording_arguments(recording, options.file_or_code)}"
+        print_error(tr("cli.no-terminal-to-try", again=alternative))
         return 2
     with DelayedProgressBar(tr("week.name"), lambda: None):
         replayed = open_week_code(recording)

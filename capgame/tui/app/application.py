@@ -372,30 +372,23 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             return
         self.action_home()  # the result is recorded before its debrief is built
 
-    def on_paste(self, event: events.Paste) -> None:
-        """Handle a paste outside a text field, where only share codes and links are accepted."""
-        from capgame.records.links import find_link_fragment
-        from capgame.records.share_code import RUN_CODE_PREFIX, contains_code
+    async def on_paste(self, event: events.Paste) -> None:
+        from capgame.tui.sharing.pasting import open_pasted
 
-        if contains_code(event.text):
-            self.post_message(CodePasted(event.text))
-        elif link := find_link_fragment(event.text):
-            self.post_message(FollowLink(link))
-        elif event.text.strip():
-            self.notify(tr("game.no-code", prefix=RUN_CODE_PREFIX), markup=False)
-        else:  # over ssh the clipboard is on another machine
-            self.notify(tr("game.no-clipboard-text"), markup=False)
+        await open_pasted(self, event.text, self.platform)
 
     async def on_code_pasted(self, message: CodePasted) -> None:
         """Open a page that verifies the code, replacing the page of any earlier code."""
-        from capgame.records.share_code import is_playground_code
+        from capgame.records.share_code import is_playground_code, replay_comes_first
         from capgame.tui.playground.sharing import pasted_playground_screen
         from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, verdict_screen
         from capgame.tui.week.screens import week_verdict_screen
 
         while any(screen.name == PASTED_SCREEN_NAME for screen in self.screen_stack):
             await self.pop_screen()
-        if not is_playground_code(message.text):
+        if replay_comes_first(message.text):
+            page = verdict_screen(message.text, autoplay=message.autoplay)
+        elif not is_playground_code(message.text):
             page = week_verdict_screen(message.text) or verdict_screen(message.text, autoplay=message.autoplay)
         elif self._navigation.check_can_leave():
             page = pasted_playground_screen(message.text)
@@ -442,7 +435,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         async def paste() -> None:
             self.input.put_first(events.Paste(await self.shared_clipboard.read()))
 
-        self.run_worker(paste, group=BLOCKS_INPUT)
+        self.run_worker(paste(), group=BLOCKS_INPUT)
 
     async def action_interrupt(self) -> None:
         """Quit. If a shift would be lost, ask first; a second press confirms."""

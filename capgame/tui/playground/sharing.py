@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
 from dataclasses import replace
 
 from capgame.errors import BadInput, CapgameError
+from capgame.game.rerun import command_for_recipient
 from capgame.game.session import Session
 from capgame.i18n import join_sentences, tr
 from capgame.playground.codes import decode_playground, encode_playground
@@ -27,7 +29,7 @@ from capgame.views.share_code import CodeState, CodeView
 def share_playground(screen: GameScreen, state: PlaygroundState) -> None:
     """Show the playground's code or link, and copy it to the clipboard."""
     try:
-        line = _share_text(encode_playground(state), screen.game.platform)
+        line = _share_text(state, screen.game.platform)
     except BadInput as error:
         screen.notify(str(error), severity="warning", markup=False)
         return
@@ -49,12 +51,13 @@ def pasted_playground_screen(text: str) -> CodeScreen:
 
     Replaying moves blocks the screen for as long as the code's author likes, so a worker with a time limit goes first.
     """
-    try:
-        state = decode_playground(text)
-    except CapgameError as error:
-        return CodeScreen(PASTED_SCREEN_NAME, _pasted_view(CodeState.UNUSABLE, *str(error).splitlines()))
 
     async def try_to_open(page: CodeScreen) -> None:
+        try:
+            state = await asyncio.to_thread(decode_playground, text)  # the largest level takes seconds to parse
+        except CapgameError as error:
+            page.show_view(_pasted_view(CodeState.UNUSABLE, *str(error).splitlines()))
+            return
         if state.moves:
             trial = await verify_code(text, page.game.platform, verifier=_replay_moves, command="playground")
             if trial.state is not CodeState.VERIFIED:
@@ -65,12 +68,13 @@ def pasted_playground_screen(text: str) -> CodeScreen:
     return CodeScreen(PASTED_SCREEN_NAME, _pasted_view(CodeState.PLAYING), try_to_open)
 
 
-def _share_text(code: str, platform: Platform) -> str:
+def _share_text(state: PlaygroundState, platform: Platform) -> str:
     """The command is `try`, because a release without these codes then asks for an upgrade."""
+    code = encode_playground(state)
     if not platform.site:
-        return "\n".join([f"capgame try {code}", *homepage_lines(find_homepage())])
+        return "\n".join([command_for_recipient("try", code, state.level), *homepage_lines(find_homepage())])
     link = ShareLink(code).at(platform.site)
-    return f"capgame try {link}" if platform.desktop else link
+    return command_for_recipient("try", link, state.level) if platform.desktop else link
 
 
 def _pasted_view(state: CodeState, *sentences: str) -> CodeView:

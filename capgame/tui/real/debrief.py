@@ -18,6 +18,7 @@ from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
 from capgame.render.actions import DETAILS
 from capgame.rewind.snapshots import TimedMoves
+from capgame.runtime import shell
 from capgame.tui.debrief.parts import overview
 from capgame.tui.debrief.result_page import ResultPage
 from capgame.tui.engine.extras import Extra, contain_errors
@@ -188,7 +189,7 @@ class RealDebriefScreen(WidgetScreen):
         except (BadInput, OSError) as error:
             self._save_note = sanitize(str(error))
         else:
-            self._history_file, self._save_note = path, tr("servers.saved", file=path)
+            self._history_file, self._save_note = path, tr("servers.saved", file=shell.quote(str(path)))
         self.scroll_area.scroll_home(animate=False)
         self.repaint()
 

@@ -17,12 +17,13 @@ def save_for_sending(name: str, text: str, fallback_folder: Path) -> Path:
     return _write_new(fallback_folder.absolute() / name, text)
 
 
-def _write_new(wanted: Path, text: str) -> Path:
-    """Number the name if a file with other contents has it."""
-    path, numbers = wanted, count(2)
+def _write_new(wanted: Path, original: str) -> Path:
+    """Number the name if a file with other contents has it, also in the command with which a page opens itself."""
+    path, text, numbers = wanted, original, count(2)
     while path.exists() or path.is_symlink():
         if path.is_file() and path.read_bytes() == text.encode():
             return path
         path = wanted.with_stem(f"{wanted.stem}-{next(numbers)}")
+        text = original.replace(f"capgame try {wanted.name}", f"capgame try {path.name}")
     write_atomically(path, text)
     return path

@@ -38,7 +38,7 @@ class CrashRecord:
 
 def replay_command(session: Session | None) -> str:
     """Return the shell command that replays a session up to its current time; empty if there is none."""
-    from capgame.game.rerun import rerun_command
+    from capgame.game.rerun import self_contained_command
     from capgame.game.results.builder import build_result
     from capgame.game.scoring.budgets import RunOutcome
     from capgame.week import WeekSession
@@ -47,7 +47,8 @@ def replay_command(session: Session | None) -> str:
         return "capgame week"  # a week resumes from the save file
     if session is not None:
         with suppress(Exception):  # a broken session may be unable to describe itself
-            return rerun_command(dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING), session.level)
+            result = dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING)
+            return self_contained_command(result, session.level)
     return ""
 
 

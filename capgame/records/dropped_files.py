@@ -1,0 +1,69 @@
+"""Files that were dropped on a terminal, which pastes their paths: bare, quoted, escaped or as `file://` addresses."""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+from collections.abc import Iterator
+from contextlib import suppress
+from urllib.parse import unquote
+
+from capgame.errors import CapgameError
+from capgame.records.allowance import FILE_BYTES_MAX
+from capgame.records.decoding import Decoder
+from capgame.records.extraction import FALLBACK_ENCODING, read_submissions
+from capgame.records.share_code import clean_code
+from capgame.runtime.named_files import read_bytes
+
+PASTED_PATHS_MAX = 20_000  # characters
+
+_FILE_URL = re.compile(r"file:(?://(?:localhost)?)?(?:/(?=[a-z]:)|(?=/[^/]))(.+)", re.IGNORECASE)
+_PATH = re.compile(r"""(& )?["']?(file:|[a-z]:[\\/]|(~|\.\.?)?[\\/]|[^:\n]+\.(capreplay|html)["']?$)""", re.IGNORECASE)
+
+
+def looks_like_path(text: str) -> bool:
+    """Judge by the text alone, so that the answer tells a visitor nothing about a server's files."""
+    return _PATH.match(text.strip()) is not None
+
+
+def find_dropped_file(text: str) -> str:
+    """Return the first file if the text is nothing but paths of regular files, or else ""."""
+    if len(text) > PASTED_PATHS_MAX or "\0" in text:
+        return ""
+    for words in _split_paths(text.strip()):
+        paths = [_local_path(word) for word in words]
+        if paths and all(map(os.path.isfile, paths)):
+            return paths[0]
+    return ""
+
+
+def read_as_pasted(path: str) -> str:
+    """Return a file's first code or replay with its sender and claims, as a text to paste. Raises CapgameError."""
+    data = read_bytes(path, "replay", FILE_BYTES_MAX)
+    submissions = read_submissions(data, path, decoder=Decoder(FALLBACK_ENCODING))
+    runs = [run for submission in submissions for run in submission.recordings]
+    run = next((run for run in runs if run.code or run.replay_text), runs[0])
+    if isinstance(run.found, CapgameError) and not run.code:
+        raise run.found
+    sender = f"{run.player}:\n" if run.player else ""
+    if not run.code:
+        return sender + run.replay_text
+    _, header, claims = run.before.rpartition("#capgame")
+    return sender + (header + claims if header else "") + (clean_code(run.code) or run.code)
+
+
+def _split_paths(text: str) -> Iterator[list[str]]:
+    """Yield the paths as each kind of terminal would have meant them."""
+    yield text.splitlines()
+    with suppress(ValueError):  # an unmatched quote
+        yield shlex.split(text)
+    yield [word.strip('"') for word in re.findall(r'"[^"]*"|\S+', text)]  # on Windows, a backslash is no escape
+    if powershell := re.fullmatch(r"(?:& )?'(.+)'", text):
+        yield [powershell[1].replace("''", "'")]
+
+
+def _local_path(word: str) -> str:
+    if url := _FILE_URL.fullmatch(word):
+        return unquote(url[1].partition("#")[0], errors="surrogateescape")
+    return os.path.expanduser(word)  # noqa: PTH111 (this one takes any name)

@@ -1,0 +1,208 @@
+"""The commands in reports, share texts and hints run as printed.
+
+A real shell reads each text. capgame then gets those arguments, and runs up to the point where it would open a screen.
+"""
+
+import re
+import shutil
+import subprocess
+from dataclasses import replace
+from html import unescape
+from pathlib import Path
+from unittest import mock
+
+import pytest
+from command import capgame
+from platforms import needs_posix_shell
+
+from capgame.game.headless import RunChoices
+from capgame.game.results.schema import RULES_VERSION
+from capgame.i18n import using_language
+from capgame.levels.catalogue import find_level, load_puzzles
+from capgame.levels.loader import load_text
+from capgame.puzzles.defence import build_defence_level
+from capgame.records.extraction import extract_recordings
+from capgame.records.replay_file import format_replay
+from capgame.records.share_code import encode_run
+from capgame.records.share_text import format_share_text
+from capgame.runtime.user_files import match_loaded_files
+from capgame.tui.sharing.saving import save_for_sending
+from capgame.tui.terminal.crashes import replay_command
+
+pytestmark = [pytest.mark.slow, needs_posix_shell]
+
+CATALOGUES = Path(__file__).parents[2] / "capgame/i18n"
+WEEK = Path(__file__).parents[1] / "released/week-1.zh.txt"
+LEVEL = """\
+capgame: 1
+id: my-level
+title: It's $mine
+act: 1
+cluster:
+  regions:
+    us: {nodes: n1 n2, clients: 3/s}
+    eu: {nodes: n3, clients: 3/s}
+  rtt: {inside: 2ms, us~eu: 80ms}
+strategies:
+  majority: {}
+workload: {kind: register, reads: 70%}
+duration: 10s
+seed: KIWI
+deadline: 400ms
+faults:
+  - {at: 4s, for: 3s, cut: eu | us}
+score: {uptime: 90%, correctness: 99%}
+"""
+STRATEGY = 'from capgame.strategies import STRATEGIES\nclass Mine(STRATEGIES["majority"]):\n    id = "mine"\n'
+COMMAND = re.compile(r"capgame (?:run|try|replay|report|play|playground|lint|schema) [^\n<]+")
+FIXED_COMMAND = re.compile(
+    r"capgame (?:docs (?!for)[a-z-]+|(?:check|test) --(?:help|models|explain [a-z]+)|(?:faults|moves|levels|strategies)"
+    r"|new [a-z-]+\.[a-z]+|(?:run first-cut|week)(?: --[a-z]+ [A-Za-z.]+)+)"
+)
+RECORDER = """capgame() { printf '%s\\0' "$@"; cat; }"""
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    yield
+    match_loaded_files([])
+
+
+def paste_into_shell(text):
+    script = ["sh", "-ec", f"{RECORDER}\n{text}"]
+    *words, given = subprocess.run(script, input="", capture_output=True, encoding="utf-8", check=True).stdout.split(
+        "\0"
+    )
+    match_loaded_files([])
+    with (
+        mock.patch("capgame.cli.terminal._is_terminal", return_value=True),
+        mock.patch("capgame.runtime.gc.collect_less_often"),
+        mock.patch("capgame.tui.viewers.recorded.run_app", return_value=0),
+        mock.patch("capgame.tui.app.launch.run_app", return_value=0),
+    ):
+        done = capgame(*words, given=given)
+    assert done.returncode == 0, f"{text}\n{done.stderr}"
+    return done.stdout
+
+
+def run_commands(text):
+    """Run each command in a text, and return their names."""
+    commands = [unescape(command) for command in dict.fromkeys(COMMAND.findall(text))]
+    for command in commands:
+        paste_into_shell(command)
+    return sorted(command.split()[1] for command in commands)
+
+
+def played(kind="custom"):
+    if kind == "attack":
+        puzzle = next(level for level in load_puzzles(()).levels if level.chair.script)
+        level = build_defence_level(puzzle, puzzle.chair.script)
+    else:
+        level = load_text(LEVEL, "code (embedded level)") if kind == "custom" else find_level(kind)
+    return RunChoices("", "").run(level, until_us=None if kind == "attack" else 5_000_000).result, level
+
+
+@pytest.mark.parametrize("site", ["", "https://example.org/game/"])
+@pytest.mark.parametrize("kind", ["first-cut", "custom"])
+def test_share_text_runs_and_so_do_the_commands_that_it_prints(kind, site):
+    output = paste_into_shell(format_share_text(*played(kind), "https://example.org", site))
+    assert run_commands(output) == ["replay", "try"]
+
+
+def test_commands_of_an_attack_run():
+    paste_into_shell(format_share_text(*played("attack")))
+    assert run_commands(capgame("replay", encode_run(*played("attack"))).stdout) == ["try"]
+
+
+def test_commands_of_a_week_and_its_reports_run():
+    assert run_commands(paste_into_shell(WEEK.read_text("utf-8"))) == ["report", "try"]
+    assert run_commands(capgame("try", str(WEEK)).stderr) == ["replay"]
+    assert run_commands(Path("week-KIWI.html").read_text("utf-8")) == ["try"]
+
+
+@pytest.mark.parametrize("name", ["my run.capreplay", "it's $5!.txt", "./-run.capreplay", "对局 (1).capreplay", "-"])
+def test_commands_for_a_replay_run_whatever_its_name(name):
+    text = format_replay(*played())
+    Path(name).write_text(text, "utf-8")
+    assert run_commands(capgame("replay", name, given=text).stdout) == ["replay", "try"]
+
+
+@pytest.mark.parametrize(("kind", "command"), [("first-cut", "run"), ("custom", "replay")])
+def test_alternative_to_a_terminal_runs(kind, command):
+    assert run_commands(capgame("try", encode_run(*played(kind))).stderr) == [command]
+
+
+@pytest.mark.parametrize(("kind", "command"), [("first-cut", "play"), ("custom", "replay")])
+@pytest.mark.parametrize("form", [encode_run, format_replay])
+def test_advice_for_a_run_from_older_rules_runs(kind, command, form):
+    result, level = played(kind)
+    text = form(replace(result, rules=RULES_VERSION - 1, score=7), level)
+    assert run_commands(capgame("replay", "-", given=text).stderr) == [command]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "expected"),
+    [
+        (["first-cut@2", "--move", "2s route eu n1"], ["run", "try", "try"]),
+        (["my levels/my-level.yaml"], ["try", "try"]),
+        (["my levels/my-level.yaml", "--load", "my levels/my own.py"], ["try", "try"]),
+    ],
+    ids=["edition", "custom level", "custom strategy"],
+)
+def test_commands_of_reports_run_without_the_senders_folder(arguments, expected):
+    Path("my levels").mkdir()
+    Path("my levels/my-level.yaml").write_text(LEVEL, "utf-8")
+    for path in ("my levels/my own.py", "my own.py"):
+        Path(path).write_text(STRATEGY, "utf-8")
+    assert run_commands(capgame("run", *arguments, "--until", "5s", "--save", "my levels/run.txt").stdout) == ["run"]
+    files = ["my page's.html", "-notes.md", "card.svg", "film.cast"]
+    loads = arguments[1:] if "--load" in arguments else []
+    capgame("report", "my levels/run.txt", *loads, *(f"--out={file}" for file in files))
+    shutil.rmtree("my levels")
+    page, notes, card, film = (Path(file).read_text("utf-8") for file in files)
+    assert (run_commands(page), run_commands(notes), run_commands(card)) == (expected, expected, [])
+    assert re.findall(r"play (\S+) --seed", film)[:1] == (["first-cut@2"] if "run" in expected else [])
+    assert ("capgame run" in film) == ("run" in expected)
+
+
+def test_fixed_commands_in_messages_run():
+    """These look something up, or run a shipped level. Translations count too."""
+    catalogues = "".join(path.read_text("utf-8") for path in sorted(CATALOGUES.rglob("*.po")))
+    commands = set(FIXED_COMMAND.findall(catalogues.replace("{suffix}", ".capreplay")))
+    assert len(commands) > 15
+    for command in sorted(commands):
+        paste_into_shell(command)
+
+
+def test_a_numbered_page_names_itself(tmp_path):
+    Path("run.html").write_text("another run", "utf-8")
+    (path,) = {save_for_sending("run.html", "<pre>capgame try run.html</pre>", tmp_path) for _ in range(2)}
+    assert (path.name, path.read_text("utf-8")) == ("run-2.html", "<pre>capgame try run-2.html</pre>")
+
+
+def test_advice_for_a_missing_folder_makes_it():
+    words = "report", encode_run(*played()), "--out", "my reports/new/run.md"
+    subprocess.run(["sh", "-c", re.search("mkdir .*", capgame(*words).stderr)[0]], check=True)
+    assert capgame(*words).returncode == 0
+
+
+def test_command_of_a_crash_report_brings_a_shared_level():
+    run = RunChoices("", "PEAR").run(played()[1], until_us=5_000_000)
+    assert run.result.digest in paste_into_shell(f"{replay_command(run.session)} --json")
+
+
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+@pytest.mark.parametrize("kind", ["custom", "attack"])
+def test_copied_output_of_replay_adds_no_runs_and_hides_none(kind, language, monkeypatch):
+    code, other = encode_run(*played(kind)), encode_run(*played("first-cut"))
+    monkeypatch.setenv("CAPGAME_LANG", language)
+    with using_language(language):
+        output = capgame("replay", code).stdout
+
+    def senders(text):
+        return [run.sender for run in extract_recordings(text, "chat")]
+
+    assert senders(output) == [""]
+    assert senders(f"A: capgame replay {code}\n{output}B: capgame try {code}") == ["A", "B"]
+    assert senders(f"A: {other}\n{output}") == ["A", ""]

@@ -1,0 +1,29 @@
+"""Every released code of a week opens with each command, and when it is pasted."""
+
+from functools import cache
+from pathlib import Path
+
+import pytest
+from command import capgame
+
+from capgame.records.dropped_files import read_as_pasted
+from capgame.week import codes
+
+WEEKS = {
+    f"{path.name}:{number}": f"#capgame{text}"
+    for path in sorted(Path(__file__).parent.glob("week-*.txt"))
+    for number, text in enumerate(path.read_text("utf-8").split("#capgame")[1:], 1)
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", WEEKS)
+def test_released_week_opens_everywhere(name, tmp_path, monkeypatch):
+    monkeypatch.setattr(codes, "resume_week", cache(codes.resume_week))
+    monkeypatch.setattr("capgame.cli.commands.try_run.has_terminal", lambda: True)
+    monkeypatch.setattr("capgame.cli.commands.week.run_on_terminal", lambda *_: 0)
+    text, page = WEEKS[name], str(tmp_path / "week.html")
+    assert capgame("replay", "-", given=text).returncode in (0, 3)
+    assert capgame("try", "-", given=text).returncode == 0
+    assert capgame("report", "-", "--out", page, given=text).returncode in (0, 3)
+    assert codes.verify_pasted_week(text).rival.score == codes.verify_pasted_week(read_as_pasted(page)).rival.score
