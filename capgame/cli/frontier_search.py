@@ -19,11 +19,12 @@ from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.level import Level
+from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.yaml.writer import format_block
 from capgame.lint.promises import THIRD_STAR_MIN, Promises
 from capgame.render.text import to_printable, wrap
 from capgame.report.frontier_chart import searched_frontier_svg
-from capgame.runtime.files import unused_path, write_atomically
+from capgame.runtime.files import unused_path, write_document
 from capgame.runtime.named_files import write_text
 from capgame.search.frontier import (
     DEFAULT_RUNS,
@@ -108,7 +109,7 @@ def _write(level: Level, original: bytes, text: str) -> bool:
     try:
         is_same = path.exists() and path.read_bytes() == original
         path = path if is_same else unused_path(path.with_name(f"{path.name}.found"))
-        write_atomically(path, EncodedText.of(original).spelled(text))
+        write_document(path, EncodedText.of(original).spelled(text))
     except OSError as error:
         raise BadInput(Problem("--write", str(path), tr("errors.a-writable-file"), describe_os_error(error))) from None
     print_error(tr("search.wrote" if is_same else "search.wrote-beside", file=sanitize(str(path))))
@@ -159,11 +160,11 @@ def _print_text(level: Level, result: SearchResult, *, writes: bool) -> None:
         _print_paragraph("" if writes else tr("search.no-targets"), describe_obstacle(level, result))
         if result.targets is Obstacle.PROMISE_UNMET and not result.exhausted and result.budget < RUNS_MAX:
             _print_paragraph(tr("search.more-runs", runs=min(RUNS_MAX, max(DEFAULT_RUNS, 4 * result.budget))))
+        if result.targets is Obstacle.PROMISE_UNMET:
+            _print_paragraph(tr("search.propose-instead"))
     else:
-        offers = join_names(result.targets.winning_offers)
-        _print_paragraph(
-            tr("search.targets", offers=offers), tr("search.lint-fails") if result.unmet else tr("search.lint-passes")
-        )
+        lint = tr("search.lint-fails") if result.unmet else tr("search.lint-passes")
+        _print_paragraph(_describe_targets(result.targets, result), lint)
         for finding in result.unmet:
             _print_paragraph(f"{finding.rule}: {finding.tried}: {finding.happened}")
         if (third := result.targets.stars[1]) < THIRD_STAR_MIN:
@@ -174,6 +175,13 @@ def _print_text(level: Level, result: SearchResult, *, writes: bool) -> None:
             _print_paragraph(tr("search.paste"))
     if not writes:
         _print_keys(proposed_keys(level, result.targets, result.plays))
+
+
+def _describe_targets(targets: Targets, result: SearchResult) -> str:
+    nights = next((play.nights for play in result.plays if play.name == REFERENCE_PLAY), ())
+    if (wins := sum(bool(targets.stars_for(night)) for night in nights)) < len(nights):
+        return tr("search.targets-on-most", wins=wins, count=len(nights))
+    return tr("search.targets", offers=join_names(targets.winning_offers))
 
 
 def _print_changes(level: Level, targets: Targets) -> None:

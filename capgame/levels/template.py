@@ -1,4 +1,4 @@
-"""The initial text of a new level: `template.yaml`, which is winnable and passes lint, or a renamed copy of a level."""
+"""The initial text of a new level: a template, which is winnable and passes lint, or a renamed copy of a level."""
 
 from __future__ import annotations
 
@@ -9,12 +9,13 @@ from pathlib import Path
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.discovery import LEVEL_SUFFIX, PLAYTEST_SUFFIX, SCHEMA_FILE
+from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.schema.value_types import read_slug, title_from_id
+from capgame.levels.yaml.layout import read_layout
 
 TEMPLATE_NAME = "template"
+FAILOVER_TEMPLATE_NAME = "failover"
 
-_YAML_VALUE = r"""(?:"[^"\n]*"|'[^'\n]*'|[^#\n]*?)"""
-_ID_OR_TITLE_LINE = re.compile(rf"^(id|title): *{_YAML_VALUE}( +#.*)?$", re.MULTILINE)
 _SCHEMA_PATH = re.compile(rf"(?<=\$schema=)\S*{re.escape(SCHEMA_FILE)}")
 
 
@@ -32,14 +33,14 @@ def level_id_for_path(path: Path) -> str:
 
 def new_level_text(name: str, like: str = "") -> str:
     """Return the template, or the level text `like`, with the id `name` and a title derived from it."""
+    text = like or load_template(TEMPLATE_NAME, name)
     names = {"id": name, "title": title_from_id(name)}
-    text = _ID_OR_TITLE_LINE.sub(
-        lambda match: f"{match[1]}: {names[match[1]]}{match[2] or ''}", like or _load_template()
-    )
+    text = replace_keys(text, {key: names[key] for key in read_layout(text).root.data if key in names})
     return _SCHEMA_PATH.sub(SCHEMA_FILE, text)
 
 
-def _load_template() -> str:
-    """Return the template in the current language. A placeholder such as `<story>` is the message `template.story`."""
-    text = (resources.files("capgame.levels") / f"{TEMPLATE_NAME}.yaml").read_text(encoding="utf-8")
-    return re.sub(r"<([a-z-]+)>", lambda match: tr(f"template.{match[1]}").replace("\n", "\n# "), text)
+def load_template(name: str, level_id: str) -> str:
+    """Return a template in the current language. A placeholder such as `<story>` is the message `template.story`."""
+    text = (resources.files("capgame.levels") / f"{name}.yaml").read_text(encoding="utf-8")
+    file = level_id + LEVEL_SUFFIX
+    return re.sub(r"<([a-z-]+)>", lambda match: tr(f"template.{match[1]}", file=file).replace("\n", "\n# "), text)

@@ -47,7 +47,14 @@ def audit_puzzle(source: str, path: str) -> PuzzleAudit:
     spec = level.chair
     assert spec is not None, "a puzzle has a `chair` key"
     if not (spec.par or spec.holds):
-        return PuzzleAudit((LintFinding("puzzle", path, tr("puzzles.lint-claim"), tr("puzzles.lint-undecided")),), 0)
+        return PuzzleAudit(
+            (
+                LintFinding(
+                    "puzzle", path, tr("puzzles.lint-claim"), tr("puzzles.lint-undecided", file=shell.quote(path))
+                ),
+            ),
+            0,
+        )
     auditor = _PuzzleAuditor(build_puzzle(level), spec)
     findings = (*auditor.check_par(), *auditor.check_cheaper(), *auditor.check_obvious(), *auditor.check_remedy())
     single_fault_breaks = tuple(dict.fromkeys(auditor.find_single_fault_breaks())) if spec.par else None
@@ -75,9 +82,11 @@ class _PuzzleAuditor:
         if not self.spec.par:
             return
         if not script:
-            yield self._finding("par", "`par`", tr("puzzles.lint-no-script"))
+            yield self._finding("par", "`par`", tr("puzzles.lint-no-script", file=shell.quote(self.puzzle.level.path)))
         elif not self._breaks(script):
-            yield self._finding("par", "`script`", tr("puzzles.lint-unbroken"))
+            yield self._finding(
+                "par", "`script`", tr("puzzles.lint-unbroken", file=shell.quote(self.puzzle.level.path))
+            )
         elif (nights := 1 + sum(self._breaks(script, night) for night in EXTRA_NIGHT_SEEDS)) < ROBUST_NIGHTS_MIN:
             message = tr("puzzles.lint-luck", count=nights, nights=1 + len(EXTRA_NIGHT_SEEDS), least=ROBUST_NIGHTS_MIN)
             yield self._finding("par", "`script`", message)

@@ -17,6 +17,7 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices
 from capgame.game.operator.rules import check_move
 from capgame.i18n import join_with_and, tr, tr_lazy
+from capgame.levels.editing.found_plays import found_play_names
 from capgame.levels.forecast import reveals_night
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night, force_cause
@@ -50,6 +51,7 @@ from capgame.lint.variations import (
 )
 from capgame.moves import VERBS, parse_move
 from capgame.moves.parser import split_command
+from capgame.runtime import shell
 from capgame.trials.outcome import TrialOutcome, TrialOutcomes
 from capgame.trials.plays import trial_of_play
 from capgame.values.units import SECOND_US, format_duration, format_seconds
@@ -233,10 +235,18 @@ class LintRule:
     def findings(self, level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
         """Yield the rule's findings, with advice appended to all but notes."""
         for finding in self.judge(level, outcomes):
-            advice = finding.advice or self.advice
+            advice = finding.advice or _search_advice(level, finding) or self.advice
             if not finding.advice and (numbers := _score_advice(level, outcomes, finding)):
                 advice = tr("linter.or-else", first=numbers, second=advice)
             yield finding if finding.is_note else replace(finding, happened=with_advice(str(finding.happened), advice))
+
+
+def _search_advice(level: Level, finding: LintFinding) -> str:
+    """Advise a search if the level lacks a winning play, or one that a search wrote no longer ends as it did."""
+    name = next((play.name for play in level.plays if play.where == finding.where), None)
+    if finding.rule in ("plays", "winnable") and name and name in found_play_names(level):
+        return tr("search.again", file=shell.quote(level.path))
+    return tr("search.find-one", file=shell.quote(level.path)) if finding.rule == "winnable" else ""
 
 
 def _score_advice(level: Level, outcomes: TrialOutcomes, finding: LintFinding) -> str:
@@ -530,7 +540,7 @@ LINT_RULES = (
         tr_lazy("linter.winnable"),
         _reference_trials,
         _judge_winnable,
-        tr_lazy("linter.winnable-advice"),
+        "",  # see `_search_advice`
     ),
     LintRule(
         "in-time",

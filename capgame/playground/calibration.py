@@ -13,6 +13,7 @@ from capgame.levels.yaml.writer import InlineMapping
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.export import IDLE_PLAY, replace_generated_plays
+from capgame.runtime import shell
 from capgame.runtime.pools.base import InlinePool
 from capgame.search.targets import Obstacle
 from capgame.search.tuning import Tuner, score_keys, written_choices
@@ -30,7 +31,7 @@ def calibrate_slos(text: str, name: str) -> tuple[str, str]:
     level = load_text(text, name)
     play = reference_play(level)
     if not has_traffic(level):
-        return text, tr("compare.saved-experiment")
+        return text, tr("compare.saved-experiment", file=shell.quote(name))
     if level.products:
         return text, tr("building.products-promise")
     if play is None:

@@ -6,6 +6,7 @@
    system releases the lock when the process dies.
 3. A symbolic link stays a link, and its target is replaced. Pipes, terminals and files in read-only folders are written
    in place.
+4. A file that the user edits also keeps its hard links and its owner; see `write_document`.
 
 Windows refuses to replace a file that is open, and to open one that is being replaced. A virus scanner, an indexer or a
 second capgame holds a file for milliseconds only, so these operations are retried.
@@ -63,6 +64,29 @@ def write_atomically(path: Path, text: Text) -> None:
         write(text)
 
 
+def write_document(path: Path, text: Text) -> None:
+    """Like `write_atomically`, but keep the file's hard links, owner and group, which a rename would not.
+
+    If that matters, the file is overwritten in place, and its old content waits in `.NAME.old` in case of a kill.
+    """
+    if _must_write_in_place(path) or not os.access(path, os.R_OK | os.W_OK) or _survives_rename(resolve_link(path)):
+        write_atomically(path, text)
+        return
+    data, backup = b"".join(_encode(text)), _hidden_sibling(resolve_link(path), "old")
+    with locked(path):
+        old = path.read_bytes()
+        backup.touch(0o600)
+        try:
+            _overwrite(backup, old)
+            _overwrite(path, data)
+        except BaseException:
+            if path.read_bytes() != old:
+                _overwrite(path, old)
+            backup.unlink()
+            raise
+        backup.unlink()
+
+
 @contextmanager
 def locked(path: Path) -> Iterator[Callable[[Text], None]]:
     """Lock the file against other writers, and yield a function that replaces its content.
@@ -111,6 +135,23 @@ def _must_write_in_place(path: Path) -> bool:
     if path.is_file() and not str(path).startswith(STREAM_PREFIXES):
         return not os.access(resolve_link(path).parent, os.W_OK)
     return path.exists()
+
+
+def _survives_rename(path: Path) -> bool:
+    status = path.stat()
+    if sys.platform != "win32":
+        new_groups = {os.getegid(), path.parent.stat().st_gid}  # which one a new file gets depends on the system
+        if status.st_uid != os.geteuid() or new_groups != {status.st_gid}:
+            return False
+    return status.st_nlink <= 1
+
+
+def _overwrite(path: Path, data: bytes) -> None:
+    """Truncate last, so that the old content still fits if the disk is full."""
+    with path.open("r+b") as file:
+        file.write(data)
+        file.truncate()
+        os.fsync(file.fileno())
 
 
 def _hidden_sibling(path: Path, suffix: str) -> Path:

@@ -9,6 +9,8 @@
 4. A play that leaves updates unhonoured is run again with compensation for just that many.
 5. A new leader changes whom every later fault hurts, so a promotion may pay only with the response to the next fault.
    Such plays get their likely responses tried, best play first, even if they are not in the beam.
+6. A refused move changes nothing, so the run counts for the play without it.
+7. A play that undoes a move at another time than the heal, or never, counts only if that is clearly better.
 
 The rounds don't depend on the number of workers, so the result doesn't either.
 """
@@ -17,10 +19,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import islice, zip_longest
 from typing import NamedTuple
 
+from capgame.lint.promises import STAR_STEP
 from capgame.search.planner import Planner, Prospect, Variation
 from capgame.trials.anchors import find_anchors
 from capgame.trials.outcome import TrialOutcome, spent_share, uncapped_score
@@ -44,12 +47,13 @@ class _Proposal(NamedTuple):
 
 
 class Explorer:
-    """One search on one night. `measured` holds every play that ran, in the order tried."""
+    """One search on one night. `measured` holds every play that ran, in the order tried, less its refused moves."""
 
     def __init__(
         self, space: PlaySpace, runner: Runner, seed: str, on_best: Callable[[Candidate], None] = lambda _play: None
     ) -> None:
         self._on_best = on_best
+        self._best: Candidate | None = None  # with the highest score so far, by the level's promises
         self._space = space
         self._planner = Planner(space, find_anchors(space.level, seed))
         self._runner = runner
@@ -60,6 +64,9 @@ class Explorer:
         self._gains: dict[tuple[str, Hashable], float] = {}  # by offer and change
         self._records: dict[str, float] = {}  # each offer's value at its last clear gain
         self._stalled = Counter[str]()  # its proposals since the round of that gain
+        self._accepted: dict[Candidate, Candidate] = {}  # each play that ran, and the same without its refused moves
+        self._undone_at_heals = cache(self._planner.undone_at_heals)
+        self._simpler = cache(self._planner.with_a_response_less)
         self._variations = lru_cache(self._list_variations)
         self.measured: dict[Candidate, TrialOutcome] = {}
         self.exhausted = False  # no play that is worth varying had an untried variation
@@ -88,23 +95,40 @@ class Explorer:
         self.exhausted = not batch
 
     @property
-    def _best(self) -> Candidate | None:
-        """The play with the highest score so far, by the level's promises."""
-        plays = (play for play, outcome in self.measured.items() if not outcome.refused_moves)
-        return max(plays, key=lambda play: (self.measured[play].score, self._value(play)), default=None)
+    def plays(self) -> dict[Candidate, TrialOutcome]:
+        """Those of `measured` that a person might make: without a needless response, or an odd time for no gain."""
+        usual = [play for play in self.measured if self._accepted.get(self._undone_at_heals(play)) == play]
+        best_usual = {play.offer: self._value(play) for play in sorted(usual, key=self._value)}
+        better = (play for play in self.measured if self._value(play) > best_usual.get(play.offer, 0) + STAR_STEP)
+        wanted = {*usual, *better}
+        return {
+            play: outcome
+            for play, outcome in self.measured.items()
+            if play in wanted
+            and all(self._is_progress(play, other, CLEAR_GAIN) for other in self._simpler(play) if other in wanted)
+        }
+
+    def _preferred(self, play: Candidate) -> Candidate:
+        """Return the play with its moves undone at the heals, if that has run and is about as good."""
+        usual = self._accepted.get(self._undone_at_heals(play), play)
+        return usual if self._value(usual) >= self._value(play) - STAR_STEP else play
 
     def _try(self, batch: list[_Proposal], budget: int) -> None:
         self._measure([variation.play for _, variation in batch], budget)
-        ran = [proposal for proposal in batch if proposal.variation.play in self.measured]
-        compensated = [self._compensated(parent, variation.play) for parent, variation in ran]
+        ran = [proposal for proposal in batch if proposal.variation.play in self._accepted]
+        pairs = [(parent, self._accepted[variation.play]) for parent, variation in ran]
+        compensated = [self._compensated(parent, play) for parent, play in pairs]
         self._measure(compensated, budget)
-        for (parent, variation), other in zip(ran, compensated, strict=True):
-            play = max((play for play in (variation.play, other) if play in self.measured), key=self._value)
+        pairs = [
+            (parent, max(play, self._accepted.get(other, play), key=self._value))
+            for (parent, play), other in zip(pairs, compensated, strict=True)
+        ]
+        usual = (self._undone_at_heals(play) for parent, play in pairs if self._value(play) > self._value(parent))
+        self._measure(filter(self._space.is_playable, usual), budget)
+        for (parent, variation), play in zip(ran, (self._preferred(play) for _, play in pairs), strict=True):
             self._gains[play.offer, variation.change] = self._value(play) - self._value(parent)
             is_appointment = any(move.row.appoints and move not in parent.moves for move in play.moves)
-            if self._is_progress(play, parent) or (
-                is_appointment and self._value(play) and self._planner.changes_later_faults(play)
-            ):
+            if self._is_progress(play, parent) or (is_appointment and self._planner.changes_later_faults(play)):
                 self._parents[play] = self._planner.outline(play)
         self._stalled.update(parent.offer for parent, _ in batch)
         for play in self._parents:
@@ -112,11 +136,16 @@ class Explorer:
                 self._records[play.offer], self._stalled[play.offer] = self._value(play), 0
 
     def _measure(self, plays: Iterable[Candidate], budget: int) -> None:
-        new = [play for play in dict.fromkeys(plays) if play not in self.measured][: max(0, budget - self._runner.runs)]
-        by_choices = {self._space.choices(play, self._seed): play for play in new}
-        earlier = self._best
-        self.measured |= {by_choices[choices]: result for choices, result in self._runner.measure(by_choices).items()}
-        if (best := self._best) is not None and best != earlier:
+        new = [play for play in dict.fromkeys(plays) if play not in self._accepted]
+        by_choices = {self._space.choices(play, self._seed): play for play in new[: max(0, budget - self._runner.runs)]}
+        for choices, outcome in self._runner.measure(by_choices).items():
+            play = by_choices[choices]
+            accepted = _without_refused_moves(play, outcome)
+            self._accepted |= {play: accepted, accepted: accepted}
+            self.measured.setdefault(accepted, outcome)
+        best = max(self.plays, key=lambda play: (self.measured[play].score, self._value(play)), default=None)
+        if best is not None and best != self._best:
+            self._best = best
             self._on_best(best)
 
     def _compensated(self, parent: Candidate, play: Candidate) -> Candidate:
@@ -124,24 +153,22 @@ class Explorer:
         outcome = self.measured[play]
         other = self._planner.compensated(play, outcome)
         could_gain = uncapped_score(spent_share(outcome.result.uptime), 0) > self._value(parent)
-        return other if other and could_gain and not outcome.refused_moves and self._space.is_playable(other) else play
+        return other if other and could_gain and self._space.is_playable(other) else play
 
     def _value(self, play: Candidate) -> float:
         """A play that breaks a contract keeps some value, because another move may mend that."""
         outcome = self.measured[play]
-        if outcome.refused_moves:
-            return 0
         discount = 1 - ATTENTION_POINTS * sum(move.cost for move in play.moves) / 1000
         return discount * outcome.balance / (1 + outcome.broken_count)
 
-    def _is_progress(self, play: Candidate, parent: Candidate) -> bool:
+    def _is_progress(self, play: Candidate, parent: Candidate, margin: float = 0) -> bool:
         """A play that trades one budget for the other counts, because another move may win that back."""
         new, old = self.measured[play], self.measured[parent]
         gains = (
             max(after.uptime.value - before.uptime.value, after.truth.value - before.truth.value)
             for after, before in zip(new.products, old.products, strict=True)
         )
-        return not new.refused_moves and (self._value(play) > self._value(parent) or max(gains) >= NOTABLE_GAIN)
+        return self._value(play) > self._value(parent) + margin or max(gains) >= NOTABLE_GAIN
 
     def _propose(self, round_number: int) -> list[_Proposal]:
         by_outline: dict[Hashable, Candidate] = {}
@@ -209,6 +236,12 @@ def unbeaten(measured: Mapping[Candidate, TrialOutcome], among: Iterable[Candida
     """Return the Pareto frontier, from the most correct to the most available. Of equal plays, the simplest stays."""
     simplest_first = sorted(among, key=lambda play: play.complexity)
     return pareto_frontier(simplest_first, lambda play: (measured[play].uptime, measured[play].correctness))
+
+
+def _without_refused_moves(play: Candidate, outcome: TrialOutcome) -> Candidate:
+    made = [move.line for move in outcome.result.moves if not move.refused]
+    by_line = {move.line: move for move in play.moves}
+    return play.with_moves([by_line[line] for line in made])
 
 
 def _interleave(groups: Iterable[Iterable[_Proposal]]) -> Iterator[_Proposal]:

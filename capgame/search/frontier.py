@@ -15,6 +15,7 @@ from capgame.game.config import configure_run
 from capgame.game.decisions import unoffered_knobs
 from capgame.game.headless import RunChoices
 from capgame.game.sweep import sweep_seeds
+from capgame.levels.editing.found_plays import found_play_names
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -29,7 +30,7 @@ from capgame.runtime.pools.base import Pool
 from capgame.search.explorer import Explorer, unbeaten
 from capgame.search.targets import Obstacle, Targets, best_play, propose_targets
 from capgame.search.tuning import Tuner, score_keys, written_choices
-from capgame.search.writing import own_play_names, with_proposal, written_promises
+from capgame.search.writing import NUMBERED_PLAY, own_play_names, with_proposal, written_promises
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.runner import Runner
 from capgame.trials.space import Candidate, PlaySpace
@@ -39,7 +40,7 @@ from capgame.values.seed import canonical_seed
 DEFAULT_RUNS = 240
 DEFAULT_SEEDS = 5
 LINT_ROUNDS_MAX = 3
-NUMBERED_PLAY, UNFINISHED_PLAY = "frontier", "found so far"
+UNFINISHED_PLAY = "found so far"
 SHORTCUT_SHARE = 0.25  # of the budget; these runs are extra
 FRONTIER_PLAYS_MAX = 8  # neighbours on a long frontier differ by a second, which tells an author nothing
 
@@ -133,7 +134,7 @@ def search_frontier(
     explorer.explore(budget)
     search_runs = runner.runs
 
-    measured = {play: result for play, result in explorer.measured.items() if not result.refused_moves}
+    measured = explorer.plays
     frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
     points = tuple(map(searched, frontier))
     tried = {space.choices(play, ""): result for play, result in measured.items()}
@@ -141,7 +142,7 @@ def search_frontier(
     tuner.confirm(_finalists(space, frontier, measured))
     if writes:
         _keep_written(level, tuner)
-    targets = _targets(level, tuner, varied=len(explorer.measured) > len(level.offers))
+    targets = _targets(level, tuner, varied=search_runs > len(level.offers))
     on_frontier = [space.choices(play, "") for play in frontier]
     plays = _found_plays(level, runner, tuner, targets, on_frontier)
     unmet: list[LintFinding] = []
@@ -152,7 +153,7 @@ def search_frontier(
         tuner.confirm(_best_by_offer(tried, targets.promises))  # other promises favour other plays
         targets = _targets(level, tuner)
         plays = _found_plays(level, runner, tuner, targets, on_frontier)
-        keys = proposed_keys(level, targets, [play for play in plays if not (writes and play.is_beaten_extra)])
+        keys = proposed_keys(level, targets, _worth_writing(level, plays) if writes else plays)
         text = with_proposal(level, targets, keys["plays"]) if writes and isinstance(targets, Targets) else ""
         unmet = _lint_with(level, text or replace_keys(level.source, keys), pool)
         if not _learn_from(unmet, level, tuner):
@@ -188,7 +189,7 @@ def find_shortcut(
     if not (found := shortcuts(measured)):
         explorer = Explorer(space, runner, seed)
         explorer.explore(runner.runs + runs)
-        found = shortcuts(explorer.measured)
+        found = shortcuts(explorer.plays)
     best = max(found, key=lambda play: (found[play].score, -len(play.moves)), default=None)
     return None if best is None else SearchedPlay(best.offer, best.knobs, space.script(best), found[best])
 
@@ -269,11 +270,25 @@ def _keep_written(level: Level, tuner: Tuner) -> None:
     tuner.kept_promises, own = written_promises(level), own_play_names(level)
     if (reference := reference_play(level)) and reference.name in own:
         tuner.kept_reference = written_choices(level, reference)
-    rivals = (written_choices(level, play) for play in level.plays if play.name.startswith((UNFINISHED_PLAY, "best ")))
+    rivals = [written_choices(level, play) for play in level.plays if play.name.startswith((UNFINISHED_PLAY, "best "))]
+    rivals += _commented_plays(level)
     tuner.confirm(play for play in rivals if not unoffered_knobs(level, play.offer, dict(play.knobs)))
     for play in [*tuner.plays.values()]:  # an earlier search's moves may no longer be allowed
         if play.nights[0].refused_moves and play.choices != tuner.kept_reference:
             del tuner.plays[play.choices]
+
+
+def _commented_plays(level: Level) -> list[RunChoices]:
+    """Return the numbered plays that stay even if they are beaten, because the author has written about them."""
+    names = [name for name in found_play_names(level, commented=True) if name.startswith(NUMBERED_PLAY)]
+    return [written_choices(level, play) for play in level.plays if play.name in names]
+
+
+def _worth_writing(level: Level, plays: Sequence[FoundPlay]) -> list[FoundPlay]:
+    kept = _commented_plays(level)
+    return [
+        play for play in plays if not play.is_beaten_extra or RunChoices(play.offer, "", play.knobs, play.moves) in kept
+    ]
 
 
 def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Obstacle:
@@ -285,7 +300,7 @@ def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Ob
     if isinstance(targets, Obstacle) and tuner.kept_reference:
         targets = propose_targets([*tuner.plays.values()], Promises.of_level(level), [], kept=tuner.kept_promises)
         return Obstacle.REFERENCE_LOSES if isinstance(targets, Targets) else targets
-    return targets
+    return tuner.propose([], forgiving=True) if targets is Obstacle.PROMISE_UNMET else targets
 
 
 def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets | Obstacle:

@@ -46,7 +46,7 @@ class Planner:
         moves = [move for move in self._space.first_moves(play.offer, play.knobs) if not move.row.compensates]
         for move in moves:
             for at, prospect in self._times_for(move):
-                yield from self._with_response(play, replace(move, at=at), prospect)
+                yield from self._with_room_for(play, replace(move, at=at), prospect)
         for move in play.moves:
             rest = self._without_response(play, move)
             yield Variation(rest, ("without", move, _appointments(play)), Prospect.MEDIUM)
@@ -69,7 +69,8 @@ class Planner:
             base = parent if move.row.compensates else play
             for other, prospect in self._adjusted(parent.offer, move):
                 changed = base.with_move_replaced(base.moves.index(move), other)
-                if self._keeps_order(base, move, other):
+                is_premature = self._is_undoing(base, move) and self._is_just_before_heal(other.at or 0)
+                if self._keeps_order(base, move, other) and not is_premature:
                     yield Variation(changed, (move, other), prospect)
 
     def compensated(self, play: Candidate, outcome: TrialOutcome) -> Candidate | None:
@@ -80,6 +81,20 @@ class Planner:
             return None
         at = self._space.nearest_time(move, max(self._anchors.heals or self._space.instants[-2:][:1]))
         return play.with_moves([replace(_with_amount(move, str(count)), at=at), *play.moves])
+
+    def undone_at_heals(self, play: Candidate) -> Candidate:
+        """Return the play with each undoing move at the heal after what it undoes. A free one is added if missing."""
+        moves = list(play.moves)
+        for move in play.moves:
+            undoing = self._undoing(play, move)
+            if self._is_undoing(play, move) or not self._space.undo(play, move):
+                continue
+            if (timely := self._follow_up(play, move)) and timely not in moves and (undoing or not timely.cost):
+                moves = [*(other for other in moves if other != undoing), timely]
+        return play.with_moves(moves)
+
+    def with_a_response_less(self, play: Candidate) -> list[Candidate]:
+        return [self._without_response(play, move) for move in play.moves if not self._is_undoing(play, move)]
 
     def outline(self, play: Candidate) -> Hashable:
         """Return what plays share if they differ only in knobs, amounts and the timing within an incident."""
@@ -105,6 +120,15 @@ class Planner:
         onsets = tuple(max(anchors.onsets[0], at - lead_us) if at in anchors.announced else at for at in anchors.onsets)
         groups = {Prospect.HIGH: onsets, Prospect.MEDIUM: anchors.later, Prospect.LOW: anchors.heals}
         return [(at, prospect) for prospect, times in groups.items() for at in times]
+
+    def _with_room_for(self, play: Candidate, move: Move, prospect: Prospect) -> Iterator[Variation]:
+        """If the attention doesn't pay for one more response, try it in place of the play's recovery."""
+        if move.row.recovers or self._space.is_affordable(play.with_moves([*play.moves, move])):
+            yield from self._with_response(play, move, prospect)
+            return
+        rest = play.with_moves([other for other in play.moves if not other.row.recovers])
+        for variation in self._with_response(rest, move, min(prospect, Prospect.MEDIUM)):
+            yield replace(variation, change=("without recovery", variation.change))
 
     def _with_response(self, play: Candidate, move: Move, prospect: Prospect) -> Iterator[Variation]:
         """Yield the play with a move and its follow-up, and without the follow-up if that costs attention."""
@@ -143,6 +167,14 @@ class Planner:
         """Return the later move of the play that undoes this one."""
         undo = self._space.undo(play, move)
         return next((other for other in play.moves[play.moves.index(move) :] if undo and other.text == undo.text), None)
+
+    def _is_undoing(self, play: Candidate, move: Move) -> bool:
+        return any(self._undoing(play, other) == move for other in play.moves)
+
+    def _is_just_before_heal(self, at: int) -> bool:
+        """Return whether a fault is about to end, or has ended tonight but goes on during other nights."""
+        heals = zip(self._anchors.heals, self._anchors.overruns, strict=True)
+        return any(heal - overrun - NEAR_US < at < heal for heal, overrun in heals)
 
     def _without_response(self, play: Candidate, move: Move) -> Candidate:
         rest = [other for other in play.moves if other not in (move, self._undoing(play, move))]

@@ -15,7 +15,14 @@ from capgame.levels.sections.plays import Play
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.writer import InlineMapping
 from capgame.lint.promises import Promises
-from capgame.lint.variations import delayed_trial, other_night_trials, play_per_cause, trial_without_lesson
+from capgame.lint.rules import GOOD_NIGHTS_MIN
+from capgame.lint.variations import (
+    OTHER_NIGHTS,
+    delayed_trial,
+    other_night_trials,
+    play_per_cause,
+    trial_without_lesson,
+)
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, propose_targets, winning_offers
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.plays import trial_of_play, trial_on_night
@@ -42,11 +49,15 @@ class Tuner:
             if nights[0] in results:
                 self.plays[play] = ConfirmedPlay(play, tuple(results[run] for run in nights if run in results))
 
-    def propose(self, losers: Sequence[RunChoices]) -> Targets | Obstacle:
-        """Return targets with which `losers` lose. Vetting takes a dozen runs, so only a would-be reference gets it."""
+    def propose(self, losers: Sequence[RunChoices], *, forgiving: bool = False) -> Targets | Obstacle:
+        """Return targets with which `losers` lose. Vetting takes a dozen runs, so only a would-be reference gets it.
+
+        With `forgiving`, the reference may lose as large a share of the seeds as the lint allows, but not the first.
+        """
         idle = [night for play in self.plays.values() if play.choices in losers for night in play.nights]
         while True:
             plays = [play for play in self.plays.values() if play.choices not in losers]
+            plays = [*map(_without_worst_nights, plays)] if forgiving else plays
             references = [play for play in plays if self.kept_reference in (None, play.choices)]
             targets = propose_targets(references, Promises.of_level(self._level), idle, self.tricks, self.kept_promises)
             if isinstance(targets, Obstacle):
@@ -87,3 +98,9 @@ def score_keys(level: Level, targets: Targets) -> dict[str, Any]:
     keys = {key: value for key, value in written.items() if key != "truth"} if isinstance(written, dict) else {}
     inline = {key: InlineMapping(value) for key, value in keys.items() if isinstance(value, dict)}
     return {**keys, **inline, **targets.promises.texts, "stars": [str(threshold) for threshold in targets.stars]}
+
+
+def _without_worst_nights(play: ConfirmedPlay) -> ConfirmedPlay:
+    first, *others = play.nights
+    forgiven = len(play.nights) * (OTHER_NIGHTS - GOOD_NIGHTS_MIN) // OTHER_NIGHTS
+    return replace(play, nights=(first, *sorted(others, key=lambda night: night.merit)[forgiven:]))

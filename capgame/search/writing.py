@@ -1,29 +1,30 @@
 """Puts a search's plays and stars into a level's text, around what the author wrote.
 
-A play that the search wrote ends with `FOUND_MARK`, and the next search replaces it. Any other play is the author's.
+A play that an earlier search wrote is replaced where it stands, so that the author's comments stay with it.
 """
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from itertools import count
 from typing import Any
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.levels.editing.in_place import append_items, set_value
+from capgame.levels.editing.found_plays import FOUND_MARK, found_play_names
+from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
 from capgame.levels.spellings import read_level_tree
-from capgame.levels.yaml.tree import YamlMapping
+from capgame.levels.yaml.layout import read_layout
+from capgame.levels.yaml.reader import MERGE_KEY
+from capgame.levels.yaml.writer import CommentedItem
 from capgame.lint.promises import PROMISE_NAMES, Promises
 from capgame.search.targets import Targets
 from capgame.search.tuning import written_choices
 
-FOUND_MARK = "# found by --search"
-_FOUND_LINE = re.compile(rf" *(?:- )?\{{[^#]*\}},? +{FOUND_MARK} *")
+NUMBERED_PLAY = "frontier"
 PlayKeys = Mapping[str, Any]
 
 
@@ -33,14 +34,14 @@ def written_promises(level: Level) -> tuple[str, ...]:
 
 
 def own_play_names(level: Level) -> list[str]:
-    found = _found_lines(level)
+    found = found_play_names(level)
     return [play.name for play in level.plays if play.name not in found]
 
 
 def with_proposal(level: Level, targets: Targets, plays: Sequence[PlayKeys]) -> str:
     """Return the level's text with the targets, and these plays in place of those found earlier. Raises BadInput."""
     own = own_play_names(level)
-    scripts = _scripts(level, own)
+    scripts = _scripts(level, own).values()
     best_names = [best_play_name(offer.name) for offer in level.offers if level.lesson.choice]
     missing = {REFERENCE_PLAY, *best_names}.difference(own)  # the lint looks for these names
     new = [play for play in plays if play["name"] in missing or _script(play) not in scripts]
@@ -54,48 +55,61 @@ def with_proposal(level: Level, targets: Targets, plays: Sequence[PlayKeys]) -> 
 def with_play(level: Level, play: PlayKeys) -> str:
     """Return the level's text with one more play, unless it has that one. Raises BadInput."""
     names = [other.name for other in level.plays]
-    return _edited(level, {}, [] if _script(play) in _scripts(level, names) else [play], names)
+    return _edited(level, {}, [] if _script(play) in _scripts(level, names).values() else [play], names)
 
 
 def require_editable(level: Level) -> None:
     """Raise BadInput now if the result of a search could not be written."""
     if level.products:
         raise BadInput(Problem("--write", "", tr("search.write-products"), missing=True))
-    play = {"name": "trial", "strategy": level.offers[0].name}
-    _edited(level, {"stars": [*map(str, level.score.stars)]}, [play], own_play_names(level))
+    root = read_layout(level.source).root
+    for key in ("score", "plays"):
+        node = root.get(key) or (root.get(MERGE_KEY) if key in root.data else None)
+        if node and node.is_alias:
+            raise BadInput(Problem("--write", "", tr("search.alias", key=key, alias=node.anchor), missing=True))
 
 
 def _edited(
     level: Level, score: Mapping[str, str | list[str]], plays: Sequence[PlayKeys], kept: Collection[str]
 ) -> str:
-    replaced = {index for name, index in _found_lines(level).items() if name not in kept}
-    text = "\n".join(line for index, line in enumerate(_lines(level)) if index not in replaced)
     taken = [*kept, *(play["name"] for play in plays)]
     named = [{**play, "name": _unused_name(play["name"], taken)} if play["name"] in kept else play for play in plays]
+    successors = _successors(level, named, kept)
+    data = read_layout(level.source).root.data
+    items = dict(zip((play.name for play in level.plays), data.get("plays") or (), strict=True))
+    for name, play in successors.items():
+        in_written_order = {key: play[key] for key in [*items[name], *play] if key in play}
+        items[name] = CommentedItem(in_written_order, FOUND_MARK)
+    added = [CommentedItem(play, FOUND_MARK) for play in named if play not in successors.values()]
+    remaining = [item for name, item in items.items() if name in kept or name in successors]
     try:
-        for key, value in score.items():
-            text = set_value(text, "score", key, value)
-        text = append_items(text, "plays", named, FOUND_MARK) if named else text
+        text = replace_keys(level.source, {"score": {**(data.get("score") or {}), **score}} if score else {})
+        # Replacing, adding and removing in turn leaves the editor in no doubt which item is which.
+        for step in ([*items.values()], [*items.values(), *added], [*remaining, *added]):
+            text = replace_keys(text, {"plays": step}) if step or items else text
         load_text(text, level.path)
-    except (LookupError, BadInput) as error:
-        raise BadInput(Problem("--write", "", tr("search.cannot-edit", why=error), missing=True)) from None
+    except BadInput as error:  # its position is in a text that the author has never seen
+        why = f"{error.problems[0].thing}: {error.problems[0].complaint}"
+        raise BadInput(Problem("--write", "", tr("search.cannot-edit", why=why), missing=True)) from None
     return text
 
 
-def _lines(level: Level) -> list[str]:
-    return re.split("\r\n?|\n", level.source.removeprefix("\ufeff"))
+def _successors(level: Level, plays: Sequence[PlayKeys], kept: Collection[str]) -> dict[str, PlayKeys]:
+    """Return what replaces each earlier play: the one with its role, such as `reference`, or else with its script."""
+    earlier = [play.name for play in level.plays if play.name not in kept]
+    roles = [name for name in earlier if not name.startswith(NUMBERED_PLAY)]
+    successors = {play["name"]: play for play in plays if play["name"] in roles}
+    others = {_script(play): play for play in plays if play["name"] not in roles}
+    for name, script in _scripts(level, earlier).items():
+        if name not in successors and script in others:
+            successors[name] = others.pop(script)
+    return successors
 
 
-def _found_lines(level: Level) -> dict[str, int]:
-    """Return the index of each marked play's line, by the play's name."""
-    lines, plays = _lines(level), read_level_tree(level.source.encode(), level.path).get("plays", ())
-    indexes = {str(play["name"]): play.mark.line - 1 for play in plays if isinstance(play, YamlMapping)}
-    return {name: index for name, index in indexes.items() if _FOUND_LINE.fullmatch(lines[index])}
-
-
-def _scripts(level: Level, names: Collection[str]) -> set[tuple[object, ...]]:
-    plays = (written_choices(level, play) for play in level.plays if play.name in names and not play.seed)
-    return {(play.offer, frozenset(play.knobs), play.moves) for play in plays}
+def _scripts(level: Level, names: Collection[str]) -> dict[str, tuple[object, ...]]:
+    """A play with a seed of its own is another run than any that the search writes."""
+    plays = {play.name: written_choices(level, play) for play in level.plays if play.name in names and not play.seed}
+    return {name: (play.offer, frozenset(play.knobs), play.moves) for name, play in plays.items()}
 
 
 def _script(play: PlayKeys) -> tuple[object, ...]:

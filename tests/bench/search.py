@@ -62,7 +62,7 @@ def measure(level: Level, reference: RunChoices, pool: Pool, *, whole_budget: bo
     space, runner = PlaySpace(bare, known.seed), Runner(bare, pool)
     explorer, reached = Explorer(space, runner, known.seed), None
     for runs in explorer.rounds(FINALE_RUNS if level.id == FINALE else DEFAULT_RUNS):
-        scores = {play: outcome.score for play, outcome in explorer.measured.items() if not outcome.refused_moves}
+        scores = {play: outcome.score for play, outcome in explorer.plays.items()}
         best = max(scores, key=lambda play: (scores[play], -len(play.moves)))
         if scores[best] >= score - margin:
             reached = reached or runs

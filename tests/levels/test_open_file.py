@@ -56,7 +56,7 @@ def test_failed_save_is_reported_and_leaves_the_file_unchanged(tmp_path: Path, m
     def full(*_: Any) -> None:
         raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
 
-    monkeypatch.setattr("capgame.levels.editing.open_file.write_atomically", full)
+    monkeypatch.setattr("capgame.levels.editing.open_file.write_document", full)
     with pytest.raises(BadInput, match="no space left"):
         file.save("mine\n")
     assert file.path.read_text() == "id: night\n"

@@ -191,7 +191,8 @@ def test_a_late_step_makes_the_shift_longer():
 )
 def test_a_list_that_is_written_another_way_gets_the_same_step(written):
     level = load_text(TRY["stale-read"].source.replace("{at: 9s, to: n3, op: read, key: x}", written))
-    assert extended_level(level, READ, 11_000_000) is None
+    assert extended_level(level, READ, 11_000_000).source == with_step(level.source, READ, 11_000_000)
+    assert written in with_step(level.source, READ, 11_000_000)
     assert load_text(with_step(level.source, READ, 11_000_000)).requests == (
         *level.requests,
         replace(READ, at=11_000_000),

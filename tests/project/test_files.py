@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import subprocess
 import tomllib
@@ -13,6 +14,7 @@ from packaging.requirements import Requirement
 
 import capgame
 from capgame.game.results.schema import RULES_VERSION
+from capgame.runtime import files
 
 ROOT = Path(__file__).parents[2]
 # An internal domain, or a package index other than PyPI.
@@ -99,3 +101,32 @@ def test_package_version_rises_with_the_rules_version() -> None:
     first_version_of_rules |= {18: (0, 8)}
     assert tuple(map(int, capgame.__version__.split(".")[:2])) >= first_version_of_rules[RULES_VERSION]
     assert len(set(first_version_of_rules.values())) == len(first_version_of_rules)
+
+
+def test_a_document_keeps_its_hard_links_and_its_owner(tmp_path):
+    linked, other, owned = (tmp_path / name for name in ("linked", "other", "owned"))
+    linked.write_text("the old text")
+    other.hardlink_to(linked)
+    owned.touch()
+    if hasattr(os, "geteuid") and os.geteuid() == 0:
+        os.chown(owned, 1234, 0)
+    owner = owned.stat().st_uid
+    for path in linked, owned:
+        files.write_document(path, "new")
+    assert {path.name: path.read_text() for path in tmp_path.iterdir()} == dict.fromkeys(
+        ["linked", "other", "owned"], "new"
+    )
+    assert owned.stat().st_uid == owner
+
+
+def test_a_linked_document_is_restored_if_writing_fails(tmp_path, monkeypatch):
+    def fail_on_new_text(_):
+        if path.read_text() == "new":
+            raise OSError("disk full")
+
+    (path := tmp_path / "level").write_text("the old text")
+    (tmp_path / "other").hardlink_to(path)
+    monkeypatch.setattr(os, "fsync", fail_on_new_text)
+    with pytest.raises(OSError, match="disk full"):
+        files.write_document(path, "new")
+    assert [each.read_text() for each in tmp_path.iterdir()] == ["the old text"] * 2

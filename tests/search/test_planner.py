@@ -104,3 +104,13 @@ def test_a_forecast_lets_the_search_move_before_the_first_page_if_the_console_is
     for level, is_tried in ((text, False), (text.replace(", from: page", ""), True)):
         moves = {move.line for each in planner(level).other_plans(play()) for move in each.play.moves}
         assert ("6s promote n2" in moves) == is_tried
+
+
+@pytest.mark.parametrize("thaw", [(), ("12s thaw n1",), ("23s thaw n1",)])
+def test_the_usual_time_for_a_thaw_is_the_heal(thaw):
+    assert planner().undone_at_heals(play("3s freeze n1", *thaw)) == play("3s freeze n1", "20.5s thaw n1")
+
+
+def test_a_thaw_is_not_shifted_to_just_before_the_heal():
+    shifted = {each.play.moves[1].at for each in planner().adjustments(play("3s freeze n1", "20.5s thaw n1"))}
+    assert sorted(at / 1e6 for at in shifted if at < 20_500_000) == [12.5, 16.5]

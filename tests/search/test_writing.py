@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 from pathlib import Path
 
 import pytest
@@ -146,3 +147,97 @@ def test_the_authors_best_plays_compete_and_no_beaten_play_is_added(path):
     assert "possible with raft, pb-async and quorum," in " ".join(done.stdout.split())
     added = load_file(path).plays[len(load_text(text).plays) :]
     assert [play.moves for play in added if play.moves] == [("page 1 + 0s route south n1",)]
+
+
+MARKED = {
+    "one line": "  - {name: reference, strategy: raft, moves: [1s freeze n1]}  # found by --search\n",
+    "prettier": "  - {\n      name: reference,\n      strategy: raft,\n"
+    "      moves: [1s freeze n1],\n    } # found by --search\n",
+    "block": "  - name: reference #found by --search\n    strategy: raft\n    moves:\n      - 1s freeze n1\n",
+    "sorted": "  - moves: ['1s freeze n1']\n    name: reference\n    strategy: raft  # found by --search\n",
+}
+
+
+@pytest.mark.parametrize("style", MARKED)
+def test_a_found_play_is_replaced_where_it_stands_and_in_its_style(style):
+    plays = f"plays:\n  # the answer\n{MARKED[style]}  # mine\n  - {{name: late}}\n"
+    text = with_proposal(load_text(LEVEL + plays), TARGETS, FOUND)
+    assert text.endswith(plays.replace("raft", "crdt").replace("1s freeze n1", "page 1 + 0s freeze n3"))
+
+
+def test_a_play_keeps_its_mark_when_the_marked_line_goes():
+    level = load_text(LEVEL + "plays:\n- name: reference\n  moves: [1s freeze n1]  # found by --search\n")
+    text = with_proposal(level, TARGETS, [{"name": "reference", "strategy": "crdt"}])
+    assert text.endswith("- name: reference\n  strategy: crdt  # found by --search\n")
+
+
+def test_a_comment_follows_a_numbered_play_whose_number_changes():
+    def line(number, node):
+        return f"- {{name: frontier {number}, strategy: crdt, moves: [1s freeze {node}]}}  # found by --search\n"
+
+    found = [{"name": f"frontier {n}", "strategy": "crdt", "moves": [f"1s freeze n{n + 1}"]} for n in (1, 2)]
+    text = with_proposal(load_text(f"{LEVEL}plays:\n{line(1, 'n1')}# why n2\n{line(2, 'n2')}"), TARGETS, found)
+    assert text.endswith(f"plays:\n# why n2\n{line(1, 'n2')}{line(2, 'n3')}")
+
+
+@pytest.mark.slow
+def test_a_beaten_play_stays_only_if_the_author_has_commented_on_it(path):
+    play = "- {{name: frontier {0}, strategy: raft, moves: [{0}s freeze n1]}}  # found by --search\n".format
+    write(path, LEVEL.replace("90%", "50%") + f"plays:\n{play(6)}# a common mistake\n{play(7)}")
+    assert re.search(r"# a common mistake\n.*\[7s freeze n1\], expect", path.read_text())
+    assert "[6s freeze n1]" not in path.read_text()
+
+
+@pytest.mark.parametrize("score", ["score:\n  ? uptime\n  : 60%\n", "score: {uptime: 60%, prices: }\nplays:\n"])
+def test_explicit_keys_and_empty_values_are_edited(score):
+    level = load_text(with_proposal(load_text(SCENARIO + score), TARGETS, FOUND))
+    assert (level.score.stars, len(level.plays)) == ((610, 730), 1)
+
+
+def test_the_refusal_names_the_alias():
+    with pytest.raises(BadInput, match=r"^--write: `plays` comes from the alias \*mine\. [^{]*$"):
+        require_editable(load_text(LEVEL + "x-plays: &mine [{name: lazy}]\nplays: *mine\n"))
+
+
+def test_the_authors_play_on_another_seed_does_not_stand_in_for_a_found_one():
+    level = load_text(LEVEL + "plays: [{name: mine, strategy: crdt, seed: A1}]\n")
+    plays = load_text(with_proposal(level, TARGETS, [{"name": "idle crdt", "strategy": "crdt"}])).plays
+    assert [play.name for play in plays] == ["mine", "idle crdt"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mark", ["", "  # found by --search"])
+def test_the_lint_advises_a_new_search_only_for_a_found_play(path, mark):
+    path.write_text(LEVEL + f"plays:\n- {{name: idle, strategy: raft, expect: [score is 1]}}{mark}\n")
+    assert ("search again" in " ".join(capgame("lint", str(path), "--jobs=1").stdout.split())) == bool(mark)
+
+
+@pytest.mark.slow
+def test_every_hard_link_gets_the_result(path):
+    path.touch()
+    (other := path.with_name("other.yaml")).hardlink_to(path)
+    write(path, LEVEL.replace("90%", "50%"))
+    assert "# found by --search" in other.read_text()
+
+
+@pytest.mark.slow
+def test_a_failover_with_nothing_to_replay_is_written_although_it_loses_one_seed(tmp_path):
+    path = Path(shutil.copy(Path(__file__).parent / "levels" / "inventory.yaml", tmp_path))
+    done = capgame("frontier", str(path), "--search", "--write", "--runs=50", "--jobs=1")
+    (reference,) = (play for play in load_file(path).plays if play.name == "reference")
+    assert sorted(move.split()[-2:] for move in reference.moves) == [
+        ["freeze", "db1"],
+        ["promote", "db2"],
+        ["thaw", "db1"],
+    ]
+    assert reference.moves[-1] == "page 1 + 28.5s thaw db1"  # the page rings 2 s into a cut of at most 30 s
+    assert done.returncode == 1
+    assert re.search("The reference wins on 4 of 5.*it passes with `uptime", " ".join(done.stdout.split()))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_the_failover_template_passes_the_lint_and_needs_its_repair(path, language):
+    assert capgame("new", str(path), "--like", "failover", "--lang", language).returncode == 0
+    assert capgame("lint", str(path), "--jobs=1").returncode == 0
+    assert not run_level(load_file(path), strategy="async", moves=["page 1 + 0s promote db2"]).result.won

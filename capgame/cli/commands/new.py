@@ -10,7 +10,7 @@ from capgame.cli.arguments import LOAD, CliArgument, CliCommand
 from capgame.errors import BadInput, Problem, describe_os_error
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
-from capgame.levels.template import level_id_for_path, new_level_text
+from capgame.levels.template import FAILOVER_TEMPLATE_NAME, level_id_for_path, load_template, new_level_text
 from capgame.runtime import shell
 
 NEW_ARGUMENTS = (
@@ -18,7 +18,11 @@ NEW_ARGUMENTS = (
     CliArgument("--like", tr_lazy("usage.new-like"), "LEVEL"),
     LOAD,
 )
-NEW_EXAMPLES = ("capgame new my-cut.yaml --like first-cut", "capgame new node.py")
+NEW_EXAMPLES = (
+    "capgame new my-cut.yaml --like first-cut",
+    "capgame new two-sites.yaml --like failover",
+    "capgame new node.py",
+)
 
 
 def run_new(options: argparse.Namespace) -> int:
@@ -26,16 +30,28 @@ def run_new(options: argparse.Namespace) -> int:
     if path.suffix == ".py":
         return _create_node_program(path, options.like)
     name = level_id_for_path(path)
-    template = find_level(options.like) if options.like else None
-    _write_new_file(path, new_level_text(name, template.source if template else ""))
+    like, source = _find_original(options.like, name) if options.like else ("", "")
+    _write_new_file(path, new_level_text(name, source))
     quoted = shell.quote(str(path))
     print(tr("cli.new-level", path=path))
     print(tr("cli.new-schema", path=shell.quote(str(path.parent / "level.schema.json"))))
     print(tr("cli.new-lint", shown=quoted))
+    print(tr("cli.new-search", shown=quoted))
     print(tr("cli.new-play", shown=quoted))
-    if template:
-        print(tr("cli.new-like", id=pinned_name(template)))
+    if like:
+        print(tr("cli.new-like", id=like))
     return 0
+
+
+def _find_original(like: str, level_id: str) -> tuple[str, str]:
+    """Return the pinned name and the text of a level. A template has no name, and yields to a level with its id."""
+    try:
+        level = find_level(like)
+    except BadInput:
+        if like != FAILOVER_TEMPLATE_NAME:
+            raise
+        return "", load_template(like, level_id)
+    return pinned_name(level), level.source
 
 
 def _create_node_program(path: Path, like: str | None) -> int:

@@ -21,7 +21,7 @@ from capgame.i18n import tr
 from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.loader import read_file_bytes
 from capgame.levels.yaml.tree import FILE_BYTES_MAX
-from capgame.runtime.files import resolve_link, unused_path, write_atomically
+from capgame.runtime.files import resolve_link, unused_path, write_atomically, write_document
 
 DRAFTS_FOLDER = "drafts"  # inside the saves folder
 OVERWRITTEN_SUFFIX = ".theirs"  # for the backup of external changes
@@ -78,7 +78,7 @@ class OpenFile:
             if external is not None:
                 backup = unused_path(self.path.with_name(self.path.name + OVERWRITTEN_SUFFIX))
                 write_atomically(backup, external)
-            write_atomically(self.path, data)
+            write_document(self.path, data)
         except OSError as error:
             raise self._write_error(describe_os_error(error)) from None
         self.take(data)

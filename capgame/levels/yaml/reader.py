@@ -83,6 +83,14 @@ def read_yaml(data: bytes, name: str) -> YamlDocument:
     return YamlTreeBuilder(_decode(data, name), name).document()
 
 
+def read_events(text: str) -> tuple[str, list[Event]]:
+    """Return the text as it is parsed, and the parser's events. Raises BadInput wherever `read_yaml` does."""
+    text = _decode(text.encode(), "level")
+    builder = YamlTreeBuilder(text, "level")
+    builder.document()
+    return text, builder.events_read
+
+
 class YamlTreeBuilder:
     """Builds the tree in one pass over the YAML parser's events."""
 
@@ -90,6 +98,7 @@ class YamlTreeBuilder:
         self._name = name
         self._lines = text.split("\n")
         self._events = self._parse_events(text)
+        self.events_read: list[Event] = []
         self._node_count = 0
         self._character_count = 0
         self._anchors: dict[str, _Anchor | None] = {}  # None while the anchored value is being read
@@ -97,7 +106,6 @@ class YamlTreeBuilder:
         self._previous_end = StreamMark(name, 0, 0, 0)  # of a scalar; an empty value has no position of its own
         self._notices: list[Notice] = []
         self._keys_with_anchors: dict[str, None] = {}
-        self._keys_with_aliases: dict[str, None] = {}
 
     def document(self) -> YamlDocument:
         """Return the file's only document, which must be a mapping."""
@@ -113,7 +121,6 @@ class YamlTreeBuilder:
         document = YamlDocument(root)
         document.mark, document.key_marks = root.mark, root.key_marks
         document.keys_with_anchors = tuple(self._keys_with_anchors)
-        document.keys_with_aliases = tuple(self._keys_with_aliases)
         document.notices = tuple(self._notices)
         return document
 
@@ -145,7 +152,6 @@ class YamlTreeBuilder:
         anchor = self._anchors[event.anchor]
         if anchor is None:
             self._fail(mark, "alias", written, tr("spelling.not-recursive"), tr("spelling.write-out"))
-        self._keys_with_aliases[self._top_level_key] = None
         self._node_count += anchor.node_count
         self._character_count += anchor.character_count
         if self._node_count > NODES_MAX or self._character_count > CHARACTERS_MAX:
@@ -265,7 +271,8 @@ class YamlTreeBuilder:
             )
 
     def _next_event(self) -> Event:
-        return next(self._events)
+        self.events_read.append(next(self._events))
+        return self.events_read[-1]
 
     def _parse_events(self, text: str) -> Iterator[Event]:
         """Yield the parser's events, converting any exception to BadInput with a position."""

@@ -65,10 +65,9 @@ class YamlMapping(dict[str, "YamlNode"]):
 
 
 class YamlDocument(YamlMapping):
-    """A file's top-level mapping, which also records the keys under which anchors are defined and used."""
+    """A file's top-level mapping, which also records the keys under which anchors are defined."""
 
     keys_with_anchors: tuple[str, ...]
-    keys_with_aliases: tuple[str, ...]
     notices: tuple[Notice, ...] = ()  # about text that YAML reads otherwise than it was probably meant
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 # Strings that need no quotes, even inside brackets.
 PLAIN_SCALAR = re.compile(r"[A-Za-z0-9][A-Za-z0-9 ./%|*~<>-]*(?<! )")
+_PLAIN_KEY = re.compile(r"[\w<][^\n#:,?\[\]{}]*(?<! )")
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,10 +20,23 @@ class InlineMapping:
     keys: Mapping[str, Any]
 
 
+@dataclass(frozen=True, slots=True)
+class CommentedItem:
+    """An item of a list, to be written with a comment at the end of its line."""
+
+    value: Any
+    comment: str  # without the `#`
+
+
+def format_key(key: str) -> str:
+    return key if _PLAIN_KEY.fullmatch(str(key)) else json.dumps(key, ensure_ascii=False)
+
+
 def format_block(keys: Mapping[str, Any], indent: int = 0) -> Iterator[str]:
     """Yield the lines of a mapping in block style. A list of mappings gets one line per item."""
     pad = "  " * indent
-    for key, value in keys.items():
+    for name, value in keys.items():
+        key = format_key(name)
         if isinstance(value, Mapping) and value:
             yield f"{pad}{key}:"
             yield from format_block(value, indent + 1)
@@ -35,13 +49,17 @@ def format_block(keys: Mapping[str, Any], indent: int = 0) -> Iterator[str]:
 
 
 def format_flow(value: Any) -> str:
-    """Format a value on one line, in flow style."""
+    """Format a value in flow style. It takes one line, unless it is a list whose items all have comments."""
     match value:
         case InlineMapping(keys):
             return format_flow(keys)
+        case CommentedItem(item, comment):
+            return f"{format_flow(item)}  # {comment}"
+        case [_, *_] if all(isinstance(item, CommentedItem) for item in value):
+            return "[" + "".join(f"\n  {format_flow(item.value)},  # {item.comment}" for item in value) + "\n  ]"
         case list():
             return f"[{', '.join(format_flow(item) for item in value)}]"
         case Mapping():
-            return "{" + ", ".join(f"{key}: {format_flow(item)}" for key, item in value.items()) + "}"
+            return "{" + ", ".join(f"{format_key(key)}: {format_flow(item)}" for key, item in value.items()) + "}"
         case _:
             return value if PLAIN_SCALAR.fullmatch(value) else json.dumps(value, ensure_ascii=False)

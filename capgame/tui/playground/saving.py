@@ -87,7 +87,7 @@ class LevelSaver:
             if others := {"pinned": list(state.pins), "compared": compared}.get(answers.get("offers", "")):
                 text = add_offers(text, others)
             load_text(text, str(path))  # a title may be too long
-            files.write_atomically(path, text)
+            files.write_document(path, text)
         except BadInput as error:
             report(tr("sandbox.not-saved", why=describe_first_problem(error)), refused=True)
             return state.text
@@ -110,7 +110,7 @@ class LevelSaver:
                     worker.submit(partial(calibrate_slos, text, str(file)))
                 )
             if file.read_text(encoding="utf-8") == text:  # otherwise it has been edited meanwhile
-                files.write_atomically(file, with_promises)
+                files.write_document(file, with_promises)
                 self._drafts.record_file(file, with_promises.encode())
         except (CapgameError, OSError, RuntimeError, ValueError) as error:
             status = tr("sandbox.not-proven", error=error)
