@@ -15,6 +15,7 @@ from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
+from capgame.levels.template import load_template
 from capgame.render.debrief.case import CasePage, draw_case
 from capgame.render.state import RenderState
 from capgame.views.case.selection import CaseFinder, is_overtaken_list
@@ -241,3 +242,10 @@ def test_a_case_long_after_the_page_does_not_repeat_its_forecast():
     opening = first_case(level, result)[0].sentence
     assert level.faults[0].say.strip() not in opening
     assert "is cut" in opening
+
+
+def test_a_write_that_a_failover_discards_is_told_in_the_levels_nouns():
+    level = load_text(load_template("failover", "failover"))
+    result = run_level(level, strategy="async", moves=["page 1 + 0s promote db2"]).result
+    last = first_case(level, result)[-1].sentence
+    assert re.match(r"A customer had a confirmation for order #\d+, but no replica has kept", last), last

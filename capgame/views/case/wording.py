@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import ClassVar
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.final_state import is_disagreement
 from capgame.checkers.messages.timed_text import without_timestamps
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
@@ -88,11 +89,13 @@ class CaseWording:
 
     def conclusion(self, anomaly: Anomaly) -> str:
         """Say what was wrong about the case's focus."""
-        if anomaly.kind not in self.conclusions:
+        is_lost_in_failover = anomaly.kind is AnomalyKind.DIVERGED_WRITE and not is_disagreement(anomaly)
+        kind = AnomalyKind.LOST_WRITE if is_lost_in_failover else anomaly.kind
+        if kind not in self.conclusions:
             return punctuate("{}.", without_timestamps(anomaly.sentence))
         focus = self._case.focus
         params = {"who": self.person(focus), "amount": anomaly.amount, **self._params(focus)}
-        return capitalize(tr(f"case.wrong-{anomaly.kind}", **params))
+        return capitalize(tr(f"case.wrong-{kind}", **params))
 
     def _person_of(self, f: str) -> str:
         return tr_prose(self._nouns.people[f]) if f in self._nouns.people else tr("case.a-customer")
