@@ -258,3 +258,10 @@ async def test_allowing_stale_reads_does_not_ask_which_reads(tmp_path):
         await run_plan(player)
         await player.press("o", "3")
         assert "READS N3 STALE" in player.text
+
+
+async def test_a_planned_freeze_does_not_turn_into_a_thaw_when_it_is_changed_to_a_later_time(tmp_path):
+    async with shift(tmp_path, offer="crdt") as player:
+        await enter(player, "5s freeze n3")
+        await player.press("down", "enter", "right", "right", "enter")
+        assert [(at, move.text) for at, move in player.shift.attempt.plan.moves] == [(7 * S, "freeze n3")]

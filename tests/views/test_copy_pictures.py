@@ -14,6 +14,7 @@ from capgame.views.copy_picture import HARM_MARKS, Mark
 from capgame.views.debrief.outcome import measure_outcome
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.copies import sight
+from capgame.views.shift.copies.amounts import Block, Standing, Totals, compose
 from tests.oracle.pictures import check_pictures
 from tests.oracle.report import Report
 from tests.oracle.truth import Truth
@@ -302,3 +303,21 @@ def test_no_offer_of_a_shipped_level_shows_a_gap_before_the_first_fault(level):
 def test_a_write_that_lost_a_race_leaves_no_gap_while_the_next_one_spreads(strategy):
     game = start("prices", strategy, faults="", far=14)
     assert [step for step in range(1, 400) if view_at(game, step / 20).differing_pairs] == []
+
+
+@pytest.mark.parametrize(("free", "shown"), [(9, 6), (2, 1), (0, 0)])
+def test_cancellations_leave_a_free_cell_only_if_a_seat_is_free(free, shown):
+    cancelled = Block(Standing(Mark.MISSING, frozenset({"n1"}), frozenset({"n3"})), 3, removes=True)
+    picture = compose(start("seats")._session.service, "n1", Totals(90 - free, free), [cancelled])
+    assert sum(part.size for part in picture.parts if part.mark is Mark.FREE) == shown
+
+
+def test_a_sale_that_only_one_replica_has_without_a_confirmation_is_not_shown_on_all():
+    text = LEVEL.format(
+        workload=WORKLOADS["seats"], strategy="primary-backup: {replication: sync}", faults=CUT, far=6, show=""
+    )
+    game = capgame.start(load_text(text))
+    for step in range(60):
+        pictures = view_at(game, 1 + step / 50).copies
+        fewest = min(len(copy_of(game, node, history(game)[0].key)) for node in ("n1", "n2", "n3"))
+        assert sum(part.size for part in pictures[0].parts if part.mark is Mark.SHARED) == fewest
