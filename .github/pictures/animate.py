@@ -1,89 +1,112 @@
-"""Make the README's animation: `python .github/pictures/animate.py [REPLAY] [--out FILE]`.
+"""Draws the README's animations: `python .github/pictures/animate.py`. It needs the `test` extra.
 
-By default it is the first level's night under Raft, above the same under a CRDT. A replay is simulated again and
-verified instead. Each frame is the game's own shift screen. The result is one looping SVG. Most of a screen stays the
-same from frame to frame, so each shape is written once for every stretch of frames in which it is visible. With
-`--what-if`, the frames step along the dial of Overbooked.
+Each frame is a screenshot of the game, played by keys on the tests' clock. Most of a screen stays the same from frame
+to frame, so each shape is written once for every stretch of frames in which it is visible.
 """
 
 from __future__ import annotations
 
-import argparse
 import asyncio
+import math
 import re
+import sys
 import tempfile
 from collections import defaultdict
 from collections.abc import Sequence
 from itertools import groupby
 from pathlib import Path
 
-from capgame.errors import CapgameError
-from capgame.game.headless import RunChoices, run_level
+from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
-from capgame.records.progress import Progress
-from capgame.records.replay_file import BYTES_MAX
-from capgame.records.share_code import read_replay_or_code
-from capgame.records.verification import load_replay_level, verify
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME
-from capgame.report.asciicast import draw_frames
-from capgame.report.capture import FrameRecorder
 from capgame.report.svg import canvas_to_svg
-from capgame.runtime.named_files import read_text
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
+from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.debrief.plays import measure_play
 from capgame.views.debrief.what_if import WhatIf
 
 FOLDER = Path(__file__).parent
-SIZE = (100, 28)
-FRAME_S = 0.125  # frames are recorded four times a second, so this is twice the game's speed
-PANE_SIZE, PANE_ROWS = (80, 24), 19  # of each strategy's screen, and how much of the upper one is shown
-FRAMES_PER_STOP = 6
+sys.path[:0] = [str(FOLDER.parents[1]), str(FOLDER.parents[1] / "tests")]
+
+from players import Player, playing  # noqa: E402
+
+SIZE = (100, 26)
+FRAME_S = 0.25
+OPTIONS = PlayerOptions(ink=RenderMode.FULL, kernel="stepped", prepares_rewind=False, prepares_result=False)
 COLOURS = DARK_THEME["foreground"], DARK_THEME["background"]
 BACKGROUND = re.compile(r'<rect [^>]* fill="#\w+"/>')  # of a run of cells; must be drawn under the glyphs
 
 
-def draw_both_strategies() -> list[str]:
-    level, films = find_level("sold-out"), []
-    for offer in ("raft", "crdt"):
-        recorder = FrameRecorder(level)
-        run = run_level(level, strategy=offer, hooks=recorder.hooks, begun=recorder.on_session_start)
-        films.append([canvas for _, canvas in draw_frames(recorder.finish(run.result), PANE_SIZE)])
-    frames = []
-    for upper, lower in zip(*films, strict=True):
-        canvas = upper.blank(upper.width, PANE_ROWS + lower.height - 1)
-        canvas.paste(0, 0, upper)
-        canvas.paste(0, PANE_ROWS, lower)
-        frames.append(canvas_to_svg(canvas, *COLOURS))
-    return frames
+class Film:
+    def __init__(self, player: Player) -> None:
+        self.player = player
+        self.frames: list[str] = []
+
+    def hold(self, seconds: float) -> None:
+        self.frames += [canvas_to_svg(screenshot(self.player.app), *COLOURS)] * round(seconds / FRAME_S)
+
+    async def press(self, *keys: str, seconds: float = 0) -> None:
+        await self.player.press(*keys)
+        self.hold(seconds)
+
+    async def run(self, ticks_per_frame: int, until_us: float = math.inf) -> None:
+        """Film until the clock stops."""
+        shift = self.player.shift
+        while self.player.app.screen is shift and shift.live.running and shift.live.session.now < until_us:
+            self.hold(FRAME_S)
+            await self.player.frames(ticks_per_frame)
 
 
-def draw_replay(replay_path: str) -> list[str]:
-    """Return each frame of the replay as an SVG."""
-    replay = read_replay_or_code(read_text(replay_path, "replay", BYTES_MAX), replay_path)
-    recorder = FrameRecorder(load_replay_level(replay))
-    captured = recorder.finish(verify(replay, recorder.on_session_start, recorder.hooks).result)
-    return [canvas_to_svg(canvas, *COLOURS) for _, canvas in draw_frames(captured, SIZE)]
+async def draw_play(saves: Path) -> list[str]:
+    level = find_level("overbooked")
+    async with playing(saves, size=SIZE, level=level, options=OPTIONS, skip_home=True, chosen=False) as player:
+        film = Film(player)
+        for number in "21":  # raft, then crdt
+            await film.press(number, seconds=2)
+        await film.press("enter")
+        if player.shift.live.paused:
+            await film.press("space")
+        await film.run(10)
+        await player.frames(45)  # a page flashes, and ignores keys at first
+        film.hold(3)
+        await film.press("space")
+        await film.run(10, until_us=23_000_000)
+        await film.press("z", "3", "enter")
+        await film.run(10, until_us=32_000_000)
+        await player.until_it_is_over()
+        await player.until_analysed()
+        await player.look()
+        film.hold(5)
+    return film.frames
 
 
-async def draw_dial(saves: Path) -> list[str]:
-    """Return the frames of a what-if whose selection goes from a lost run to the earliest move, and back."""
+async def draw_what_if(saves: Path) -> list[str]:
+    """The selection goes from a lost run to the earliest move, and back."""
     level = find_level("overbooked")
     what_if = WhatIf(level, RunChoices("crdt", level.seed, (), ("28s freeze n3",)), ["crdt"])
     measured = {choices: measure_play(level, choices, "") for choices in what_if.wanted()}
-    app = CapgameApp(level, Progress(saves), options=PlayerOptions(ink=RenderMode.FULL), tutorial=False, skip_home=True)
-    frames = []
-    async with app.run_test(size=SIZE) as pilot:
-        await pilot.pause()
-        await app.push_screen(WhatIfScreen(what_if, measured, lambda *_: None))
+    async with playing(saves, size=SIZE, level=level, options=OPTIONS, skip_home=True) as player:
+        film = Film(player)
+        await player.app.push_screen(WhatIfScreen(what_if, measured, lambda *_: None))
         for key in ["left"] * what_if.position + ["right"] * what_if.position:
-            await pilot.pause()
-            frames += [canvas_to_svg(screenshot(app), *COLOURS)] * FRAMES_PER_STOP
-            await pilot.press(key)
-    return frames
+            await film.press(key, seconds=0.75)
+    return film.frames
+
+
+async def draw_playground(saves: Path) -> list[str]:
+    async with playing(saves, size=SIZE, options=OPTIONS, home=True) as player:
+        film = Film(player)
+        await film.press("b")
+        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
+        for keys in "3w", "c", "1w", "3r", "h":
+            await film.press(*keys)
+            await film.run(4)
+            film.hold(2)
+    return film.frames
 
 
 def screenshot(app: CapgameApp) -> Canvas:
@@ -127,21 +150,10 @@ def animated_group(shapes: Sequence[str], visible: set[int], frame_count: int) -
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("replay", nargs="?")
-    parser.add_argument("--out", type=Path)
-    parser.add_argument("--what-if", action="store_true")
-    options = parser.parse_args()
-    try:
+    for name, draw in {"play": draw_play, "what-if": draw_what_if, "playground": draw_playground}.items():
         with tempfile.TemporaryDirectory() as saves:
-            if options.what_if:
-                frames = asyncio.run(draw_dial(Path(saves)))
-            else:
-                frames = draw_replay(options.replay) if options.replay else draw_both_strategies()
-    except CapgameError as error:
-        parser.exit(error.exit_code, f"{error}\n")
-    out = options.out or FOLDER / ("what-if.svg" if options.what_if else "play.svg")
-    out.write_text(combine_frames(frames), encoding="utf-8", newline="\n")
+            frames = asyncio.run(draw(Path(saves)))
+        (FOLDER / f"{name}.svg").write_text(combine_frames(frames), encoding="utf-8", newline="\n")
 
 
 if __name__ == "__main__":

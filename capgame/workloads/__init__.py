@@ -1,7 +1,7 @@
 """Workloads: the operations that clients send, and how the answers are checked. `WORKLOADS` is the registry.
 
 `base` defines the interface, `arrivals` draws the request times, `copies` reads the replicas' values for the ledger,
-and `register_checks` is shared by registers and feeds. Every other module is one workload. `CONTRIBUTING.md` says how
+and `register_checks` is shared by registers and feeds. Every other module is one workload. `docs/extending.md` says how
 to add one.
 
 The shipped workloads keep their sequential objects in `capgame.values`, because strategies import them, and their

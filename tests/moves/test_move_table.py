@@ -1,6 +1,6 @@
 """Everything that a move needs besides its row in `VERBS`. A failure lists all that the move still lacks.
 
-Each function in `REQUIREMENTS` yields what to add, and where. "Add a move" in CONTRIBUTING.md has the same steps.
+Each function in `REQUIREMENTS` yields what to add, and where. "Add a move" in docs/extending.md has the same steps.
 """
 
 from __future__ import annotations

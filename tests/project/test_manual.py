@@ -18,6 +18,7 @@ from capgame.cli.commands.docs import manual_topics, wide_tables_to_lists
 from capgame.cli.man_page import man_page
 from capgame.i18n import set_language, tr
 from capgame.levels.editing.reference import reference_rows
+from tests.project.keys_page import keys_page
 
 pytestmark = pytest.mark.usefixtures("last_translated")
 
@@ -29,6 +30,10 @@ def test_man_page_is_up_to_date(language: str, page: str) -> None:
     """`ACCEPT_GOLDENS=1 pytest -n0 tests/project/test_manual.py` writes it."""
     set_language(language)
     check_golden(ROOT / "docs" / page, man_page())
+
+
+def test_the_page_of_keys_is_up_to_date() -> None:
+    check_golden(ROOT / "docs" / "keys.md", keys_page())
 
 
 def test_level_reference_lists_every_key() -> None:

@@ -1,7 +1,4 @@
-"""The README's pictures match what the game draws.
-
-`ACCEPT_GOLDENS=1` redraws them; look at them before you commit.
-"""
+"""Screens as SVG, and the script that makes the README's animations from them."""
 
 from __future__ import annotations
 
@@ -10,8 +7,6 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
-from golden import check_golden
-from players import playing
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.frontier import compute_frontier
@@ -27,8 +22,7 @@ from capgame.views.shift.builder import build_shift_view
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
-PICTURE = Path(__file__).parents[2] / ".github" / "pictures" / "shift.svg"
-ANIMATE = PICTURE.with_name("animate.py")
+ANIMATE = Path(__file__).parents[2] / ".github" / "pictures" / "animate.py"
 AT = 19_400_000
 LEVEL = find_level("first-cut")
 
@@ -43,23 +37,6 @@ def drawn() -> str:
     )
     canvas = draw_shift((120, 40), shots[0], RenderState())
     return canvas_to_svg(canvas, DARK_THEME["foreground"], DARK_THEME["background"])
-
-
-def test_readme_picture_is_up_to_date() -> None:
-    check_golden(PICTURE, drawn())
-
-
-@pytest.mark.parametrize(
-    ("name", "level", "size"), [("choice", "sold-out", (100, 32)), ("forecast", "rain-or-shine", (100, 24))]
-)
-async def test_chooser_picture_is_up_to_date(tmp_path, name, level, size) -> None:
-    screenshot = runpy.run_path(str(ANIMATE))["screenshot"]
-    async with playing(tmp_path, size=size, level=find_level(level), skip_home=True, chosen=False) as player:
-        await player.press("1")
-        canvas = screenshot(player.app)
-    check_golden(
-        PICTURE.with_name(f"{name}.svg"), canvas_to_svg(canvas, DARK_THEME["foreground"], DARK_THEME["background"])
-    )
 
 
 def test_animation_shows_exactly_each_frame_in_its_turn() -> None:
@@ -86,13 +63,11 @@ def visible_texts(element: ElementTree.Element, share: float) -> set[str]:
 
 
 @pytest.mark.slow
-def test_animation_script_draws_the_partition_and_the_oversell() -> None:
+async def test_the_main_animation_goes_from_the_choice_through_the_partition_to_a_win(tmp_path) -> None:
     script = runpy.run_path(str(ANIMATE))
-    animation = ElementTree.fromstring(script["combine_frames"](script["draw_both_strategies"]()))
-    before, during = ("".join(visible_texts(animation, share)) for share in (0.05, 0.6))
-    assert "cutoff" not in before
-    assert "cutoff" in during
-    assert "oversold" in during
+    animation = ElementTree.fromstring(script["combine_frames"](await script["draw_play"](tmp_path)))
+    for share, text in (0, "CHOOSE"), (0.5, "cutoff"), (0.99, "WON"):
+        assert text in "".join(visible_texts(animation, share))
 
 
 def test_svg_is_well_formed_and_self_contained() -> None:

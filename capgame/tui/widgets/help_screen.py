@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -60,11 +60,7 @@ class HelpScreen(WidgetScreen):
         yield HelpSection(tr("keyhelp.anywhere"), (back, *self._key_rows(anywhere)))
 
     def _key_rows(self, bindings: Iterable[Binding]) -> list[HelpEntry]:
-        rows: dict[str, list[str]] = {}
-        for binding in bindings:
-            action = binding.action if binding.action in self._reworded else binding.action.partition("(")[0]
-            if text := self._reworded.get(action, binding.tooltip or binding.description):
-                rows.setdefault(str(text), []).append(key_label(binding.key))
+        rows = keys_by_description(bindings, self._reworded)
         return [HelpEntry(self._describe_keys(keys), text, "you") for text, keys in rows.items()]
 
     def _describe_keys(self, keys: Sequence[str]) -> str:
@@ -82,6 +78,16 @@ class HelpScreen(WidgetScreen):
         )
         yield HelpSection(tr("help.moves"), tuple(moves))
         yield HelpSection(tr("help.knobs"), tuple(HelpEntry(*knob, "you") for knob in describe_knobs(config)))
+
+
+def keys_by_description(bindings: Iterable[Binding], reworded: Mapping[str, str]) -> dict[str, list[str]]:
+    """`reworded` has other descriptions, by action. An empty one hides the key."""
+    rows: dict[str, list[str]] = {}
+    for binding in bindings:
+        action = binding.action if binding.action in reworded else binding.action.partition("(")[0]
+        if text := reworded.get(action, binding.tooltip or binding.description):
+            rows.setdefault(str(text), []).append(key_label(binding.key))
+    return rows
 
 
 def _sections_text(sections: Iterable[HelpSection]) -> StyledText:
