@@ -235,7 +235,8 @@ def _read_encoded(part: Message) -> str | bytes:
     if part.get_content_maintype() != "text" and _is_mail(data.decode(RAW_BYTES)):  # it has its own character sets
         return data
     # Some programs put their default character set on every file.
-    if data.startswith(_FILE_SIGNATURES) or ("cp1252" in encodings_for(charset) and not has_code_page(data)):
+    has_signature = data.startswith(_FILE_SIGNATURES) and not data.startswith(codecs.BOM_UTF32_LE)
+    if has_signature or ("cp1252" in encodings_for(charset) and not has_code_page(data)):
         return data
     return decode_exactly(data, charset) or data
 
@@ -243,9 +244,9 @@ def _read_encoded(part: Message) -> str | bytes:
 def _is_already_decoded(part: Message) -> bool:
     """A program may decode a part and keep its header. Base64 has no colon, which codes and mails have."""
     source = str(part.get_payload())
-    if part["content-transfer-encoding"] != "base64" or ":" not in source:
-        return False
-    return _is_mail(source) or contains_code(source)
+    if part["content-transfer-encoding"] != "base64":
+        return "=?" in source and _is_mail(source)  # quoted-printable would have `=3D?`
+    return ":" in source and (_is_mail(source) or contains_code(source))
 
 
 def _has_parameter(part: Message, name: str, value: str) -> bool:

@@ -179,3 +179,13 @@ def test_no_digits_of_an_id_are_dropped_or_invented(cell):
 def test_an_id_in_a_column_matches_in_any_case(heading, column):
     table = {"form.csv": f"{heading},Code\nAQuill,{code()}"}
     assert owners(table, "Name,Login\nAda,aquiLL\nBo,breed", column) == {"Ada": "KIWI"}
+
+
+def test_an_attachment_in_utf_32_is_not_taken_for_utf_16():
+    (mail,) = read_mails(in_base64("Zoë".encode("utf-32"), "text/plain; charset=utf-32; name=a.txt"))
+    assert [content for _, content in mail.attachments] == ["Zoë"]
+
+
+def test_an_attached_mail_that_is_wrongly_labelled_quoted_printable_keeps_its_sender():
+    write({"a.eml": message(message(code(), sender="=?utf-8?q?Zo=C3=AB?="), "message/rfc822", "quoted-printable")})
+    assert ranked("a.eml", "Zoë") == ["Zoë"]
