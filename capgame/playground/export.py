@@ -49,7 +49,7 @@ def export_level_text(state: PlaygroundState, name: str, title: str, story: str,
     """Return the level text with its id and prose set, and with move rules and a reference play from the author's
     moves.
     """
-    level, moves = state.level, state.moves
+    level, moves, text = state.level, state.moves, state.text
     keys: dict[str, Any] = {"id": name, "title": title, "story": story or None, "teaches": teaches or None}
     if moves:
         first_page = min(page_times(level), default=level.duration_us)
@@ -59,10 +59,11 @@ def export_level_text(state: PlaygroundState, name: str, title: str, story: str,
         )
         keys["lesson"] = None  # the new reference may teach something else
         reference = {"name": REFERENCE_PLAY, "moves": [format_play_move(level, at, move) for at, move in moves]}
-        keys["plays"] = replace_generated_plays(state.text, reference)
+        keys["plays"] = replace_generated_plays(text, reference)
+        text = replace_keys(text, {"plays": keys["plays"][:-1]})  # or it would inherit a search's mark
     elif not level.moves.allow:  # players need at least one move
         keys["moves"] = InlineMapping(DEFAULT_MOVE_RULES)
-    return replace_keys(state.text, keys)
+    return replace_keys(text, keys)
 
 
 def add_offers(text: str, settings: Sequence[StrategySetting]) -> str:

@@ -5,7 +5,7 @@ A run that the lint finds winning when it should not is a counterexample, which 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from statistics import median, median_low
 from typing import Any
@@ -278,14 +278,14 @@ def _keep_written(level: Level, tuner: Tuner) -> None:
             del tuner.plays[play.choices]
 
 
-def _commented_plays(level: Level) -> list[RunChoices]:
-    """Return the numbered plays that stay even if they are beaten, because the author has written about them."""
-    names = [name for name in found_play_names(level, commented=True) if name.startswith(NUMBERED_PLAY)]
+def _commented_plays(level: Level, replaced: Collection[str] = ()) -> list[RunChoices]:
+    """Return the found plays that stay even if they are beaten, because the author has written about them."""
+    names = [name for name in found_play_names(level, commented=True) if name not in replaced]
     return [written_choices(level, play) for play in level.plays if play.name in names]
 
 
 def _worth_writing(level: Level, plays: Sequence[FoundPlay]) -> list[FoundPlay]:
-    kept = _commented_plays(level)
+    kept = _commented_plays(level, [play.name for play in plays if not play.name.startswith(NUMBERED_PLAY)])
     return [
         play for play in plays if not play.is_beaten_extra or RunChoices(play.offer, "", play.knobs, play.moves) in kept
     ]

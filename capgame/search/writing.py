@@ -76,17 +76,18 @@ def _edited(
     named = [{**play, "name": _unused_name(play["name"], taken)} if play["name"] in kept else play for play in plays]
     successors = _successors(level, named, kept)
     data = read_layout(level.source).root.data
-    items = dict(zip((play.name for play in level.plays), data.get("plays") or (), strict=True))
-    for name, play in successors.items():
-        in_written_order = {key: play[key] for key in [*items[name], *play] if key in play}
-        items[name] = CommentedItem(in_written_order, FOUND_MARK)
-    added = [CommentedItem(play, FOUND_MARK) for play in named if play not in successors.values()]
-    remaining = [item for name, item in items.items() if name in kept or name in successors]
+    items = []
+    for index, (old, written) in enumerate(zip(level.plays, data.get("plays") or (), strict=True)):
+        if old.name in kept:
+            items.append(written)
+        elif new := successors.get(old.name):
+            items.append(CommentedItem({key: new[key] for key in [*written, *new] if key in new}, FOUND_MARK, index))
+    items += [CommentedItem(play, FOUND_MARK) for play in named if play not in successors.values()]
+    keys: dict[str, Any] = {"plays": items} if items or level.plays else {}
+    if score:
+        keys["score"] = {**(data.get("score") or {}), **score}
     try:
-        text = replace_keys(level.source, {"score": {**(data.get("score") or {}), **score}} if score else {})
-        # Replacing, adding and removing in turn leaves the editor in no doubt which item is which.
-        for step in ([*items.values()], [*items.values(), *added], [*remaining, *added]):
-            text = replace_keys(text, {"plays": step}) if step or items else text
+        text = replace_keys(level.source, keys, keeps_comment=lambda comment: comment != FOUND_MARK)
         load_text(text, level.path)
     except BadInput as error:  # its position is in a text that the author has never seen
         why = f"{error.problems[0].thing}: {error.problems[0].complaint}"
@@ -100,9 +101,13 @@ def _successors(level: Level, plays: Sequence[PlayKeys], kept: Collection[str]) 
     roles = [name for name in earlier if not name.startswith(NUMBERED_PLAY)]
     successors = {play["name"]: play for play in plays if play["name"] in roles}
     others = {_script(play): play for play in plays if play["name"] not in roles}
-    for name, script in _scripts(level, earlier).items():
-        if name not in successors and script in others:
+    by_script, commented = {_script(play): play for play in plays}, found_play_names(level, commented=True)
+    for name, script in _scripts(level, [name for name in earlier if name not in successors]).items():
+        if script in others:
             successors[name] = others.pop(script)
+        elif script in by_script and name in commented:  # it has taken a role, but the comment needs its play
+            taken = [*kept, *(play["name"] for play in (*plays, *successors.values()))]
+            successors[name] = {**by_script[script], "name": _unused_name(NUMBERED_PLAY, taken)}
     return successors
 
 

@@ -10,9 +10,10 @@ from ruamel.yaml import YAML
 from sampling import soak_size
 
 from capgame.levels.yaml.editor import edit_yaml
+from capgame.levels.yaml.reader import read_yaml
 
 WORDS = ["raft", "n1 | n2", "it's", "a # b", "x: y", "[a], b", "", "河 🙂", "two\nlines\n", "page 1 + 2s", "- *"]
-KEYS = ["at", "for", "name", "us~eu", "moves", "a: b", "say"]
+KEYS = ["at", "for", "cut", "us~eu", "moves", "a: b", "say"]
 
 
 def load(text):
@@ -133,6 +134,10 @@ def check(seed):
     assert re.findall(comments, edited) == re.findall(comments, text), (seed, text, edited)
     for _ in range(rng.choice([2, 3, 12])):
         change(rng, new)
+    if new.keys() >= data.keys():
+        careful = edit_yaml(text, new, lambda _: True)
+        assert load(careful) == json.dumps(new)
+        assert sorted(re.findall("# <.*?>", careful)) == sorted(re.findall("# <.*?>", text)), (seed, text, careful)
     assert not new or load(edit_yaml(text, new)) == json.dumps(new), (seed, text, edit_yaml(text, new))
 
 
@@ -157,6 +162,9 @@ def test_edits_of_many_documents():
         ("a:\n- b: x\n  c: y\n\n# d\ne: z", "a:\n- c: y\n  f: y\n\n# d\ne: z"),
         ("a: [\n  x,  # c\n  y,  # d\n  z,\n ]", "a: [\n  x,  # c\n  z,\n ]"),
         ("a: {b: , c: x, d: y}", "a: {b: , d: y}"),
+        ("a:\n- x\n# about y\n- y\n- z\n", "a:\n- x\n- z\n"),
+        ("a:\n- name: x  # c\n- name: y  # d\n", "a:\n- name: y  # d\n- {name: z}\n"),
+        ("a:\n- 1s promote n2  # c\n", "a:\n- 1s freeze n1\n- 2s promote n2  # c\n"),
         ("a: [b: x, c: y]", "a: [b: z, {c: y, d: z}]"),
         ("a: |+\n  x\n\nb: y\n", "a: |+\n  x\n\nc: z\nb: y\n"),
         ("a: &a [x]\nb: *a\nc: *a", "a: &a [y]\nb: [x]\nc: *a"),
@@ -167,3 +175,10 @@ def test_edits_of_many_documents():
 )
 def test_only_what_differs_is_touched(before, after):
     assert edit_yaml(before, json.loads(load(after))) == after
+
+
+@pytest.mark.parametrize("indent", [None, 2])
+def test_json_stays_within_the_longest_line_that_a_level_may_have(indent):
+    old = {"a": "x" * 1900}
+    new = old | {"b": "y" * 200, "requests": [{"at": f"{at}s"} for at in range(300)]}
+    assert read_yaml(edit_yaml(json.dumps(old, indent=indent), new).encode(), "") == new

@@ -14,6 +14,9 @@ from capgame.levels.loader import load_file, load_text
 from capgame.levels.template import new_level_text
 from capgame.levels.yaml.reader import read_yaml
 from capgame.lint.promises import Promises
+from capgame.moves.parser import parse_immediate_move
+from capgame.playground.export import export_level_text
+from capgame.playground.state import PlaygroundState
 from capgame.search.targets import Targets
 from capgame.search.tuning import Tuner
 from capgame.search.writing import require_editable, with_proposal
@@ -241,3 +244,21 @@ def test_the_failover_template_passes_the_lint_and_needs_its_repair(path, langua
     assert capgame("new", str(path), "--like", "failover", "--lang", language).returncode == 0
     assert capgame("lint", str(path), "--jobs=1").returncode == 0
     assert not run_level(load_file(path), strategy="async", moves=["page 1 + 0s promote db2"]).result.won
+
+
+def test_a_comment_on_a_move_that_goes_stays_with_its_play():
+    plays = "plays:\n- name: reference  # found by --search\n  moves:\n  - 1s freeze n1  # a\n  - 5s thaw n1  # b\n"
+    assert "plays:\n# a\n# b\n- name: reference" in with_proposal(load_text(LEVEL + plays), TARGETS, FOUND)
+
+
+def test_a_commented_play_stays_when_its_moves_become_the_reference():
+    play = "# why\n- {name: frontier 2, strategy: crdt, moves: [page 1 + 0s freeze n3]}  # found by --search\n"
+    level = load_text(f"{LEVEL}plays:\n{play}- {{name: reference}}  # found by --search\n")
+    assert play in with_proposal(level, TARGETS, FOUND)
+
+
+def test_plays_that_the_playground_saves_are_the_authors():
+    text = f"{LEVEL}plays:\n- name: reference  # found by --search\n- {{name: mine}}  # too slow\n"
+    state = PlaygroundState(text, ((5_000_000, parse_immediate_move("freeze n3")),))
+    saved = export_level_text(state, "seats", "Seats", "", "")
+    assert re.findall(".*#.*", saved) == ["- {name: mine}  # too slow"]

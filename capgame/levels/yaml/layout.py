@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import lru_cache
+from itertools import takewhile
 from typing import Any
 
 from ruamel.yaml.events import AliasEvent, CollectionEndEvent, MappingStartEvent, NodeEvent, ScalarEvent
@@ -67,12 +68,21 @@ class Layout:
 
     def comments(self, entry: Entry) -> list[str]:
         """Return the comments inside an entry and at the end of its last line, without their `#`."""
-        scalars = [node for node in entry.value.walk() if isinstance(node.data, str)]
         last = self.line_end(entry.value.end) or self.line_end(self.after_comma(entry)) or entry.value.end
-        gaps = zip(
-            [entry.start, *(node.end for node in scalars)], [*(node.start for node in scalars), last], strict=True
-        )
-        return [comment[1:].strip() for start, end in gaps for comment in _COMMENT.findall(self.text, start, end)]
+        return self.comments_between(entry.start, last)
+
+    def comments_between(self, start: int, end: int) -> list[str]:
+        if "#" not in self.text[start:end]:
+            return []
+        scalars = [node for node in self.root.walk() if isinstance(node.data, str) and start <= node.start < end]
+        gaps = zip([start, *(node.end for node in scalars)], [*(node.start for node in scalars), end], strict=True)
+        return [comment[1:].strip() for gap in gaps for comment in _COMMENT.findall(self.text, *gap)]
+
+    def start_with_comments(self, entry: Entry) -> int:
+        """Return the start of the equally indented comments directly above an entry, or else the entry's."""
+        *above, indent = self.text[: entry.start].split("\n")
+        comments = takewhile(lambda line: not indent.strip() and line.startswith(f"{indent}#"), reversed(above))
+        return entry.start - sum(len(line) + 1 for line in comments)
 
     def has_comment_above(self, entry: Entry) -> bool:
         return self.text[: entry.start].rstrip().rpartition("\n")[2].lstrip().startswith("#")

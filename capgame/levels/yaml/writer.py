@@ -26,6 +26,7 @@ class CommentedItem:
 
     value: Any
     comment: str  # without the `#`
+    replaces: int | None = None  # for the editor: the index of the item whose place it takes
 
 
 def format_key(key: str) -> str:
@@ -49,14 +50,12 @@ def format_block(keys: Mapping[str, Any], indent: int = 0) -> Iterator[str]:
 
 
 def format_flow(value: Any) -> str:
-    """Format a value in flow style. It takes one line, unless it is a list whose items all have comments."""
+    """Format a value on one line, in flow style."""
     match value:
         case InlineMapping(keys):
             return format_flow(keys)
         case CommentedItem(item, comment):
             return f"{format_flow(item)}  # {comment}"
-        case [_, *_] if all(isinstance(item, CommentedItem) for item in value):
-            return "[" + "".join(f"\n  {format_flow(item.value)},  # {item.comment}" for item in value) + "\n  ]"
         case list():
             return f"[{', '.join(format_flow(item) for item in value)}]"
         case Mapping():
