@@ -19,7 +19,7 @@ strategies:
   sync: {is: primary-backup, primary: db1, replication: sync}
 
 workload: {kind: register, keys: fresh, reads: 20%}  # <failover-workload>
-show: {values: [order]}
+show: {values: [order]}  # <failover-values>
 duration: 60s
 
 # <faults>

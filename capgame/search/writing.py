@@ -11,7 +11,7 @@ from typing import Any
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.levels.editing.found_plays import FOUND_MARK, found_play_names
+from capgame.levels.editing.found_plays import FOUND_MARK, found_play_names, is_authors_comment
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -87,7 +87,7 @@ def _edited(
     if score:
         keys["score"] = {**(data.get("score") or {}), **score}
     try:
-        text = replace_keys(level.source, keys, keeps_comment=lambda comment: comment != FOUND_MARK)
+        text = replace_keys(level.source, keys, keeps_comment=is_authors_comment)
         load_text(text, level.path)
     except BadInput as error:  # its position is in a text that the author has never seen
         why = f"{error.problems[0].thing}: {error.problems[0].complaint}"

@@ -5,6 +5,7 @@ from textual.binding import Binding
 from capgame.moves.verbs import VERBS
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.app.key_catalogue import _listed_screens
+from capgame.tui.editor.text_area import LevelTextArea
 from capgame.tui.widgets.help_screen import keys_by_description
 
 HEAD = """# Keys
@@ -14,6 +15,7 @@ HEAD = """# Keys
 These are the defaults of the main screens. `?` shows the keys that work at that moment, and `ctrl+o` changes them.
 `esc` or `q` goes back one step, and `ctrl+q` quits. Drag over a page's text to select it.
 If a screen uses a letter in only one case, the other case works too.
+In fields and the editor, `ctrl+x`, `ctrl+c` and `ctrl+v` [cut, copy and paste](platforms.md#clipboard) instead.
 """
 TITLES = {
     "HomeScreen": "Home",
@@ -38,6 +40,7 @@ def keys_page():
         bindings = [binding.with_key(binding.key.partition(",")[0]) for binding in screens[name].BINDINGS]
         bindings = [binding for binding in bindings if binding.key not in ("question_mark", "escape")]
         sections[title] = keys_by_description(bindings, screens[name].REWORDED)
+    sections["The editor"] |= keys_by_description(LevelTextArea.BINDINGS, {})
     sections["Moves, where a level allows them"] = {f"`{name}`": [verb.key] for name, verb in VERBS.items()}
     return HEAD + "".join(table(title, rows) for title, rows in sections.items())
 

@@ -262,3 +262,10 @@ def test_plays_that_the_playground_saves_are_the_authors():
     state = PlaygroundState(text, ((5_000_000, parse_immediate_move("freeze n3")),))
     saved = export_level_text(state, "seats", "Seats", "", "")
     assert re.findall(".*#.*", saved) == ["- {name: mine}  # too slow"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mark", ["", "  # found by --search"])
+def test_a_play_that_names_a_renamed_node_stops_the_search_only_if_it_is_the_authors(path, mark):
+    done = write(path, LEVEL.replace("90%", "50%") + f"plays:\n- {{name: reference, moves: [1s freeze old]}}{mark}\n")
+    assert (done.returncode == 2, "freeze old" in path.read_text()) == (not mark, not mark)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import argparse
 import sys
+from contextlib import suppress
+from pathlib import Path
 
 from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
@@ -17,7 +19,12 @@ from capgame.game.frontier import UnattendedResult, compute_frontier
 from capgame.game.rerun import arguments_with_faults
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.discovery import is_shipped
+from capgame.levels.editing.found_plays import load_without_found_scripts
+from capgame.levels.level import Level
+from capgame.levels.loader import read_file_bytes
 from capgame.report.frontier_chart import frontier_svg, frontier_text
+from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import require_parent_folder, write_text
 from capgame.runtime.user_files import load_arguments
 from capgame.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS
@@ -44,7 +51,7 @@ def run_frontier(options: argparse.Namespace) -> int:
     _reject_unused_search_options(options)
     if options.svg is not None:
         require_parent_folder(options.svg, "--svg")
-    loaded = load_level(options)
+    loaded = _load_for_writing(options) if options.write else load_level(options)
     level = with_user_strategies(loaded, options.user_strategies)
     if options.search:
         return run_search(loaded if options.write else level, options)  # a file's plays can use only its offers
@@ -63,6 +70,19 @@ def run_frontier(options: argparse.Namespace) -> int:
     for crash in frontier.crashes:
         print_error(str(crash))
     return SimulationError.exit_code if frontier.crashes else 0
+
+
+def _load_for_writing(options: argparse.Namespace) -> Level:
+    """Errors in the plays that the search will replace don't stop it."""
+    try:
+        return load_level(options)
+    except BadInput:
+        with suppress(OSError, ValueError):
+            path = Path(options.level)
+            text = decode_text(read_file_bytes(path, "level")) if path.is_file() and not is_shipped(path) else ""
+            if level := load_without_found_scripts(text, str(path)):
+                return level
+        raise
 
 
 def _reject_unused_search_options(options: argparse.Namespace) -> None:

@@ -17,6 +17,7 @@ from textual.widgets import TextArea
 
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.editing.completion import CursorHelp
+from capgame.levels.editing.found_plays import load_without_found_scripts
 from capgame.levels.editing.open_file import OpenFile
 from capgame.playground.own_levels import register_own_level
 from capgame.render.canvas import ClickTarget
@@ -322,10 +323,12 @@ class EditorScreen(GameScreen, inherit_bindings=False):
     def action_search(self) -> None:
         if self._search.is_open:
             self._search.take_best()
-        elif self._parser.level is None:
-            self._defer_or_refuse(self.action_search)
+        elif self._parser.level is not None:
+            self._search.start(self._text.text)
+        elif self._parser.is_current and (level := load_without_found_scripts(self._text.text)):
+            self._search.start(level.source)
         else:
-            self._search.start()
+            self._defer_or_refuse(self.action_search)
 
     def _defer_or_refuse(self, action: Callable[[], None]) -> None:
         """Explain why `action` cannot run. If the text is still being parsed, run it afterwards."""

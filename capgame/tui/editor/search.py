@@ -26,11 +26,11 @@ class BackgroundSearch:
         self.is_open = False  # it is running, or its result waits to be taken
         self._is_done = False
 
-    def start(self) -> None:
+    def start(self, source: str) -> None:
         self._searched, self._found = self._text.text, ""
         self.stop()
         self.is_open, self._is_done = True, False
-        self._task = asyncio.create_task(self._search())
+        self._task = asyncio.create_task(self._search(source))
         self._report(tr("search.editor-running", status=""))
 
     def take_best(self) -> None:
@@ -45,11 +45,11 @@ class BackgroundSearch:
         if self._task is not None:
             self._task.cancel()
 
-    async def _search(self) -> None:
+    async def _search(self, source: str) -> None:
         files = (file.name for file in LOADED_FILES.values())
         try:
             await python_output_lines(
-                ["-c", WORKER_SCRIPT, current_language(), str(DEFAULT_RUNS), *files], self._searched, self._on_line
+                ["-c", WORKER_SCRIPT, current_language(), str(DEFAULT_RUNS), *files], source, self._on_line
             )
         except (OSError, ValueError) as error:
             self.is_open = False
