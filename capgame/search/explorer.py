@@ -108,11 +108,6 @@ class Explorer:
             and all(self._is_progress(play, other, CLEAR_GAIN) for other in self._simpler(play) if other in wanted)
         }
 
-    def _preferred(self, play: Candidate) -> Candidate:
-        """Return the play with its moves undone at the heals, if that has run and is about as good."""
-        usual = self._accepted.get(self._undone_at_heals(play), play)
-        return usual if self._value(usual) >= self._value(play) - STAR_STEP else play
-
     def _try(self, batch: list[_Proposal], budget: int) -> None:
         self._measure([variation.play for _, variation in batch], budget)
         ran = [proposal for proposal in batch if proposal.variation.play in self._accepted]
@@ -125,7 +120,7 @@ class Explorer:
         ]
         usual = (self._undone_at_heals(play) for parent, play in pairs if self._value(play) > self._value(parent))
         self._measure(filter(self._space.is_playable, usual), budget)
-        for (parent, variation), play in zip(ran, (self._preferred(play) for _, play in pairs), strict=True):
+        for (parent, variation), (_, play) in zip(ran, pairs, strict=True):
             self._gains[play.offer, variation.change] = self._value(play) - self._value(parent)
             is_appointment = any(move.row.appoints and move not in parent.moves for move in play.moves)
             if self._is_progress(play, parent) or (is_appointment and self._planner.changes_later_faults(play)):
