@@ -15,8 +15,9 @@ from capgame.render.map.layout import chip_inside
 from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import RenderState
 from capgame.strategies.raft.strategy import RaftInspector
-from capgame.strategies.stored import Amounts, Log, Stamped
+from capgame.strategies.stored import Amounts, Hint, Log, Stamped
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.stores.lines import store_lines
 from capgame.views.shift.stores.pictures import with_stores
 
 CUT = "cut eu | us"
@@ -164,3 +165,16 @@ def test_a_bad_result_gives_a_notice_and_no_drawing(monkeypatch, result):
     monkeypatch.setattr("capgame.views.shift.stores.pictures.print_notice", notices.append)
     assert "log" not in Experiment().do("write n1").screen()
     assert "RaftInspector.stored" in notices[0]
+
+
+@pytest.mark.parametrize(("length", "shown"), [(0, "[]"), (4, "[0 1 2 3]"), (5, "[…1 2 3 4]")])
+def test_a_stored_list_shows_its_last_four_elements(length, shown):
+    (line,) = store_lines([Hint("x", tuple(range(length)), "n3")], "x")
+    assert line.texts[0] == f"hint for n3: x={shown}"
+
+
+@pytest.mark.parametrize(("key", "stand_ins"), [("w", 0), ("x", 2), ("y", 0)])
+def test_a_node_stands_in_only_with_a_hint_for_the_shown_key(monkeypatch, key, stand_ins):
+    experiment = Experiment(level_text("quorum: {n: 3, sloppy: on}"))
+    monkeypatch.setattr(type(experiment.session.service.inspector), "stored", lambda *_: [Hint(key, 1, "n3")])
+    assert experiment.do("write n1").screen(LARGE).count("stands in") == stand_ins

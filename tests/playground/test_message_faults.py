@@ -19,9 +19,14 @@ from capgame.playground.request_list import without_requests
 from capgame.playground.state import PlaygroundState
 from capgame.playground.step_edits import with_step
 from capgame.real.support import check_supported
+from capgame.render.canvas import Canvas, Span
+from capgame.render.map.cluster_map import map_layout
+from capgame.render.map.message_labels import click_margins, labelled_messages
+from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
 from capgame.soak.trial import run_case
 from capgame.tui.playground.fault_script import move_fault
+from capgame.views.requests import LabelledMessage
 
 REGISTERS = ("raft", "majority", "primary-backup", "quorum", "crdt", "causal", "chain")
 LOST_ANSWER = "at: 4s, lose: answer n1 -> client"
@@ -195,3 +200,26 @@ def test_random_message_steps_equal_a_headless_run_and_break_no_claim(strategy, 
     level, at, expected = undone
     assert digest(remove_fault(level.source, len(level.faults) - 1), at) == expected
     assert run_case(load_text(experiment.level.source, "playground")).violation is None
+
+
+def test_a_message_moves_in_proportion_to_its_time_in_flight():
+    experiment = Experiment(strategy="raft").begin("write n3")
+    next(view for view in experiment.steps() if any(own.label == "forward" for own in view.requests.messages))
+    sent = experiment.pacer.activity.in_flight[-1].sent
+    for share in (0.6, 0.9):
+        run_stepped(experiment.session.advance(sent.sent_us + round(share * (sent.arrives_us - sent.sent_us))))
+        assert experiment.view.requests.messages[-1].progress == pytest.approx(share, abs=0.001)
+
+
+@pytest.mark.parametrize(("progress", "offset"), [(0, 0), (1, 7)])
+def test_a_request_travels_eight_cells_along_the_chip_of_its_node(progress, offset):
+    layout, canvas = map_layout(80, 18, Experiment().view), Canvas(80, 18, RenderState().palette)
+    request = LabelledMessage("c:eu", "n3", "write", progress, lost=False)
+    x, _, _ = next(labelled_messages(canvas, [request], layout, still=False))
+    assert x == layout.chips["n3"].x + offset
+
+
+def test_a_click_may_miss_a_message_by_three_columns_and_one_row():
+    arrowhead = 40, 9, Span("▸", meta=("message", "copy"))
+    cells = {(cell.x, cell.y) for cell, _ in click_margins([arrowhead], map_layout(80, 18, Experiment().view))}
+    assert cells == {(x, y) for x in range(37, 44) for y in (8, 9, 10)}

@@ -10,6 +10,7 @@ from capgame.game.requests import Fate
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form
 from capgame.playground.state import PlaygroundState
 from capgame.playground.step_messages import trace_step
+from capgame.render.charts.request import explain_answer
 from capgame.sim.stepped import run_stepped
 from capgame.strategies.progress import MessageKind
 from capgame.views.experiment.strip import StepStrip
@@ -117,3 +118,28 @@ def test_a_heal_is_followed_by_anti_entropy_and_not_by_a_read_repair():
     state = PlaygroundState(experiment.level.source, at=experiment.session.now)
     kinds = {hop.kind for hop in trace_step(state, experiment.pacer.last_action_us, 0)}
     assert kinds & {MessageKind.ANTI_ENTROPY, MessageKind.READ_REPAIR} == {MessageKind.ANTI_ENTROPY}
+
+
+@pytest.mark.parametrize(("next_fault", "answer"), [("10999ms", "unknown"), ("11s", "unknown → discarded")])
+def test_a_write_that_no_node_has_is_discarded_only_after_two_seconds_without_a_fault(next_fault, answer):
+    faults = ["at: 1s, for: 8s, cut: n3 | n1 n2", f"at: {next_fault}, cut: n2 | n1 n3"]
+    strip = StepStrip(scripted(faults, ["at: 1001ms, to: n3, op: write, key: x, value: 1"]).pacer.activity)
+    assert answers_at(strip, 8) == answers_at(strip, 10) == ["unknown"]
+    assert answers_at(strip, 12) == [answer]
+
+
+@pytest.mark.parametrize(
+    ("fault", "op", "may_apply"),
+    [
+        ("pause: n3", "write, value: 1", True),
+        ("pause: n3", "read", False),
+        ("cut: n3 | n1 n2", "write, value: 1", False),
+    ],
+    ids=["unanswered write", "unanswered read", "refused write"],
+)
+def test_only_an_unanswered_write_may_still_take_effect(fault, op, may_apply):
+    session = scripted([f"at: 1s, {fault}"], [f"at: 6s, to: n3, key: x, op: {op}"]).session
+    run_stepped(session.advance(12_000_000))
+    report = session.request_report(0)
+    assert report.operation.completion in ("fail", "info")
+    assert ("may still take effect" in explain_answer(report, "").text) == may_apply

@@ -11,8 +11,10 @@ from golden import check_golden_with_messages
 from capgame.levels.catalogue import find_edition
 from capgame.levels.editing.draft_check import DraftProblem
 from capgame.lint.findings import LintFinding
+from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.pages.editor import EditorPanelView, LintView, UnattendedRunView, draw_editor_panel
+from capgame.render.timeline.script import draw_script, script_height
 from capgame.views.debrief.view import AvailabilitySegment
 from tests.render.shift_views import first_cut, look
 
@@ -51,3 +53,11 @@ def test_errors_and_faults_are_clickable() -> None:
     canvas = draw_editor_panel((53, 44), VIEW, look())
     found = {canvas.click_target_at(x, y) for x in range(53) for y in range(44)}
     assert {("line", "23:14"), ("line", "7:3"), ("fault", "0"), ("second", "0")} <= found
+
+
+@pytest.mark.parametrize("overlapping", [0, 5, 6])
+def test_the_script_takes_exactly_the_rows_reserved_for_it(overlapping: int) -> None:
+    level = replace(VIEW.level, faults=VIEW.level.faults[:1] * overlapping)
+    canvas = Canvas(60, 20, look().palette)
+    draw_script(canvas, 0, level, 0)
+    assert len(canvas.text().rstrip().splitlines()) == script_height(level)

@@ -8,6 +8,8 @@ import pytest
 from quotes import QuotableText, quote
 
 from capgame.i18n import tr
+from capgame.render.budget import Gauge, draw_bar
+from capgame.render.canvas import Canvas
 from capgame.render.shift.screen import draw_shift
 from capgame.rewind.race import OLD_RUN_NAME, RivalSample, ScoreSample
 from capgame.views.shift.view import ShiftView
@@ -52,3 +54,11 @@ def test_only_points_are_compared_with_several_products() -> None:
 @pytest.mark.parametrize(("score", "tied"), [(1000, False), (999, True)])
 def test_runs_are_not_called_tied_before_either_has_lost_a_point(score: int, tied: bool) -> None:
     assert (tr("screens.even-with", name=OLD_RUN_NAME) in top(replace(first_cut(), score=score), 0)[0]) is tied
+
+
+@pytest.mark.parametrize(("rival_ppm", "is_filled"), [(700_000, True), (500_000, False)])
+def test_the_marker_is_filled_only_inside_the_used_part_of_the_bar(rival_ppm: int, is_filled: bool) -> None:
+    canvas, colour = Canvas(12, 1, look().palette), look().palette.wrong
+    draw_bar(canvas, 0, 0, 12, Gauge("UPTIME", 600_000, (), rival_ppm=rival_ppm), colour)
+    marker = next(run for run in canvas.line_runs(0) if run.text == "│")
+    assert (marker.bg == colour) == is_filled

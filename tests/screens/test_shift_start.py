@@ -43,3 +43,16 @@ async def test_details_are_introduced_while_the_clock_runs_until_there_is_troubl
         assert quote("display.about-attention") in player.text
         await player.until_it_stops()
         assert quote("display.about-attention") not in player.text
+
+
+@pytest.mark.slow
+async def test_the_footer_offers_to_clear_a_plan_only_while_it_has_moves(tmp_path):
+    async with playing(tmp_path, level=CONSOLE_OPEN, skip_home=True) as player:
+        await player.press("enter")
+        await player.until_it_stops()
+        assert "clear plan" not in player.text
+        await player.burst(":route eu n1\r")
+        await open_scene(player, "ShiftScreen", StartShift(seed=player.shift.config.seed))
+        await player.press("escape")
+        assert player.shift.move_input.planner.selected is None
+        assert "clear plan" in player.text

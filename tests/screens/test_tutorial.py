@@ -167,3 +167,11 @@ def test_only_preferences_leave_it_a_first_launch(tmp_path):
     assert is_first_launch(progress)
     progress.choose(weeks={"KIWI": "played"})
     assert not is_first_launch(progress)
+
+
+def test_each_meter_is_headed_by_the_property_that_it_measures():
+    step = choose(0)[-1]
+    rows = page(step, step.animation.end).splitlines()
+    for heading, meter in (("Availability (A)", "UPTIME"), ("Consistency (C)", "CORRECTNESS")):
+        column = next(row.index(meter) for row in rows if meter in row)
+        assert [row.index(heading) for row in rows if heading in row] == [column]

@@ -59,3 +59,16 @@ def test_knob_selection_is_clamped_when_the_strategy_changes(tmp_path) -> None:
     plan.select_knob(2)
     plan.choose("", "majority")
     assert ([knob.name for knob in plan.briefing.knobs], plan.knob_index) == (["timeout"], 0)
+
+
+def test_maps_are_prepared_for_every_offer_until_another_level_is_selected(tmp_path, monkeypatch) -> None:
+    level, prepared = find_level("sold-out"), []
+    campaign = Campaign(level, Progress(tmp_path))
+    plan = PlanEditor(campaign)
+    monkeypatch.setattr(campaign, "chooser", lambda picks: prepared.append(picks[""]))
+    plan.prepare_maps(plan.chooser.products[0])
+    assert sorted(prepared) == sorted(offer.name for offer in level.offers)
+    prepared.clear()
+    campaign.request_level(find_level("first-cut"), "", "")
+    plan.prepare_maps(plan.chooser.products[0])
+    assert prepared == []

@@ -20,6 +20,9 @@ from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.nights import cause_for_seed
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
+from capgame.render.briefing.start_map import draw_start_map
+from capgame.render.canvas import Canvas
+from capgame.render.state import RenderState
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.registry import BUILTIN_STRATEGIES
@@ -251,3 +254,11 @@ def test_the_details_put_a_moves_note_after_its_description():
 def test_a_majority_of_four_is_three_and_a_crdt_has_no_quorum():
     assert choice("not-for-the-boss", "raft").start.cluster.nodes[0].quorum[-1] == "3/4"
     assert not any(node.quorum for node in choice("sold-out", "crdt").start.cluster.nodes)
+
+
+def test_a_small_map_lists_replicas_below_the_name_of_their_region():
+    level, state = find_level("two-out-of-three"), RenderState()
+    canvas = Canvas(80, 4, state.palette)
+    draw_start_map(canvas, choice(level).start, briefing_view(level), state)
+    for row, text in zip(canvas.text().splitlines()[:3], ("ASIA", "n3", "7/s"), strict=True):
+        assert text in row

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 
 import capgame
 from capgame.game.headless import run_level
+from capgame.game.holdings import Gap
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.loader import load_text
 from capgame.strategies.crdt import Crdt
@@ -321,3 +324,18 @@ def test_a_sale_that_only_one_replica_has_without_a_confirmation_is_not_shown_on
         pictures = view_at(game, 1 + step / 50).copies
         fewest = min(len(copy_of(game, node, history(game)[0].key)) for node in ("n1", "n2", "n3"))
         assert sum(part.size for part in pictures[0].parts if part.mark is Mark.SHARED) == fewest
+
+
+@pytest.mark.parametrize(
+    ("hears", "logged", "missing"), [(["n1"], {1}, {2, 3}), (["n1"], {4}, {1, 2, 3}), (["n2"], {1}, {1, 2, 3})]
+)
+def test_a_logged_update_counts_as_held_only_within_reach_of_a_replica_that_applied_it(hears, logged, missing):
+    gap = Gap("x", {1, 2, 3}, holders=frozenset({"n1"}), lacking=frozenset({"n2", "n3"}))
+    gaps = sight._with_logged([gap], SimpleNamespace(name="n3", hears=hears), logged)
+    assert [own.ids for own in gaps if "n3" in own.lacking] == [missing]
+
+
+@pytest.mark.parametrize("over", [0, 1, 7])
+def test_only_oversold_seats_are_drawn_beyond_the_capacity(over):
+    picture = compose(start("seats")._session.service, "n1", Totals(90 + over, 0, over), [])
+    assert [sum(part.size for part in parts) for parts in (picture.parts, picture.beyond)] == [90, over]

@@ -171,3 +171,8 @@ def test_the_monitor_declines_only_until_the_player_promotes():
     run, line, _ = explain(night(knobs="failover-scope: off"), ["11s promote n2"])
     (claim,) = (claim for claim in claims_of(line) if isinstance(claim, PromotedNobody))
     assert 11_000_000 < claim.until_us <= run.result.takeovers[0].at_us
+
+
+def test_the_summary_counts_declines_up_to_the_second_of_the_last_failed_request():
+    level = load_text(night("{at: 5s, crash: n1 n2 n3}"))
+    assert "to 0:19 the monitor promoted nobody" in summarize_run(level, run_level(level)).happened

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
 from results import SMALL_CUT as LEVEL
 
 from capgame.levels.campaign import CampaignRecord, level_to_resume, next_level
 from capgame.levels.level import Level
 from capgame.levels.sections.plays import Play
+from capgame.tui.home.arrows import step_vertically
 from capgame.views.home import LevelRecord, home_view
 
 WON = LevelRecord(861, 3, "raft", 1, 4, fewest_moves=1)
@@ -89,3 +91,9 @@ def test_finished_campaign_lists_offers_that_have_not_won() -> None:
     assert home.finished
     assert [offers for _, offers in home.unwon] == [("raft", "pb-async")] * 3
     assert not home_view(CAMPAIGN, {LEVEL.id: WON}, past(LEVEL.id), chosen="third").finished
+
+
+@pytest.mark.parametrize(("start", "delta", "reached"), [("third", 1, "fourth"), ("fourth", -1, "third")])
+def test_an_arrow_enters_another_act_at_its_nearest_level(start: str, delta: int, reached: str) -> None:
+    levels = [*CAMPAIGN, replace(OURS, id="fifth", title="Fifth", act=2, number=2)]
+    assert step_vertically(home_view(levels, {}, past(), chosen=start), delta, columns=1).id == reached

@@ -106,3 +106,9 @@ def test_a_healthy_chain_starts_without_an_alarm(seed):
     level = load_text(LEVEL % "crash: n1" + "requests: [{at: 20ms, to: n3, op: read, key: k0}]")
     _, headlines = watch(level, 0.25, 2.75, offer="chain", seed=seed)
     assert {own.tag for own in headlines} == {"STARTING UP", "ALL GOOD"}
+
+
+def test_a_fault_during_start_up_takes_over_the_headline():
+    text = (LEVEL % "crash: n1").replace("at: 3s", "at: 400ms") + "requests: [{at: 20ms, to: n3, op: read, key: k0}]"
+    _, headlines = watch(load_text(text), 0.25, 0.5, offer="chain", seed="A")
+    assert [own.tag == "STARTING UP" for own in headlines] == [True, False]

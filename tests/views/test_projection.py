@@ -1,14 +1,16 @@
 """At any second, the shift shows what the run would score if its faults ended then."""
 
 from contextlib import closing
+from decimal import Decimal
 
 import pytest
 from sampling import few_levels, sample_cases
 
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.config import configure_run
 from capgame.game.headless import build_move_script, run_level
-from capgame.game.results.projection import ProductProjection, project_run
-from capgame.game.scoring.budgets import Tally
+from capgame.game.results.projection import ProductProjection, ProjectedLoss, project_run
+from capgame.game.scoring.budgets import ErrorBudget, Tally
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
@@ -16,6 +18,7 @@ from capgame.moves import parse_move
 from capgame.rewind.keeper import RunKeeper, create_keeper
 from capgame.rewind.snapshots import TimedMoves
 from capgame.sim.stepped import run_stepped
+from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.builder import build_shift_view
 
 SECOND_US = 1_000_000
@@ -157,3 +160,13 @@ def test_no_score_if_saved_is_shown_after_a_disk_wipe() -> None:
     seen = build_shift_view(played, lambda _: found)
     assert seen.score < build_shift_view(played).score
     assert not seen.if_saved
+
+
+@pytest.mark.parametrize(("is_certain", "spent"), [(False, 1), (True, 8)])
+def test_the_best_case_includes_a_projected_loss_only_if_it_is_certain(is_certain: bool, spent: int) -> None:
+    def tally(wrong: int) -> Tally:
+        return Tally(ErrorBudget(900_000, Decimal(100)), ErrorBudget(900_000, Decimal(100), Decimal(wrong)), (700, 900))
+
+    loss = ProjectedLoss(AnomalyKind.LOST_WRITE, "write", ("n1",), 7, Decimal(7), is_certain)
+    status = BudgetStatus(0, tallies=(tally(8),), live=(tally(1),), losses=((loss,),))
+    assert status.at_best == (tally(spent),)

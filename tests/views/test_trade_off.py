@@ -13,11 +13,15 @@ from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.render.canvas import Span
 from capgame.render.charts.promise_chart import PromiseAxis
+from capgame.render.debrief.trade_off import table_row
+from capgame.strategies.cap import CapLabel
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.debrief.outcome import measure_outcome
 from capgame.views.debrief.plays import known_plays
+from capgame.views.debrief.rows import play_row
 from capgame.views.debrief.summary import summarize_result
 
 LEVEL = """
@@ -216,3 +220,14 @@ def test_a_loser_sees_the_broken_contract_but_no_other_moves():
     assert "no lost writes" in page
     assert "✕ 34 lost" in page
     assert page.count("promote") == 1
+
+
+@pytest.mark.parametrize(("moves", "label"), [([], CapLabel.CP), (["1s reads n3 stale"], CapLabel.UNKNOWN)])
+def test_a_row_has_its_strategys_label_unless_the_moves_contradict_it(moves, label):
+    level = small()
+    result = run_level(level, strategy="raft", moves=moves, traced=False).result
+    analysis = DebriefAnalysis(None, level, result, best=None, unlocked=["raft"])
+    view = analysis.trade_off
+    assert play_row("raft", view.yours, view.yours).label is label
+    texts = [part.text for part in table_row(analysis.report, view, view.yours, None) if isinstance(part, Span)]
+    assert ("(CP)" in texts) == (label is CapLabel.CP)
