@@ -16,6 +16,7 @@ from pathlib import Path
 import pytest
 
 import capgame
+from capgame.checkers import transactions
 from capgame.compat.table import MERGED_INTO, MOVED
 
 PACKAGE = Path(capgame.__file__).parent
@@ -56,6 +57,12 @@ def problems(owner, entries):
         elif keywords:
             parameters = inspect.signature(getattr(owner, name)).parameters
             yield from (f"{name} lost the keyword {kw}" for kw in keywords.split(",") if kw not in parameters)
+
+
+@pytest.fixture(autouse=True)
+def without_the_module_judge(monkeypatch):
+    """`judge` was a module in one release and a function in another, and importing the module hides the function."""
+    monkeypatch.delitem(vars(transactions), "judge", raising=False)
 
 
 @pytest.mark.parametrize("name", SNAPSHOT)

@@ -350,8 +350,15 @@ def test_released_rival_of_a_week_still_loads():
     assert (night.score, night.cost[:2]) == (412, (31, 7))
 
 
-def test_released_experiment_gives_the_same_answers_as_a_draft_a_file_and_a_code():
-    folder = Path(__file__).parent / "b57e081e"
+@pytest.mark.parametrize(
+    ("commit", "expected"),
+    [
+        ("b57e081e", [("n3", "write", True), ("n1", "write", True), ("n3", "read", False)]),
+        ("854b686b", [("n1", "write", False), ("n1", "read", True), ("n3", "write", True), ("n3", "read", False)]),
+    ],
+)
+def test_released_experiment_gives_the_same_answers_as_a_draft_a_file_and_a_code(commit, expected):
+    folder = Path(__file__).parent / commit
     shared = decode_playground((folder / "playground.txt").read_text("ascii").split()[-1])
     for level in (
         dict(DraftStore(folder / "save"))[1].level,
@@ -359,7 +366,7 @@ def test_released_experiment_gives_the_same_answers_as_a_draft_a_file_and_a_code
         shared.level,
     ):
         answers = [(op.asked, op.f, op.in_time) for op in run_level(level).service.judge.offered]
-        assert answers == [("n3", "write", True), ("n1", "write", True), ("n3", "read", False)]
+        assert answers == expected
 
 
 def test_released_pin_keeps_its_strict_quorum():
@@ -368,7 +375,14 @@ def test_released_pin_keeps_its_strict_quorum():
 
 
 @pytest.mark.slow
-def test_released_save_keeps_a_planned_run():
-    campaign = Campaign(find_level("rain-or-shine"), Progress(Path(__file__).parent / "b57e081e" / "save"))
+@pytest.mark.parametrize(
+    ("commit", "level", "score", "moves"),
+    [
+        ("b57e081e", "rain-or-shine", 925, ["1s transfer n3", "31s transfer n1"]),
+        ("854b686b", "overbooked", 857, ["21s freeze n3"]),
+    ],
+)
+def test_released_save_keeps_a_planned_run(commit, level, score, moves):
+    campaign = Campaign(find_level(level), Progress(Path(__file__).parent / commit / "save"))
     _, result = replay_best_run(campaign.best_run, campaign.level)
-    assert (result.score, list(result.script)) == (925, ["1s transfer n3", "31s transfer n1"])
+    assert (result.score, list(result.script)) == (score, moves)
