@@ -47,14 +47,8 @@ def audit_puzzle(source: str, path: str) -> PuzzleAudit:
     spec = level.chair
     assert spec is not None, "a puzzle has a `chair` key"
     if not (spec.par or spec.holds):
-        return PuzzleAudit(
-            (
-                LintFinding(
-                    "puzzle", path, tr("puzzles.lint-claim"), tr("puzzles.lint-undecided", file=shell.quote(path))
-                ),
-            ),
-            0,
-        )
+        happened = tr("puzzles.lint-undecided", file=shell.quote(path))
+        return PuzzleAudit((LintFinding("puzzle", path, tr("puzzles.lint-claim"), happened),), 0)
     auditor = _PuzzleAuditor(build_puzzle(level), spec)
     findings = (*auditor.check_par(), *auditor.check_cheaper(), *auditor.check_obvious(), *auditor.check_remedy())
     single_fault_breaks = tuple(dict.fromkeys(auditor.find_single_fault_breaks())) if spec.par else None

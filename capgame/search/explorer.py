@@ -234,9 +234,8 @@ def unbeaten(measured: Mapping[Candidate, TrialOutcome], among: Iterable[Candida
 
 
 def _without_refused_moves(play: Candidate, outcome: TrialOutcome) -> Candidate:
-    made = [move.line for move in outcome.result.moves if not move.refused]
-    by_line = {move.line: move for move in play.moves}
-    return play.with_moves([by_line[line] for line in made])
+    submitted = zip(play.moves, outcome.result.moves, strict=False)  # one after the shift's end has no result
+    return play.with_moves([move for move, result in submitted if not result.refused])
 
 
 def _interleave(groups: Iterable[Iterable[_Proposal]]) -> Iterator[_Proposal]:
