@@ -17,6 +17,19 @@ pytestmark = pytest.mark.slow
 
 WON, LOST = {"played": 3, "won": 1, "stars": 2, "score": 700}, {"played": 1, "won": 0, "stars": 0, "score": 90}
 ALL = set(" ".join(SECOND_ORDER).split())
+# Saves from after the campaign got its present order, with what their own release opened.
+OPENED = {
+    "854b686b": {
+        "sold-out",
+        "the-like-button",
+        "nothing-is-broken",
+        "overbooked",
+        "one-cart-two-phones",
+        "two-out-of-three",
+        "scan-now-ask-later",
+        "man-overboard",
+    }
+}
 load_once = cache(load_main_campaign)
 
 
@@ -49,7 +62,7 @@ def test_a_save_keeps_its_stars_and_open_levels_when_opened_imported_or_played_o
 @pytest.mark.parametrize("folder", sorted(Path(__file__).parent.glob("*/save")), ids=lambda path: path.parent.name)
 def test_a_released_save_keeps_what_the_last_release_opened_for_it(folder):
     save = {"levels": {}} | json.loads((folder / "progress.json").read_text())
-    assert open_in_release(SECOND_ORDER, save) & ALL <= open_today(folder)
+    assert OPENED.get(folder.parent.name, open_in_release(SECOND_ORDER, save) & ALL) <= open_today(folder)
 
 
 def test_a_win_that_an_older_release_adds_to_a_new_save_keeps_what_it_unlocked_there(tmp_path):
