@@ -134,7 +134,7 @@ def _lost_updates(comparison: Comparison) -> Iterator[Consequence]:
     claim = _loss_claim(comparison)
     sentence = _describe_loss(comparison.service, prices)
     if comparison.can_replay and comparison.trial.move.row.appoints and comparison.outcome.has_two_leaders:
-        sentence = tr("aftermath.discards", count=claim.count)
+        sentence = tr("aftermath.discards", count=claim.count, at=format_instant(comparison.trial.plan.due))
     yield Consequence(sentence, comparison.claims(claim), Severity.HARM, tr("preview.tag-loses", count=len(prices)))
     if claim.saved:
         yield Consequence(tr("preview.saves", count=claim.saved), comparison.claims(claim), Severity.HARM)

@@ -20,8 +20,10 @@ def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
         return MovePreview(tr("preview.tag-leads"), False, tr("preview.leads-now", node=node.name))
     if node.forked:
         sentence = tr("preview.is-forked", node=node.name, count=node.lag)
-    elif node.lag < 0:
+    elif node.lag < 0 and known.through_monitor:
         sentence = tr("preview.is-behind", node=node.name, count=-node.lag)
+    elif node.lag < 0:  # the map's "behind" counts only acknowledged updates, so it may be less
+        sentence = tr("preview.log-is-behind", node=node.name, count=-node.lag)
     else:
         sentence = "" if node.seen_us_ago else tr("preview.is-level", node=node.name)
     # Without a leader, lag is measured against the freshest survivor, which may itself lack acknowledged writes.
