@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from urllib.parse import unquote
 
@@ -13,6 +13,7 @@ from capgame.errors import CapgameError
 from capgame.records.allowance import FILE_BYTES_MAX
 from capgame.records.decoding import Decoder
 from capgame.records.extraction import FALLBACK_ENCODING, read_submissions
+from capgame.records.recording import Recording
 from capgame.records.share_code import clean_code
 from capgame.runtime.named_files import read_bytes
 
@@ -27,22 +28,26 @@ def looks_like_path(text: str) -> bool:
     return _PATH.match(text.strip()) is not None
 
 
-def find_dropped_file(text: str) -> str:
-    """Return the first file if the text is nothing but paths of regular files, or else ""."""
+def find_dropped_files(text: str) -> list[str]:
+    """Return the files if the text is nothing but paths of regular files, or else []."""
     if len(text) > PASTED_PATHS_MAX or "\0" in text:
-        return ""
+        return []
     for words in _split_paths(text.strip()):
         paths = [_local_path(word) for word in words]
         if paths and all(map(os.path.isfile, paths)):
-            return paths[0]
-    return ""
+            return paths
+    return []
 
 
-def read_as_pasted(path: str) -> str:
-    """Return a file's first code or replay with its sender and claims, as a text to paste. Raises CapgameError."""
+def read_dropped_file(path: str) -> list[Recording]:
+    """Return at least one recording, which may hold an error. Raises CapgameError if the file can't be read."""
     data = read_bytes(path, "replay", FILE_BYTES_MAX)
     submissions = read_submissions(data, path, decoder=Decoder(FALLBACK_ENCODING))
-    runs = [run for submission in submissions for run in submission.recordings]
+    return [run for submission in submissions for run in submission.recordings]
+
+
+def first_as_pasted(runs: Sequence[Recording]) -> str:
+    """Return the first code or replay with its sender and claims, as a text to paste. Raises CapgameError."""
     run = next((run for run in runs if run.code or run.replay_text), runs[0])
     if isinstance(run.found, CapgameError) and not run.code:
         raise run.found

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 
-from capgame.records.dropped_files import read_as_pasted
+from capgame.records.dropped_files import first_as_pasted, read_dropped_file
 from capgame.week import codes
 
 WEEKS = {
@@ -26,4 +26,7 @@ def test_released_week_opens_everywhere(name, tmp_path, monkeypatch):
     assert capgame("replay", "-", given=text).returncode in (0, 3)
     assert capgame("try", "-", given=text).returncode == 0
     assert capgame("report", "-", "--out", page, given=text).returncode in (0, 3)
-    assert codes.verify_pasted_week(text).rival.score == codes.verify_pasted_week(read_as_pasted(page)).rival.score
+    assert (
+        codes.verify_pasted_week(text).rival.score
+        == codes.verify_pasted_week(first_as_pasted(read_dropped_file(page))).rival.score
+    )

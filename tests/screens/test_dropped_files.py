@@ -16,7 +16,7 @@ from textual import events
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
-from capgame.records.dropped_files import find_dropped_file, looks_like_path, read_as_pasted
+from capgame.records.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
 from capgame.records.extraction import extract_recordings
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, replay_comes_first
@@ -58,16 +58,16 @@ def test_path_is_found_as_each_terminal_pastes_it(tmp_path, monkeypatch, name, s
         monkeypatch.setenv(variable, str(tmp_path))
     path = tmp_path / name
     text = STYLES[style](path)
-    assert (find_dropped_file(text), looks_like_path(text)) == ("", True)
+    assert (find_dropped_files(text), looks_like_path(text)) == ([], True)
     path.touch()
-    assert Path(find_dropped_file(text)) == path
+    assert Path(find_dropped_files(text)[0]) == path
 
 
 @needs_posix
 def test_only_regular_files_are_opened(tmp_path):
     os.mkfifo(tmp_path / "pipe")
     for text in (tmp_path, tmp_path / "pipe", "", "~\0", "'", "x" * 5_000, f"{__file__} is my file"):
-        assert find_dropped_file(str(text)) == ""
+        assert find_dropped_files(str(text)) == []
 
 
 @pytest.mark.slow
@@ -78,11 +78,11 @@ def test_a_file_keeps_its_sender_and_its_claims(tmp_path):
     with zipfile.ZipFile(tmp_path / "runs.zip", "w") as archive:
         archive.writestr("a.txt", "no run")
         archive.writestr("b.eml", mail.as_bytes())
-    (run,) = extract_recordings(read_as_pasted(str(tmp_path / "runs.zip")), "code")
+    (run,) = extract_recordings(first_as_pasted(read_dropped_file(str(tmp_path / "runs.zip"))), "code")
     assert (run.player, run.replay.claims["digest"]) == ("Student One", idle_result().digest)
     boast = re.sub(r"\d+ of 1000", "999 of 1000", format_share_text(idle_result(), FIRST_CUT))
     (tmp_path / "chat.txt").write_text(boast, "utf-8")
-    assert verify_pasted_code(read_as_pasted(str(tmp_path / "chat.txt"))).state is CodeState.REFUSED
+    assert verify_pasted_code(first_as_pasted(read_dropped_file(str(tmp_path / "chat.txt")))).state is CodeState.REFUSED
 
 
 def test_a_code_before_a_replay_is_the_one_that_opens():
@@ -104,7 +104,9 @@ async def test_pasted_replay_or_path_offers_the_run(tmp_path, form):
     text, path = format_replay(result, level), tmp_path / form
     if path.suffix == ".html":
         capgame("report", "-", "--out", str(path), given=text)
-        assert read_as_pasted(str(path)).isprintable()  # only the code, without the rest of the page
+        assert first_as_pasted(
+            read_dropped_file(str(path))
+        ).isprintable()  # only the code, without the rest of the page
     else:
         path.write_text(text, "utf-8")
     async with playing(tmp_path, home=True, platform=Platform(verify_timeout_s=300)) as player:
@@ -141,3 +143,28 @@ async def test_friends_run_in_a_new_save_plays_at_once_and_returns_to_the_tutori
         await player.until(lambda: f"space {tr('keys.play')}" in player.text)
         await player.press("escape", "escape")
         assert isinstance(player.app.screen, TutorialScreen)
+
+
+@pytest.mark.slow
+async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
+    first = encode_run(idle_result(), FIRST_CUT)
+    second = encode_run(RunChoices("raft", "PEAR").run(FIRST_CUT, until_us=1_000_000).result, FIRST_CUT)
+    chat, copies = tmp_path / "chat.txt", tmp_path / "copies.txt"
+    chat.write_text(f"A: {first}\nB: {second}\nC: {first}\n", "utf-8")
+    copies.write_text(f"{first}\n\n{replay_text()}", "utf-8")
+    expected = {
+        str(chat): [tr("game.first-of-runs", total=2)],
+        chat.read_text("utf-8"): [tr("game.first-of-runs", total=2)],
+        str(copies): [],
+        copies.read_text("utf-8"): [],
+        f"{copies}\n{chat}\n{__file__}": [tr("game.first-of-files", total=3, name="copies.txt")],
+    }
+    notices = []
+    async with playing(tmp_path, home=True, platform=Platform(verify_timeout_s=300)) as player:
+        player.app.notify = lambda message, **_: notices.append(message)
+        for text, messages in expected.items():
+            player.app.post_message(events.Paste(text))
+            await player.until(lambda: tr("rival.take-on") in player.text)
+            assert (player.app.screen.view.result.digest, notices) == (idle_result().digest, messages)
+            notices.clear()
+            await player.press("escape")

@@ -3,31 +3,50 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 from textual.app import App
 
-from capgame.errors import CapgameError
+from capgame.errors import CapgameError, sanitize
 from capgame.i18n import tr
-from capgame.records.dropped_files import find_dropped_file, looks_like_path, read_as_pasted
+from capgame.records.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
 from capgame.records.links import find_link_fragment
+from capgame.records.recording import Recording, run_identity
 from capgame.records.share_code import RUN_CODE_PREFIX, contains_code, replay_comes_first
 from capgame.tui.messages import CodePasted, FollowLink
 from capgame.tui.terminal.capabilities import Platform
 
 
 async def open_pasted(app: App[Any], text: str, platform: Platform) -> None:
-    if platform.desktop and (path := find_dropped_file(text)):  # a hosted game's files are not its visitor's
-        try:
-            app.post_message(CodePasted(await asyncio.to_thread(read_as_pasted, path)))
-        except CapgameError as error:
-            app.notify(str(error), severity="warning", markup=False)
+    if platform.desktop and (paths := find_dropped_files(text)):  # a hosted game's files are not its visitor's
+        await _open_first_file(app, paths)
     elif contains_code(text) or replay_comes_first(text):
         app.post_message(CodePasted(text))
     elif link := find_link_fragment(text):
         app.post_message(FollowLink(link))
     else:
         app.notify(_describe_unusable(text, platform), markup=False)
+
+
+def notify_of_other_runs(app: App[Any], runs: Sequence[Recording]) -> None:
+    """Say so if opening the first run leaves others out. Copies of one run, as in a report, count once."""
+    count = len({run_identity(run) for run in runs if run.code or run.replay_text})
+    if count > 1:
+        app.notify(tr("game.first-of-runs", total=count), markup=False)
+
+
+async def _open_first_file(app: App[Any], paths: Sequence[str]) -> None:
+    if len(paths) > 1:
+        app.notify(tr("game.first-of-files", total=len(paths), name=sanitize(Path(paths[0]).name)), markup=False)
+    try:
+        runs = await asyncio.to_thread(read_dropped_file, paths[0])
+        app.post_message(CodePasted(first_as_pasted(runs)))
+    except CapgameError as error:
+        app.notify(str(error), severity="warning", markup=False)
+    else:
+        notify_of_other_runs(app, runs)
 
 
 def _describe_unusable(text: str, platform: Platform) -> str:
