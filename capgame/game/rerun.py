@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from base64 import b64encode
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 
@@ -25,12 +25,12 @@ def rerun_command(result: RunResult, level: Level, level_arguments: Sequence[str
     return command if result.stopped_us is None else f"{command} --until {format_duration(result.stopped_us)}"
 
 
-def self_contained_command(result: RunResult, level: Level) -> str:
-    """Like `rerun_command`, but a level without a file, such as a shared one, is piped into the command."""
+def self_contained_command(level: Level, build: Callable[[Sequence[str]], str]) -> str:
+    """Call `build` with the level's arguments. A level without a file, such as a shared one, is piped in."""
     if level.shipped or os.path.isfile(level.path):  # noqa: PTH113 (this one takes any name)
-        return rerun_command(result, level)
+        return build(())
     encoded = b64encode(level.source.encode()).decode()  # so that no shell can take its author's text for commands
-    return f"echo {encoded} | base64 -d | {rerun_command(result, level, ['-', *load_arguments_for(level)])}"
+    return f"echo {encoded} | base64 -d | {build(['-', *load_arguments_for(level)])}"
 
 
 def rerun_command_for_choices(choices: RunChoices, level: Level, level_arguments: Sequence[str] = ()) -> str:
@@ -62,6 +62,11 @@ def rerun_command_for_play(level: Level, name: str) -> str:
 def arguments_with_faults(level: Level, faults: Sequence[str]) -> tuple[str, ...]:
     """Return the arguments that name a level and add faults to it."""
     return _level_argument(level), *(word for fault in faults for word in ("--fault", fault))
+
+
+def quoted_file_arguments(level: Level) -> str:
+    """Return the arguments with which a command in a hint opens the level's file."""
+    return shell.join([shell.as_operand(level.path), *load_arguments_for(level)])
 
 
 def load_arguments_for(level: Level) -> list[str]:

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from capgame.game.config import build_topology
+from capgame.game.rerun import quoted_file_arguments
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -47,7 +48,7 @@ def audit_puzzle(source: str, path: str) -> PuzzleAudit:
     spec = level.chair
     assert spec is not None, "a puzzle has a `chair` key"
     if not (spec.par or spec.holds):
-        happened = tr("puzzles.lint-undecided", file=shell.quote(path))
+        happened = tr("puzzles.lint-undecided", file=quoted_file_arguments(level))
         return PuzzleAudit((LintFinding("puzzle", path, tr("puzzles.lint-claim"), happened),), 0)
     auditor = _PuzzleAuditor(build_puzzle(level), spec)
     findings = (*auditor.check_par(), *auditor.check_cheaper(), *auditor.check_obvious(), *auditor.check_remedy())
@@ -76,10 +77,12 @@ class _PuzzleAuditor:
         if not self.spec.par:
             return
         if not script:
-            yield self._finding("par", "`par`", tr("puzzles.lint-no-script", file=shell.quote(self.puzzle.level.path)))
+            yield self._finding(
+                "par", "`par`", tr("puzzles.lint-no-script", file=quoted_file_arguments(self.puzzle.level))
+            )
         elif not self._breaks(script):
             yield self._finding(
-                "par", "`script`", tr("puzzles.lint-unbroken", file=shell.quote(self.puzzle.level.path))
+                "par", "`script`", tr("puzzles.lint-unbroken", file=quoted_file_arguments(self.puzzle.level))
             )
         elif (nights := 1 + sum(self._breaks(script, night) for night in EXTRA_NIGHT_SEEDS)) < ROBUST_NIGHTS_MIN:
             message = tr("puzzles.lint-luck", count=nights, nights=1 + len(EXTRA_NIGHT_SEEDS), least=ROBUST_NIGHTS_MIN)

@@ -16,6 +16,7 @@ from capgame.errors import BadInput, with_advice
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices
 from capgame.game.operator.rules import check_move
+from capgame.game.rerun import quoted_file_arguments
 from capgame.i18n import join_with_and, tr, tr_lazy
 from capgame.levels.editing.found_plays import found_play_names
 from capgame.levels.forecast import reveals_night
@@ -51,7 +52,6 @@ from capgame.lint.variations import (
 )
 from capgame.moves import VERBS, parse_move
 from capgame.moves.parser import split_command
-from capgame.runtime import shell
 from capgame.trials.outcome import TrialOutcome, TrialOutcomes
 from capgame.trials.plays import trial_of_play
 from capgame.values.units import SECOND_US, format_duration, format_seconds
@@ -245,8 +245,8 @@ def _search_advice(level: Level, finding: LintFinding) -> str:
     """Advise a search if the level lacks a winning play, or one that a search wrote no longer ends as it did."""
     name = next((play.name for play in level.plays if play.where == finding.where), None)
     if finding.rule in ("plays", "winnable") and name and name in found_play_names(level):
-        return tr("search.again", file=shell.quote(level.path))
-    return tr("search.find-one", file=shell.quote(level.path)) if finding.rule == "winnable" else ""
+        return tr("search.again", file=quoted_file_arguments(level))
+    return tr("search.find-one", file=quoted_file_arguments(level)) if finding.rule == "winnable" else ""
 
 
 def _score_advice(level: Level, outcomes: TrialOutcomes, finding: LintFinding) -> str:

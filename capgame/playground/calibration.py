@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.rerun import quoted_file_arguments
 from capgame.game.sweep import sweep_seeds
 from capgame.i18n import tr
 from capgame.levels.editing.rewrite import replace_keys
@@ -13,7 +14,6 @@ from capgame.levels.yaml.writer import InlineMapping
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.export import IDLE_PLAY, replace_generated_plays
-from capgame.runtime import shell
 from capgame.runtime.pools.base import InlinePool
 from capgame.search.targets import Obstacle
 from capgame.search.tuning import Tuner, score_keys, written_choices
@@ -31,7 +31,7 @@ def calibrate_slos(text: str, name: str) -> tuple[str, str]:
     level = load_text(text, name)
     play = reference_play(level)
     if not has_traffic(level):
-        return text, tr("compare.saved-experiment", file=shell.quote(name))
+        return text, tr("compare.saved-experiment", file=quoted_file_arguments(level))
     if level.products:
         return text, tr("building.products-promise")
     if play is None:

@@ -154,11 +154,16 @@ def to_short_form(attacked: Level) -> str:
     return f"{SHORT_FORM_PREFIX}{puzzle.id} {puzzle.hash} {script}"
 
 
+def split_short_form(short: str) -> tuple[str, ...]:
+    """Return the puzzle's id, its hash and the faults. A missing part is ""."""
+    return (*short.removeprefix(SHORT_FORM_PREFIX).split(" ", 2), "", "")[:3]
+
+
 def from_short_form(short: str) -> Level | None:
     """Rebuild the level from its short form, or return None if that puzzle edition is missing. Raises BadInput."""
     from capgame.levels.yaml.reader import read_yaml
 
-    name, edition, faults = (*short.removeprefix(SHORT_FORM_PREFIX).split(" ", 2), "", "")[:3]
+    name, edition, faults = split_short_form(short)
     puzzle = find_edition(read_slug(name), edition) if _LEVEL_HASH.fullmatch(edition) else None
     if puzzle is None or not puzzle.is_puzzle:
         return None

@@ -192,13 +192,8 @@ class Unverified(Undecided):
         if today:
             outcome = _describe_outcome(OUTCOME_LABELS[today.outcome], today.score, today.stars)
             lines.append(tr("records.by-today", came=outcome))
-        advice, words = "records.night-again", ["play", replay.level, "--seed", replay.seed]
-        if replay.source is not None and today:
-            advice, words = "records.look-and-take-over", ["replay", "--look", _name_for_command(replay, today)]
-        elif replay.source is not None:
-            advice, words[1] = "records.night-again-own", f"{replay.level}.yaml"
-        self.command = shell.join(["capgame", *words, *load_arguments()])
-        super().__init__("\n  ".join([*lines, tr(advice, command=self.command)]), of=replay.name)
+        self.command, advice = _next_step(replay, today)
+        super().__init__("\n  ".join([*lines, advice]), of=replay.name)
         self.replay = replay
         self.why = why
         self.today = today
@@ -234,6 +229,25 @@ def older_rules_notice(replay: Replay, today: RunResult) -> str:
     then = _describe_outcome(tr(f"records.ended-{claims['outcome']}"), claims["score"], claims["stars"])
     now = _describe_outcome(OUTCOME_LABELS[today.outcome], today.score, today.stars)
     return tr("editions.older-rules", theirs=replay.rules, ours=RULES_VERSION, then=then, now=now)
+
+
+def _next_step(replay: Replay, today: RunResult | None) -> tuple[str, str]:
+    """Return the command for an unverified recording's JSON, and the advice for its reader."""
+
+    def command_of(*words: str) -> str:
+        return shell.join(["capgame", *words, *load_arguments()])
+
+    if replay.source is None:
+        command = command_of("play", replay.level, "--seed", replay.seed)
+        return command, tr("records.night-again", command=command)
+    if today:
+        command = command_of("replay", "--look", _name_for_command(replay, today))
+        return command, tr("records.look-and-take-over", command=command)
+    if replay.source.startswith(attack_defence.SHORT_FORM_PREFIX):
+        command = command_of("play", attack_defence.split_short_form(replay.source)[0])
+        return command, tr("records.puzzle-again", command=command)
+    # Scripts get the released command. It needs the level's file, which a person who got the recording may not have.
+    return command_of("play", f"{replay.level}.yaml", "--seed", replay.seed), tr("records.night-again-own")
 
 
 def _name_for_command(replay: Replay, today: RunResult) -> str:

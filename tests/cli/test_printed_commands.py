@@ -15,11 +15,13 @@ import pytest
 from command import capgame
 from platforms import needs_posix_shell
 
+from capgame.game.crashes import describe_crash
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import using_language
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.loader import load_text
+from capgame.playground.calibration import calibrate_slos
 from capgame.puzzles.defence import build_defence_level
 from capgame.records.extraction import extract_recordings
 from capgame.records.replay_file import format_replay
@@ -27,7 +29,7 @@ from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
 from capgame.runtime.user_files import match_loaded_files
 from capgame.tui.sharing.saving import save_for_sending
-from capgame.tui.terminal.crashes import replay_command
+from capgame.tui.terminal.crashes import CRASH_REPORT_FILE, replay_command, save_run_crash
 
 pytestmark = [pytest.mark.slow, needs_posix_shell]
 
@@ -54,6 +56,16 @@ faults:
 score: {uptime: 90%, correctness: 99%}
 """
 STRATEGY = 'from capgame.strategies import STRATEGIES\nclass Mine(STRATEGIES["majority"]):\n    id = "mine"\n'
+NEEDS_A_MOVE = LEVEL.replace("10s", "30s").replace("3s, cut: eu | us", "22s, cut: n3 | n1 n2").replace("90%", "75%") + (
+    "moves: {budget: 1, allow: [route]}\nplays:\n  - {name: reference, expect: [stars is 3]}"
+)
+MARK = "  # found by --search"
+CHAIR = """\
+chair:
+  claim: Every read is fresh.
+  breaks: [stale-read]
+  words: {cut: {price: 1, is: {cut: X | *}}}
+"""
 COMMAND = re.compile(r"capgame (?:run|try|replay|report|play|playground|lint|schema) [^\n<]+")
 FIXED_COMMAND = re.compile(
     r"capgame (?:docs (?!for)[a-z-]+|(?:check|test) --(?:help|models|explain [a-z]+)|(?:faults|moves|levels|strategies)"
@@ -69,7 +81,7 @@ def _in_empty_folder(tmp_path, monkeypatch):
     match_loaded_files([])
 
 
-def paste_into_shell(text):
+def paste_into_shell(text, exit_code=0):
     script = ["sh", "-ec", f"{RECORDER}\n{text}"]
     *words, given = subprocess.run(script, input="", capture_output=True, encoding="utf-8", check=True).stdout.split(
         "\0"
@@ -82,7 +94,7 @@ def paste_into_shell(text):
         mock.patch("capgame.tui.app.launch.run_app", return_value=0),
     ):
         done = capgame(*words, given=given)
-    assert done.returncode == 0, f"{text}\n{done.stderr}"
+    assert done.returncode == exit_code, f"{text}\n{done.stderr}"
     return done.stdout
 
 
@@ -206,3 +218,71 @@ def test_copied_output_of_replay_adds_no_runs_and_hides_none(kind, language, mon
     assert senders(output) == [""]
     assert senders(f"A: capgame replay {code}\n{output}B: capgame try {code}") == ["A", "B"]
     assert senders(f"A: {other}\n{output}") == ["A", ""]
+
+
+def test_background_crash_on_a_shared_level_saves_a_command_and_keeps_the_notice_short(tmp_path):
+    choices, level = RunChoices("", "PEAR"), played()[1]
+    notice = save_run_crash(describe_crash(level, choices, KeyError("planted")), tmp_path)
+    assert ("planted" in notice, "capgame run" in notice) == (True, False)
+    command = (tmp_path / CRASH_REPORT_FILE).read_text("utf-8").partition("To repeat it: ")[2].strip()
+    assert choices.run(level).result.digest in paste_into_shell(f"{command} --json")
+
+
+def test_night_of_an_old_run_that_cannot_be_replayed_opens_without_its_level_file():
+    result, level = played()
+    code = encode_run(replace(result, rules=RULES_VERSION - 1, offer="withdrawn", seed="PEAR"), level)
+    refusal = capgame("replay", code)
+    assert (refusal.returncode, run_commands(refusal.stderr), "`try`" in refusal.stderr) == (3, [], True)
+    with mock.patch("capgame.tui.app.launch.launch_game", return_value=0) as launch:
+        paste_into_shell(f"capgame try {code}")
+    (opened,), options = launch.call_args
+    assert (opened.hash, options["seed"], options["against"]) == (level.hash, "PEAR", None)
+
+
+def test_advice_for_an_attack_on_a_missing_edition_opens_the_puzzle():
+    code = encode_run(*played("attack"))
+    with mock.patch("capgame.puzzles.defence.find_edition", return_value=None):
+        refusal = capgame("replay", code)
+    assert (refusal.returncode, run_commands(refusal.stderr)) == (3, ["play"])
+
+
+def authors_level(text, base="majority"):
+    """Write a level that needs `--load` into a folder that needs quoting, and return the arguments that open it."""
+    Path("-my levels").mkdir()
+    Path("-my levels/my-level.yaml").write_text(text.replace("majority", "mine"), "utf-8")
+    Path("my own.py").write_text(STRATEGY.replace("majority", base), "utf-8")
+    return "./-my levels/my-level.yaml", "--load", "my own.py"
+
+
+def hint_in(text):
+    (hint,) = set(re.findall(r"`(capgame [^`]+)`", text))
+    return hint
+
+
+@pytest.mark.parametrize("mark", ["", MARK])
+def test_lints_hint_to_search_finds_a_winning_play(mark):
+    hint = hint_in(capgame("lint", *authors_level(NEEDS_A_MOVE + mark), "--jobs", "1").stdout)
+    assert ("--write" in hint) == bool(mark)
+    assert "route eu" in paste_into_shell(f"{hint} --jobs 1")
+
+
+@pytest.mark.parametrize("proof", ["", "  par: 1", "  par: 1\n  script: [{at: 9.9s, cut: n2 | *}]"])
+def test_lints_hint_to_break_a_puzzle_finds_a_script(proof):
+    text = re.sub(r"faults:\n.*\n", "", LEVEL) + CHAIR + proof
+    hint = hint_in(capgame("lint", *authors_level(text, "causal"), "--jobs", "1").stdout)
+    assert "cut" in paste_into_shell(f"{hint} --jobs 1", exit_code=1)
+
+
+def test_next_steps_of_a_new_level_run():
+    steps = capgame("new", "./-my levels/copy.yaml", "--like", *authors_level(NEEDS_A_MOVE + MARK)).stdout
+    lint, search, play = re.findall(r"capgame (?:lint|frontier|play) .*", steps)
+    assert "route eu" in paste_into_shell(f"{search} --jobs 1")
+    paste_into_shell(lint.replace("--watch", "--jobs 1"))
+    paste_into_shell(play)
+
+
+def test_hint_for_a_saved_experiment_opens_it():
+    path = Path("-my levels/my-level.yaml")
+    path.parent.mkdir()
+    path.write_text(LEVEL.replace("3/s", "0/s"), "utf-8")
+    paste_into_shell(hint_in(calibrate_slos(path.read_text("utf-8"), str(path))[1]))

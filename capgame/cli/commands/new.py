@@ -12,6 +12,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
 from capgame.levels.template import FAILOVER_TEMPLATE_NAME, level_id_for_path, load_template, new_level_text
 from capgame.runtime import shell
+from capgame.runtime.user_files import load_arguments
 
 NEW_ARGUMENTS = (
     CliArgument("PATH", tr_lazy("usage.new-path")),
@@ -32,7 +33,7 @@ def run_new(options: argparse.Namespace) -> int:
     name = level_id_for_path(path)
     like, source = _find_original(options.like, name) if options.like else ("", "")
     _write_new_file(path, new_level_text(name, source))
-    quoted = shell.quote(str(path))
+    quoted = shell.join([shell.as_operand(str(path)), *load_arguments()])
     print(tr("cli.new-level", path=path))
     print(tr("cli.new-schema", path=shell.quote(str(path.parent / "level.schema.json"))))
     print(tr("cli.new-lint", shown=quoted))

@@ -50,8 +50,10 @@ def run_try(options: argparse.Namespace) -> int:
         print_error(tr("cli.no-terminal-to-try", again=alternative))
         return 2
     rival = _replay_rival(recording)
-    results: list[RunResult] = []
     options.levels = None
+    if rival is None:
+        return open_game(options, level=load_replay_level(recording.replay), seed=recording.replay.seed)
+    results: list[RunResult] = []
     code = open_game(options, level=rival.level, seed=rival.result.seed, on_over=results.append, against=rival)
     attempts = [result for result in results if (result.level, result.seed) == (rival.result.level, rival.result.seed)]
     if attempts:
@@ -64,15 +66,19 @@ def run_try(options: argparse.Namespace) -> int:
     return code
 
 
-def _replay_rival(recording: Recording) -> Opponent:
-    """If a run from older rules has another result today, that is the one to beat."""
+def _replay_rival(recording: Recording) -> Opponent | None:
+    """If a run from older rules has another result today, that is the one to beat. Return None if it has none."""
     try:
         run = verify_with_progress(recording)
     except Unverified as unverified:
-        if unverified.today is None:
+        if unverified.today is None and recording.replay.source is None:
             raise
+        level = load_replay_level(recording.replay)
+        if unverified.today is None:
+            print_error(tr("rival.cannot-replay"))
+            return None
         print_error(str(unverified))
-        return Opponent(load_replay_level(recording.replay), unverified.today, recording.player)
+        return Opponent(level, unverified.today, recording.player)
     return Opponent(run.level, run.result, recording.player)
 
 

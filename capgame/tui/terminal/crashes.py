@@ -6,6 +6,7 @@ import dataclasses
 import tempfile
 import traceback
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
     from capgame.game.session import Session
 
 CRASH_REPORT_FILE = "crash.txt"  # each crash overwrites it
+NOTICE_COMMAND_MAX = 200  # characters; a command that contains its level would cover the screen
 REPORTED_LIBRARIES = ("textual", "rich", "trio")
 
 
@@ -38,7 +40,7 @@ class CrashRecord:
 
 def replay_command(session: Session | None) -> str:
     """Return the shell command that replays a session up to its current time; empty if there is none."""
-    from capgame.game.rerun import self_contained_command
+    from capgame.game.rerun import rerun_command, self_contained_command
     from capgame.game.results.builder import build_result
     from capgame.game.scoring.budgets import RunOutcome
     from capgame.week import WeekSession
@@ -48,7 +50,7 @@ def replay_command(session: Session | None) -> str:
     if session is not None:
         with suppress(Exception):  # a broken session may be unable to describe itself
             result = dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING)
-            return self_contained_command(result, session.level)
+            return self_contained_command(session.level, partial(rerun_command, result, session.level))
     return ""
 
 
@@ -71,11 +73,14 @@ def save_crash_report(error: BaseException, folder: Path, command: str, who: str
 
 def save_run_crash(crash: RunCrash, folder: Path) -> str:
     """Write down a background run that crashed, since a notice cannot be copied. Return the notice."""
+    summary = str(crash)
+    if len(crash.command) > NOTICE_COMMAND_MAX:
+        summary = tr("crashes.run-without-command", offer=crash.offer, reason=crash.reason)
     with suppress(OSError):
         folder.mkdir(parents=True, exist_ok=True)
         write_atomically(folder / CRASH_REPORT_FILE, f"capgame {__version__}\n{crash}\n")
-        return tr("crashes.background", crash=crash, place=folder / CRASH_REPORT_FILE)
-    return str(crash)
+        return tr("crashes.background", crash=summary, place=folder / CRASH_REPORT_FILE)
+    return summary
 
 
 def format_crash_report(error: BaseException, command: str) -> str:
