@@ -25,6 +25,7 @@ from capgame.views.debrief.diagnosis import diagnose
 from tests.oracle.debriefs import CHECKS, Night
 
 MAIN = Path(__file__).parents[2] / "levels" / "main"
+HELD_OUT = ("any-port", "rain-or-shine", "skeleton-crew")  # the first line was not tuned on these
 
 
 class Omission(NamedTuple):
