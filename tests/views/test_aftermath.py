@@ -63,6 +63,7 @@ def test_the_preview_of_a_replay_counts_only_the_sales_that_find_a_seat():
 @pytest.mark.slow
 def test_a_promotion_is_not_called_final_where_its_losses_can_be_replayed():
     sentence = tried_preview(at("two-box-offices", 5), "promote n2").sentence
+    assert "By 0:07 the old primary" in sentence  # the move takes 2 s
     assert "unless you replay them" in sentence
     assert "for good" not in sentence
 
