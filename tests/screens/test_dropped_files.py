@@ -156,6 +156,7 @@ async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
         str(chat): [tr("game.first-of-runs", total=2)],
         chat.read_text("utf-8"): [tr("game.first-of-runs", total=2)],
         str(copies): [],
+        f"{first}\n\nA preview of the link: {first[:12]}…": [],
         copies.read_text("utf-8"): [],
         f"{copies}\n{chat}\n{__file__}": [tr("game.first-of-files", total=3, name="copies.txt")],
     }

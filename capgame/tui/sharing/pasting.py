@@ -14,7 +14,7 @@ from capgame.i18n import tr
 from capgame.records.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
 from capgame.records.links import find_link_fragment
 from capgame.records.recording import Recording, run_identity
-from capgame.records.share_code import RUN_CODE_PREFIX, contains_code, replay_comes_first
+from capgame.records.share_code import RUN_CODE_PREFIX, clean_code, contains_code, replay_comes_first
 from capgame.tui.messages import CodePasted, FollowLink
 from capgame.tui.terminal.capabilities import Platform
 
@@ -32,7 +32,7 @@ async def open_pasted(app: App[Any], text: str, platform: Platform) -> None:
 
 def notify_of_other_runs(app: App[Any], runs: Sequence[Recording]) -> None:
     """Say so if opening the first run leaves others out. Copies of one run, as in a report, count once."""
-    count = len({run_identity(run) for run in runs if run.code or run.replay_text})
+    count = len({run_identity(run) for run in runs if run.replay_text or clean_code(run.code)})
     if count > 1:
         app.notify(tr("game.first-of-runs", total=count), markup=False)
 
