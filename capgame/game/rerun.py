@@ -27,7 +27,7 @@ def rerun_command(result: RunResult, level: Level, level_arguments: Sequence[str
 
 def self_contained_command(level: Level, build: Callable[[Sequence[str]], str]) -> str:
     """Call `build` with the level's arguments. A level without a file, such as a shared one, is piped in."""
-    if level.shipped or os.path.isfile(level.path):  # noqa: PTH113 (this one takes any name)
+    if level.shipped or level.path == "stdin" or os.path.isfile(level.path):  # noqa: PTH113 (this one takes any name)
         return build(())
     encoded = b64encode(level.source.encode()).decode()  # so that no shell can take its author's text for commands
     return f"echo {encoded} | base64 -d | {build(['-', *load_arguments_for(level)])}"
@@ -66,7 +66,7 @@ def arguments_with_faults(level: Level, faults: Sequence[str]) -> tuple[str, ...
 
 def quoted_file_arguments(level: Level) -> str:
     """Return the arguments with which a command in a hint opens the level's file."""
-    return shell.join([shell.as_operand(level.path), *load_arguments_for(level)])
+    return shell.join([_file_argument(level), *load_arguments_for(level)])
 
 
 def load_arguments_for(level: Level) -> list[str]:
@@ -84,7 +84,9 @@ def command_for_recipient(command: str, source: str, level: Level) -> str:
 
 
 def _level_argument(level: Level) -> str:
-    """Return the LEVEL argument for a command; `-` for a level that was read from standard input."""
-    if level.shipped or not level.path:
-        return pinned_name(level)
+    return pinned_name(level) if level.shipped or not level.path else _file_argument(level)
+
+
+def _file_argument(level: Level) -> str:
+    """Return `-` for a level that was read from standard input."""
     return "-" if level.path == "stdin" else shell.as_operand(level.path)

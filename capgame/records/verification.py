@@ -243,11 +243,12 @@ def _next_step(replay: Replay, today: RunResult | None) -> tuple[str, str]:
     if today:
         command = command_of("replay", "--look", _name_for_command(replay, today))
         return command, tr("records.look-and-take-over", command=command)
-    if replay.source.startswith(attack_defence.SHORT_FORM_PREFIX):
-        command = command_of("play", attack_defence.split_short_form(replay.source)[0])
-        return command, tr("records.puzzle-again", command=command)
+    advice = tr("records.night-again-own")
+    if replay.source.startswith(attack_defence.SHORT_FORM_PREFIX) and not attack_defence.from_short_form(replay.source):
+        puzzle = attack_defence.split_short_form(replay.source)[0]
+        advice = tr("records.puzzle-again", command=command_of("play", puzzle))
     # Scripts get the released command. It needs the level's file, which a person who got the recording may not have.
-    return command_of("play", f"{replay.level}.yaml", "--seed", replay.seed), tr("records.night-again-own")
+    return command_of("play", f"{replay.level}.yaml", "--seed", replay.seed), advice
 
 
 def _name_for_command(replay: Replay, today: RunResult) -> str:

@@ -228,8 +228,9 @@ def test_background_crash_on_a_shared_level_saves_a_command_and_keeps_the_notice
     assert choices.run(level).result.digest in paste_into_shell(f"{command} --json")
 
 
-def test_night_of_an_old_run_that_cannot_be_replayed_opens_without_its_level_file():
-    result, level = played()
+@pytest.mark.parametrize("kind", ["custom", "attack"])
+def test_night_of_an_old_run_that_cannot_be_replayed_opens_without_its_level_file(kind):
+    result, level = played(kind)
     code = encode_run(replace(result, rules=RULES_VERSION - 1, offer="withdrawn", seed="PEAR"), level)
     refusal = capgame("replay", code)
     assert (refusal.returncode, run_commands(refusal.stderr), "`try`" in refusal.stderr) == (3, [], True)
@@ -271,6 +272,12 @@ def test_lints_hint_to_break_a_puzzle_finds_a_script(proof):
     text = re.sub(r"faults:\n.*\n", "", LEVEL) + CHAIR + proof
     hint = hint_in(capgame("lint", *authors_level(text, "causal"), "--jobs", "1").stdout)
     assert "cut" in paste_into_shell(f"{hint} --jobs 1", exit_code=1)
+
+
+def test_lints_hint_for_a_piped_level_reads_it_from_a_pipe():
+    Path("piped").write_text(NEEDS_A_MOVE, "utf-8")
+    hint = hint_in(capgame("lint", "-", "--jobs", "1", given=NEEDS_A_MOVE).stdout)
+    assert "route eu" in paste_into_shell(f"{hint} --jobs 1 <piped")
 
 
 def test_next_steps_of_a_new_level_run():
