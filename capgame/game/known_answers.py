@@ -45,6 +45,9 @@ def can_skip_reads(service: ServiceState, keys: Sequence[str]) -> bool:
     strategy, knobs = service.config.strategy, service.cluster.knobs
     if len(keys) < MIN_KEYS or not _is_built_in(strategy):
         return False
+    # Equal sums may consist of different updates, which a read would repair.
+    if knobs.get("read-repair") and service.workload.final_rounds > 1:
+        return False
     # Without anti-entropy, what a quorum returns and repairs depends on which replicas respond first.
     return "read-repair" not in knobs or bool(knobs["anti-entropy-every"])
 
