@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import asyncio
 from pathlib import Path
 
 import pytest
-from players import playing
+from players import TIMEOUT_S, playing
 from textual import events
 
 from capgame.tui.home.screen import HomeScreen
+from capgame.tui.widgets.help_screen import HelpScreen
 from tests.random_input.events import mouse_event
 
 
@@ -41,3 +43,18 @@ async def test_a_click_beyond_a_terminal_that_has_shrunk_does_not_crash_the_pale
         player.app.screen.post_message(mouse_event(events.Click, 103, 12))
         await player.look()
         assert player.app.return_code is None
+
+
+async def test_a_page_that_opens_just_as_the_game_exits_is_no_crash(tmp_path, monkeypatch):
+    """A signal may arrive at any moment."""
+    compose = HelpScreen.compose
+
+    def exit_and_compose(screen):
+        screen.app.exit(return_code=143)
+        return compose(screen)
+
+    monkeypatch.setattr(HelpScreen, "compose", exit_and_compose)
+    async with playing(tmp_path, won=True) as player:
+        player.app.post_message(events.Key("question_mark", "?"))
+        await asyncio.wait_for(asyncio.shield(player.app._task), TIMEOUT_S)
+    assert (player.app.failure.error, player.app.return_code) == (None, 143)

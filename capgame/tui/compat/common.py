@@ -21,6 +21,7 @@ from textual.driver import Driver
 from textual.keys import _character_to_key
 from textual.message_pump import MessagePump
 from textual.notifications import Notify
+from textual.signal import SignalError
 from textual.strip import Strip
 from textual.widget import Widget
 from textual.worker import WorkerFailed
@@ -83,6 +84,8 @@ class BaseApp(App[int], inherit_bindings=False):
             if isinstance(error.error, NoMatches):
                 return  # a palette search started just as the palette closed
             error = error.error if isinstance(error.error, Exception) else error  # the inner error has the traceback
+        if self._exit and isinstance(error, NoMatches | SignalError):
+            return  # once it is exiting, Textual mounts a screen without its widgets
         self.record_crash(error)
         super()._handle_exception(error)
 
