@@ -185,7 +185,9 @@ async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_p
     "level",
     [
         pytest.param(
-            level, id=level.id, marks=() if level.id in ("man-overboard", "opening-night") else pytest.mark.soak
+            level,
+            id=level.id,
+            marks=() if level.id in ("man-overboard", "opening-night", "two-out-of-three") else pytest.mark.soak,
         )
         for level in load_all_levels()
     ],
