@@ -22,9 +22,10 @@ WEAK_KINDS = ("lost-own-write", "went-back", "leak")
 
 
 def samples(few, many):
+    """A short soak repeats the few, since another sample of that size may have too few of the rare cases."""
     return [
         pytest.param(range(few), marks=pytest.mark.slow, id="few"),
-        pytest.param(range(1000, 1000 + soak_size(many, few)), marks=pytest.mark.soak, id="many"),
+        pytest.param(range(soak_size(1000, 0), soak_size(1000 + many, few)), marks=pytest.mark.soak, id="many"),
     ]
 
 
