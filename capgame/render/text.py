@@ -23,6 +23,7 @@ from capgame.errors import sanitize as replace_control_characters
 
 MAX_COMBINING_MARKS = 4  # per character; more would spill into the lines above
 
+_COMMAND_START = "`capgame"
 _EMOJI_RANGES = r"[\u2190-\u2bff\U0001f000-\U0001faff]"
 # Zero-width joiners with the emoji that they join, variation selectors, skin tones, and tag characters in flags.
 _INVISIBLE_MODIFIERS = re.compile(
@@ -172,10 +173,10 @@ def first_that_fits(width: int, *candidates: str) -> str:
 def wrap_document(text: str, width: int, max_lines: int | None = None, *, break_words: bool = True) -> list[str]:
     """Wrap `text` for plain-text output, preserving the spaces inside each line.
 
-    A word longer than a line continues on the next one, or overflows if `break_words` is false. If the text exceeds
-    `max_lines`, the last line ends in a whole word and ` …`.
+    A word longer than a line continues on the next one, or overflows if `break_words` is false. A command in
+    backticks then counts as one word. If the text exceeds `max_lines`, the last line ends in a whole word and ` …`.
     """
-    lines = list(_break_lines(str(text), width, break_words))
+    lines = list(_break_lines(str(text), width, break_words, keeps_commands=not break_words))
     if max_lines is None or len(lines) <= max_lines:
         return lines
     words = [spaces + word for spaces, word in _unbreakable_runs(lines[max_lines - 1])]
@@ -206,11 +207,13 @@ def _append_ellipsis(line: str) -> str:
 
 
 @lru_cache(2048)
-def _break_lines(text: str, width: int, break_words: bool) -> Sequence[str]:
+def _break_lines(text: str, width: int, break_words: bool, keeps_commands: bool = False) -> Sequence[str]:
     lines = [""]
     used = 0
-    for spaces, word in _unbreakable_runs(to_printable(text)):
-        for gap, part in _split_long_word(spaces, word, width, width - used, break_words):
+    runs = _unbreakable_runs(to_printable(text))
+    for spaces, word in _with_whole_commands(runs) if keeps_commands else runs:
+        limit = text_width(word) if keeps_commands and _COMMAND_START in word else width
+        for gap, part in _split_long_word(spaces, word, limit, width - used, break_words):
             size = text_width(part)
             if used and used + len(gap) + size > width:
                 lines.append("")
@@ -218,6 +221,14 @@ def _break_lines(text: str, width: int, break_words: bool) -> Sequence[str]:
             lines[-1] += gap + part if used else part
             used += size + len(gap) * bool(used)
     return tuple(lines) if used else ()
+
+
+def _with_whole_commands(runs: Iterator[tuple[str, str]]) -> Iterator[tuple[str, str]]:
+    """Join the runs of each command in backticks, so that it can be pasted."""
+    for spaces, run in runs:
+        while _COMMAND_START in run and run.count("`") % 2 and (following := next(runs, None)):
+            run += "".join(following)
+        yield spaces, run
 
 
 def _split_long_word(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import re
 import time
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
@@ -39,7 +38,6 @@ from capgame.runtime.pools.base import Pool
 from capgame.strategies.user_strategies import load_strategies
 
 FINDING_INDENT = 20  # the width of the rule and verdict columns
-_QUOTED_COMMAND = re.compile(r"(`capgame [^`]+`[^\w\s]?)")  # with any punctuation after it
 
 
 def report_lines(report: LintReport) -> Iterator[str]:
@@ -81,12 +79,8 @@ def _verdict_text(report: LintReport) -> str:
 
 def _finding_lines(finding: LintFinding, path: str) -> Iterator[str]:
     head = f"  {finding.rule:10}  " + pad(tr("pages.lint-note") if finding.is_note else tr("pages.lint-found"), 6)
-    text, *rest = _QUOTED_COMMAND.split(tr("errors.of-thing", thing=finding.tried, problem=finding.happened))
-    yield from _wrap_beside(head, text)
+    yield from _wrap_beside(head, tr("errors.of-thing", thing=finding.tried, problem=finding.happened))
     # Locations and commands are never wrapped, so that they can be clicked or pasted.
-    for command, after in zip(rest[::2], rest[1::2], strict=True):
-        yield " " * FINDING_INDENT + errors.sanitize(command)
-        yield from filter(None, _wrap_beside(" " * FINDING_INDENT, after))
     for line in (finding.where, finding.rerun_command):
         if line not in ("", path):
             yield " " * FINDING_INDENT + errors.sanitize(line)
