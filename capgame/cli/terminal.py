@@ -28,7 +28,7 @@ NO_TERMINAL_MESSAGE = tr_lazy("cli.no-terminal")
 def open_game(
     options: argparse.Namespace, *, level: str | Level | None = None, offer: str = "", seed: str = "",
     on_over: Callable[[RunResult], None] | None = None, against: Opponent | None = None, link: str = "",
-    tutorial: bool | None = None, backend: str = "",
+    tutorial: bool | None = None, backend: str = "", is_received: bool = False, notice: str = "",
 ) -> int:  # fmt: skip
     """Open the game on the home screen, in the tutorial or on a level, and return its exit code.
 
@@ -44,7 +44,7 @@ def open_game(
 
         return partial(
             launch_game, level, offer=offer, seed=seed, saves=options.saves, folders=folders, ink=ink, on_over=on_over,
-            against=against, link=link, tutorial=tutorial, backend=backend,
+            against=against, link=link, tutorial=tutorial, backend=backend, is_received=is_received, notice=notice,
         )  # fmt: skip
 
     return run_on_terminal(load)

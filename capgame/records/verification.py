@@ -226,7 +226,7 @@ def older_rules_notice(replay: Replay, today: RunResult) -> str:
     if replay.rules >= RULES_VERSION:
         return ""
     claims = replay.claims
-    then = _describe_outcome(tr(f"records.ended-{claims['outcome']}"), claims["score"], claims["stars"])
+    then = _describe_outcome(OUTCOME_LABELS[claims["outcome"]], claims["score"], claims["stars"])
     now = _describe_outcome(OUTCOME_LABELS[today.outcome], today.score, today.stars)
     return tr("editions.older-rules", theirs=replay.rules, ours=RULES_VERSION, then=then, now=now)
 

@@ -3,6 +3,7 @@
 A real shell reads each text. capgame then gets those arguments, and runs up to the point where it would open a screen.
 """
 
+import asyncio
 import re
 import shutil
 import subprocess
@@ -28,6 +29,7 @@ from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
 from capgame.runtime.user_files import match_loaded_files
+from capgame.tui.app.application import CapgameApp
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE, replay_command, save_run_crash
 
@@ -81,7 +83,7 @@ def _in_empty_folder(tmp_path, monkeypatch):
     match_loaded_files([])
 
 
-def paste_into_shell(text, exit_code=0):
+def paste_into_shell(text, exit_code=0, run_app=lambda *_, **__: 0):
     script = ["sh", "-ec", f"{RECORDER}\n{text}"]
     *words, given = subprocess.run(script, input="", capture_output=True, encoding="utf-8", check=True).stdout.split(
         "\0"
@@ -91,7 +93,7 @@ def paste_into_shell(text, exit_code=0):
         mock.patch("capgame.cli.terminal._is_terminal", return_value=True),
         mock.patch("capgame.runtime.gc.collect_less_often"),
         mock.patch("capgame.tui.viewers.recorded.run_app", return_value=0),
-        mock.patch("capgame.tui.app.launch.run_app", return_value=0),
+        mock.patch("capgame.tui.app.launch.run_app", run_app),
     ):
         done = capgame(*words, given=given)
     assert done.returncode == exit_code, f"{text}\n{done.stderr}"
@@ -238,6 +240,25 @@ def test_night_of_an_old_run_that_cannot_be_replayed_opens_without_its_level_fil
         paste_into_shell(f"capgame try {code}")
     (opened,), options = launch.call_args
     assert (opened.hash, options["seed"], options["against"]) == (level.hash, "PEAR", None)
+
+
+@pytest.mark.parametrize(
+    ("change", "notice"), [({"offer": "withdrawn"}, "no score to beat"), ({"score": 7}, "Then: stopped with 7 out of")]
+)
+def test_game_says_whose_level_it_is_and_what_became_of_an_old_score(change, notice):
+    result, level = played()
+    code = encode_run(replace(result, rules=RULES_VERSION - 1, **change), level)
+
+    async def check(app):
+        async with app.run_test() as pilot:
+            await pilot.pause()
+            assert (app.campaign.is_visiting, app.campaign.briefing().level_number) == (True, "(somebody's own)")
+        return 0
+
+    with mock.patch.object(CapgameApp, "notify") as notify:
+        paste_into_shell(f"capgame try {code} --saves saves", run_app=lambda app, **_: asyncio.run(check(app)))
+    shown = " ".join(call.args[0] for call in notify.call_args_list)
+    assert (notice in shown, "It came with their run" in shown) == (True, True)
 
 
 def test_advice_for_an_attack_on_a_missing_edition_opens_the_puzzle():

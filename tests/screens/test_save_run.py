@@ -68,5 +68,5 @@ def test_without_a_working_directory_the_save_folder_is_used(tmp_path: Path, mon
 def test_briefing_marks_a_custom_level_from_an_opponent(shipped: bool, tmp_path: Path) -> None:
     level = find_level("first-cut") if shipped else shot().level
     campaign = Campaign(level, Progress(tmp_path))
-    campaign.opponent = Opponent(level, shot().result)
+    campaign.mark_received(Opponent(level, shot().result))
     assert (campaign.briefing().level_number == tr("saving.own-tag")) is not shipped

@@ -20,7 +20,7 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.records.recording import Recording
 from capgame.records.share_code import is_playground_code
-from capgame.records.verification import Unverified, load_replay_level
+from capgame.records.verification import Unverified, load_replay_level, older_rules_notice
 from capgame.rewind.race import Opponent
 from capgame.runtime import shell
 from capgame.views.debrief.diff import diff_results
@@ -49,12 +49,15 @@ def run_try(options: argparse.Namespace) -> int:
             alternative = f"replay {recording_arguments(recording, options.file_or_code)}"
         print_error(tr("cli.no-terminal-to-try", again=alternative))
         return 2
-    rival = _replay_rival(recording)
+    rival, notice = _replay_rival(recording)
     options.levels = None
     if rival is None:
-        return open_game(options, level=load_replay_level(recording.replay), seed=recording.replay.seed)
+        level = load_replay_level(recording.replay)
+        return open_game(options, level=level, seed=recording.replay.seed, is_received=True, notice=notice)
     results: list[RunResult] = []
-    code = open_game(options, level=rival.level, seed=rival.result.seed, on_over=results.append, against=rival)
+    code = open_game(
+        options, level=rival.level, seed=rival.result.seed, on_over=results.append, against=rival, notice=notice
+    )
     attempts = [result for result in results if (result.level, result.seed) == (rival.result.level, rival.result.seed)]
     if attempts:
         best = max(attempts, key=lambda result: result.score)
@@ -66,8 +69,8 @@ def run_try(options: argparse.Namespace) -> int:
     return code
 
 
-def _replay_rival(recording: Recording) -> Opponent | None:
-    """If a run from older rules has another result today, that is the one to beat. Return None if it has none."""
+def _replay_rival(recording: Recording) -> tuple[Opponent | None, str]:
+    """Return the run to beat under today's rules, if any, and a notice for the game, which covers standard error."""
     try:
         run = verify_with_progress(recording)
     except Unverified as unverified:
@@ -75,11 +78,12 @@ def _replay_rival(recording: Recording) -> Opponent | None:
             raise
         level = load_replay_level(recording.replay)
         if unverified.today is None:
-            print_error(tr("rival.cannot-replay"))
-            return None
+            return None, tr("rival.cannot-replay")
         print_error(str(unverified))
-        return Opponent(level, unverified.today, recording.player)
-    return Opponent(run.level, run.result, recording.player)
+        return Opponent(level, unverified.today, recording.player), older_rules_notice(
+            recording.replay, unverified.today
+        )
+    return Opponent(run.level, run.result, recording.player), ""
 
 
 def _try_week(recording: Recording, options: argparse.Namespace) -> int:

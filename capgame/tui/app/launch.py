@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from capgame.playground.state import PlaygroundState
     from capgame.rewind.race import Opponent
 
+NOTICE_S = 10
 WARM_UP_DELAY_S = 5.0  # after the first screen is shown, but before any shift can be over
 
 
@@ -41,13 +42,14 @@ def launch_game(
     folders: Sequence[Path] = (), ink: str = "", on_over: Callable[[RunResult], None] | None = None,
     tonight: date | None = None, against: Opponent | None = None, link: str = "",
     first_screen: Callable[[GameContext], Screen[None]] | None = None, tutorial: bool | None = None,
-    backend: str = "",
+    backend: str = "", is_received: bool = False, notice: str = "",
 ) -> int:  # fmt: skip
     """Run the game and return its exit code.
 
     It opens on `level`, the daily shift of `tonight`, the target of `link` or `first_screen`, if one is given;
-    otherwise on the home screen or tutorial. `against` is another player's run of `level` to race against.
-    With a `backend`, which must support it, `level` is played on real servers.
+    otherwise on the home screen or tutorial. `against` is another player's run of `level` to race against;
+    `is_received` marks the level as theirs even without one.
+    With a `backend`, which must support it, `level` is played on real servers. `notice` is shown at the start.
     """
     chosen = level if isinstance(level, Level) else _find_opening_level(level, folders)
     if level or offer or seed:
@@ -74,7 +76,10 @@ def launch_game(
         platform=Platform(site=configured_site_url(), offers_servers=True),
         first_screen=partial(_puzzle_screen, chosen) if chosen.is_puzzle else first_screen,
     )
-    app.campaign.opponent = against
+    if against or is_received:
+        app.campaign.mark_received(against)
+    if notice:
+        app.call_later(app.notify, notice, severity="warning", timeout=NOTICE_S, markup=False)
     if backend:
         from capgame.tui.real.campaign import RealCampaign
 

@@ -125,7 +125,6 @@ class Navigator:
         self._placeholder = self.campaign.level if first or tonight or link else None
         first = first or (parsed_link and self._screen_for_link(parsed_link))
         code = parsed_link.code if parsed_link else ""
-        self.campaign.is_visiting = self.campaign.opponent is not None
         chose_level = self._skip_home and not self.campaign.is_visiting
         if tutorial and self.home_screen is None and not chose_level and is_first_launch(self._progress):
             self._owes_tutorial = True
@@ -151,8 +150,7 @@ class Navigator:
         if code:
             app.post_message(CodePasted(code, autoplay=True))
         self._show_save_warning()
-        opponent = self._player_campaign.opponent
-        if opponent is not None and not (opponent.level.is_attack or opponent.level.shipped):
+        if self.campaign.is_senders_own_level and not self.campaign.level.is_attack:
             app.notify(tr("saving.own-level"), severity="warning", timeout=15, markup=False)
 
     async def _load_and_go_home(self, code: str) -> None:
@@ -467,7 +465,8 @@ class Navigator:
                     campaign, self._placeholder = self._player_campaign, None
                     campaign.level = own
                 campaign.request_level(campaign.level, "", message.against.result.seed)
-                campaign.opponent, campaign.is_visiting = message.against, self.home_screen is None
+                campaign.mark_received(message.against)
+                campaign.is_visiting = self.home_screen is None
             await self._switch_to(self._make_briefing(campaign))
 
     def _single_level_campaign(self, level: Level) -> Campaign:

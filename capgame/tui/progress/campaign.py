@@ -68,6 +68,7 @@ class Campaign:
     ) -> None:  # fmt: skip
         self.level, self.progress = level, progress
         self.opponent: Opponent | None = None  # replaces the best run as the rival on its night
+        self._received: Level | None = None
         self.is_visiting = False  # the level came with another player's run, and is not where this player left off
         self._load, self._initial_level = load, level
         self._main_only: Catalogue | None = None  # serves a new player until another level is needed
@@ -392,8 +393,15 @@ class Campaign:
             new=self._introduced,
             tried=self.progress.best(self.key).played > 0,
         )
-        is_theirs = self.opponent is not None and self.opponent.level.hash == self.level.hash and not self.level.shipped
-        return replace(view, level_number=tr("saving.own-tag")) if is_theirs else view
+        return replace(view, level_number=tr("saving.own-tag")) if self.is_senders_own_level else view
+
+    def mark_received(self, opponent: Opponent | None) -> None:
+        """Note that the selected level came with another player's run, which is no opponent if it can't be replayed."""
+        self._received, self.opponent, self.is_visiting = self.level, opponent, True
+
+    @property
+    def is_senders_own_level(self) -> bool:
+        return self._received is not None and self._received.hash == self.level.hash and not self.level.shipped
 
     @property
     def _introduced(self) -> tuple[LevelFeature, ...]:
