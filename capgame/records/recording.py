@@ -89,10 +89,10 @@ class Recording:
         return tr("errors.of-thing", thing=sanitize(self.name), problem=str(error))
 
 
-def run_identity(recording: Recording) -> tuple[object, ...]:
-    """Return a key that is equal for the code and the replay of one run, if they claim the same result."""
+def run_identity(recording: Recording, *, with_result: bool = True) -> tuple[object, ...]:
+    """Return a key that is equal for the code and the replay of one run. `with_result` adds their claims."""
     if isinstance(replay := recording.found, Replay):
-        claims = (replay.claims[key] for key in ("digest", "outcome", "stars", "score"))
+        claims = [replay.claims[key] for key in ("digest", "outcome", "stars", "score")] if with_result else []
         return replay.level_hash, replay.choices, *claims
     with suppress(CapgameError):
         return decode_frame(recording.code, "", code_format(recording.code))  # a week

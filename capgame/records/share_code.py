@@ -22,6 +22,7 @@ import zlib
 from collections.abc import Iterator
 from dataclasses import replace
 from heapq import merge
+from itertools import islice
 from typing import NamedTuple, NoReturn
 from urllib.parse import unquote
 
@@ -156,6 +157,12 @@ def find_codes(text: str) -> list[tuple[int, str]]:
     """Return (offset, text up to the next code) for every code in a text."""
     starts = [start.offset for start in _find_starts(text)]
     return [(start, text[start:end]) for start, end in zip(starts, [*starts[1:], None], strict=False)]
+
+
+def without_later_codes(text: str) -> str:
+    """Cut a text before its second code, unless a replay comes first."""
+    second = next(islice(_find_starts(text), 1, None), None)
+    return text if second is None or replay_comes_first(text) else text[: second.offset]
 
 
 def read_replay_or_code(text: str, name: str) -> Replay:

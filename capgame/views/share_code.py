@@ -14,7 +14,7 @@ from capgame.nemesis.descriptions import fault_label
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.replay_file import Replay
-from capgame.records.share_code import encode_run, find_codes, replay_comes_first
+from capgame.records.share_code import encode_run, without_later_codes
 from capgame.records.share_text import STARS_MAX, format_outcome, format_share_text
 from capgame.values.units import format_duration
 from capgame.views.rival import describe_target
@@ -106,9 +106,7 @@ def verify_pasted_code(text: str) -> CodeView:
     from capgame.records.extraction import extract_recordings
     from capgame.records.verification import Unverified, verify
 
-    if not replay_comes_first(text):
-        text = text[: next((begin for begin, _ in find_codes(text)[1:]), len(text))]
-    recording = extract_recordings(text, PASTED_CODE_NAME)[0]
+    recording = extract_recordings(without_later_codes(text), PASTED_CODE_NAME)[0]
     try:
         replay = recording.replay
         run = verify(replay)

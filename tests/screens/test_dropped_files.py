@@ -4,8 +4,10 @@ import os
 import re
 import shlex
 import zipfile
+from dataclasses import replace
 from email.message import EmailMessage
 from pathlib import Path
+from unittest import mock
 
 import pytest
 from command import capgame
@@ -16,13 +18,14 @@ from textual import events
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
+from capgame.records import share_code
 from capgame.records.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
 from capgame.records.extraction import extract_recordings
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, replay_comes_first
 from capgame.records.share_text import format_share_text
 from capgame.tui.home.tutorial_screen import TutorialScreen
-from capgame.tui.sharing.screens import unverified_view
+from capgame.tui.sharing.screens import unverified_view, verdict_screen
 from capgame.tui.terminal.capabilities import Platform
 from capgame.views.share_code import CodeState, verify_pasted_code
 
@@ -156,6 +159,7 @@ async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
         str(chat): [tr("game.first-of-runs", total=2)],
         chat.read_text("utf-8"): [tr("game.first-of-runs", total=2)],
         str(copies): [],
+        f"{first}\n\n{encode_run(replace(idle_result(), rules=17, score=7), FIRST_CUT)}": [],
         f"{first}\n\nA preview of the link: {first[:12]}…": [],
         copies.read_text("utf-8"): [],
         f"{copies}\n{chat}\n{__file__}": [tr("game.first-of-files", total=3, name="copies.txt")],
@@ -166,6 +170,15 @@ async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
         for text, messages in expected.items():
             player.app.post_message(events.Paste(text))
             await player.until(lambda: tr("rival.take-on") in player.text)
+            await player.until(lambda: all(worker.name != "notify_of_other_runs" for worker in player.app.workers))
             assert (player.app.screen.view.result.digest, notices) == (idle_result().digest, messages)
             notices.clear()
             await player.press("escape")
+
+
+def test_page_of_a_long_chat_decodes_only_its_first_code():
+    codes = [encode_run(replace(idle_result(), score=score), FIRST_CUT) for score in range(701, 720)]
+    with mock.patch.object(share_code, "read_body", wraps=share_code.read_body) as read_body:
+        page = verdict_screen("\n".join(f"Player {index}: {code}" for index, code in enumerate(codes)))
+    assert "701" in page.view.sentences[0]
+    assert len({call.args[0] for call in read_body.call_args_list}) == 1

@@ -379,11 +379,10 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     async def on_code_pasted(self, message: CodePasted) -> None:
         """Open a page that verifies the code, replacing the page of any earlier code."""
-        from capgame.records.extraction import find_recordings
         from capgame.records.share_code import is_playground_code, replay_comes_first
         from capgame.tui.playground.sharing import pasted_playground_screen
         from capgame.tui.sharing.pasting import notify_of_other_runs
-        from capgame.tui.sharing.screens import CODE_SOURCE_NAME, PASTED_SCREEN_NAME, verdict_screen
+        from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, verdict_screen
         from capgame.tui.week.screens import week_verdict_screen
 
         while any(screen.name == PASTED_SCREEN_NAME for screen in self.screen_stack):
@@ -398,7 +397,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             return
         self._navigation.followed_link = (message.text, page) if message.autoplay else None
         await self.push_screen(page)
-        notify_of_other_runs(self, find_recordings(message.text, CODE_SOURCE_NAME))
+        self.run_worker(notify_of_other_runs(self, message.text))
 
     async def on_follow_link(self, message: FollowLink) -> None:
         await self._navigation.follow_link(message.link)

@@ -12,6 +12,7 @@ from textual.app import App
 from capgame.errors import CapgameError, sanitize
 from capgame.i18n import tr
 from capgame.records.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
+from capgame.records.extraction import find_recordings
 from capgame.records.links import find_link_fragment
 from capgame.records.recording import Recording, run_identity
 from capgame.records.share_code import RUN_CODE_PREFIX, clean_code, contains_code, replay_comes_first
@@ -30,9 +31,18 @@ async def open_pasted(app: App[Any], text: str, platform: Platform) -> None:
         app.notify(_describe_unusable(text, platform), markup=False)
 
 
-def notify_of_other_runs(app: App[Any], runs: Sequence[Recording]) -> None:
-    """Say so if opening the first run leaves others out. Copies of one run, as in a report, count once."""
-    count = len({run_identity(run) for run in runs if run.replay_text or clean_code(run.code)})
+async def notify_of_other_runs(app: App[Any], text: str) -> None:
+    """Say so if opening the first run leaves others out. A long chat takes seconds to decode."""
+    count = await asyncio.to_thread(lambda: _count_runs(find_recordings(text, "")))
+    _notify_of_count(app, count)
+
+
+def _count_runs(runs: Sequence[Recording]) -> int:
+    """Count each run once, though a report repeats it and `replay` prints an old one again with today's result."""
+    return len({run_identity(run, with_result=False) for run in runs if run.replay_text or clean_code(run.code)})
+
+
+def _notify_of_count(app: App[Any], count: int) -> None:
     if count > 1:
         app.notify(tr("game.first-of-runs", total=count), markup=False)
 
@@ -46,7 +56,7 @@ async def _open_first_file(app: App[Any], paths: Sequence[str]) -> None:
     except CapgameError as error:
         app.notify(str(error), severity="warning", markup=False)
     else:
-        notify_of_other_runs(app, runs)
+        _notify_of_count(app, await asyncio.to_thread(_count_runs, runs))
 
 
 def _describe_unusable(text: str, platform: Platform) -> str:

@@ -18,6 +18,7 @@ from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.records.extraction import read_first_recording
 from capgame.records.replay_file import Replay
+from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
 from capgame.render.actions import GO_ON, WATCH
@@ -179,6 +180,7 @@ def offer_run(screen: CodeScreen, replay: Replay, view: CodeView) -> None:
 
 def verdict_screen(text: str, *, autoplay: bool = False) -> CodeScreen:
     """Return a page that shows a pasted code's claim and then its verdict. `autoplay` then plays the run."""
+    text = without_later_codes(text)
     initial_view = unverified_view(text)
 
     async def verify(screen: CodeScreen) -> None:

@@ -22,7 +22,7 @@ from capgame import week as weeks
 from capgame.i18n import join_sentences, tr, tr_lazy
 from capgame.records.links import ShareLink
 from capgame.records.progress import Progress
-from capgame.records.share_code import find_codes
+from capgame.records.share_code import find_codes, without_later_codes
 from capgame.render.actions import DETAILS, GO_ON, SHARE
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, join_styled
@@ -152,7 +152,8 @@ def screen_for_week(text: str, progress: Progress, notice: str = "") -> Screen[N
 
 def week_verdict_screen(text: str) -> CodeScreen | None:
     """Return a page that verifies a pasted week code and offers that week; None for other codes."""
-    if not weeks.is_week_code(find_codes(text)[0][1] if find_codes(text) else ""):
+    codes = find_codes(without_later_codes(text))
+    if not (codes and weeks.is_week_code(codes[0][1])):
         return None
 
     def take_on(screen: CodeScreen, view: ReplayedWeekView) -> None:
