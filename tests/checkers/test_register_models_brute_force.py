@@ -156,6 +156,8 @@ def test_a_small_budget_gives_unknown_but_never_a_wrong_verdict(case, numbers):
     model, history, _ = CASES[case]
     for seed in numbers:
         operations = history(seed)
+        if not operations:  # `check` refuses an empty history
+            continue
         right = judged(model, operations, initial(model))
         for steps in (0, 1, 5, 12, 30):
             result = MODELS[model].check(RecordedHistory(operations, initial=initial(model)), CheckBudget(steps))
