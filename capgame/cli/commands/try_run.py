@@ -80,9 +80,8 @@ def _replay_rival(recording: Recording) -> tuple[Opponent | None, str]:
         if unverified.today is None:
             return None, tr("rival.cannot-replay")
         print_error(str(unverified))
-        return Opponent(level, unverified.today, recording.player), older_rules_notice(
-            recording.replay, unverified.today
-        )
+        notice = older_rules_notice(recording.replay, unverified.today)
+        return Opponent(level, unverified.today, recording.player), notice
     return Opponent(run.level, run.result, recording.player), ""
 
 
