@@ -170,7 +170,7 @@ async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
         for text, messages in expected.items():
             player.app.post_message(events.Paste(text))
             await player.until(lambda: tr("rival.take-on") in player.text)
-            await player.until(lambda: all(worker.name != "notify_of_other_runs" for worker in player.app.workers))
+            await player.until(lambda: all(worker.group != "pasted runs" for worker in player.app.workers))
             assert (player.app.screen.view.result.digest, notices) == (idle_result().digest, messages)
             notices.clear()
             await player.press("escape")
