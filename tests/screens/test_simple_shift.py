@@ -51,6 +51,7 @@ async def test_the_first_alert_offers_moves_that_its_keys_make(tmp_path):
         assert "o  allow stale reads   z  stop writes   h  hint   space  resume" in player.text
         await player.press("o", "3", "s", "enter")
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["reads n3 stale"]
+        assert "space  run your move" in player.text
 
 
 @pytest.mark.slow

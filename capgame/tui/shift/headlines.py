@@ -167,13 +167,19 @@ def add_move_suggestions(alert: Headline, view: ShiftView, run: LiveRun, width: 
         verbs = [] if run.session.operator.too_soon(view.now) else moves_for_alert(view)
     if not verbs or (run.pause_reason is None and not view.is_simple):
         return alert
-    rest = (*((HINT_SUGGESTION,) if run.session.level.hints else ()), KeySuggestion("space", tr("keys.resume")))
+    rest = (*((HINT_SUGGESTION,) if run.session.level.hints else ()), _resume_suggestion(run))
     described = tuple(KeySuggestion(verb.key, f"{verb.brief} ({verb.of})" if verb.of else verb.brief) for verb in verbs)
     named = tuple(KeySuggestion(verb.key, verb.verb) for verb in verbs)
     layouts = [(*described, *rest), (*described, rest[-1])] if view.is_simple else []
     layouts += [(*named, *rest), *((*named[:count], rest[-1]) for count in range(len(named), 0, -1))]
     suggestions = next((layout for layout in layouts if suggestions_fit(layout, width)), layouts[-1])
     return alert._replace(suggestions=suggestions, offers_moves=True)
+
+
+def _resume_suggestion(run: LiveRun) -> KeySuggestion:
+    """Mention a pending move, which would otherwise look ignored on the paused map."""
+    has_pending = any(record.pending for record in run.session.operator.records)
+    return KeySuggestion("space", tr("game.resume-move") if has_pending else tr("keys.resume"))
 
 
 def recalled_page_headline(session: Session, number: int) -> Headline:
@@ -205,7 +211,7 @@ def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     may_hide = may_hide_fault(run.session.level, view.now) and not run.session.operator.too_soon(view.now)
     probes = [verb for verb in view.verbs if may_hide and VERBS[verb.verb].in_fog and verb.affordable]
     # Next to a long sentence, the last suggestions are dropped first.
-    suggestions = (KeySuggestion("space", tr("keys.resume")), *(KeySuggestion(verb.key, verb.verb) for verb in probes))
+    suggestions = (_resume_suggestion(run), *(KeySuggestion(verb.key, verb.verb) for verb in probes))
     if reason is not None and reason.kind == "page":
         addition = "" if brief or headline.mood != "trouble" else f"\n{headline.tag} · {headline.sentence}"
         if view.aftermath and not addition:
