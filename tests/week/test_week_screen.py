@@ -70,7 +70,10 @@ def test_week_played_on_screen_matches_its_verified_code(nights, tmp_path):
                     await player.press("2", "enter")
             if go.week.over:
                 await player.press("enter")
-                await player.until(lambda: quote("week.end.working") not in player.text)
+                for job in [job for job in player.app.workers if job.node is player.app.screen]:
+                    await job.wait()  # it plays the week again for each policy and morning
+                await player.look()
+                assert quote("week.end.working") not in player.page_text
                 await player.press("pagedown")
                 assert player.app.screen.scroll_area.scroll_y > 0
             return go.week
