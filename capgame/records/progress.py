@@ -92,8 +92,8 @@ class Progress:
 
     @property
     def played(self) -> int:
-        """The number of finished runs."""
-        return sum(self.best(level).played for level in self._levels)
+        """The number of finished runs. Wins still count if a damaged save has lost its count of runs."""
+        return sum(max(stats.played, stats.won) for stats in map(self.best, self._levels))
 
     @property
     def won_any(self) -> bool:

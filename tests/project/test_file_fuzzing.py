@@ -179,3 +179,8 @@ def test_sanitize_replaces_escapes_and_control_characters() -> None:
 def test_invalid_keys_in_a_saved_keymap_are_ignored() -> None:
     strange = {"r": "\ud800", "\x1b[2J": "z"}
     assert choose(json.dumps({"player": {SETTINGS_SAVE_KEY: {KEYMAP_SAVE_KEY: strange}}}).encode()) == choose(b"{}")
+
+
+def test_wins_count_as_runs_in_a_save_that_lost_its_count() -> None:
+    levels = {"first-cut": {"plaed": 3, "won": 2}, "two-rooms": {"played": 5, "won": 1}}
+    assert open_save(json.dumps({"levels": levels}).encode()).played == 7
