@@ -214,8 +214,7 @@ def test_a_generated_level_has_no_false_cause_mechanism_advice_or_label(number):
 
 
 # In level 98, the cure for R + W <= N gives a counter more stale reads, so it cannot confirm that mechanism.
-# In level 271, overwritten updates are named, although most of the wrong balances need the lost disks.
-UNCONFIRMED = {50: ["98"], 250: ["271"]}
+UNCONFIRMED = {50: ["98"]}
 
 
 @pytest.mark.soak
