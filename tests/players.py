@@ -204,9 +204,9 @@ class Player:
         await self.until(lambda: screen.report.summary)
         await self.until(lambda: all(worker.is_finished for worker in self.app.workers if worker.node is screen))
 
-    async def until(self, ready: Callable[[], object]) -> None:
+    async def until(self, ready: Callable[[], object], timeout_s: float | None = None) -> None:
         """Wait for a condition that depends on another process or a later message."""
-        end = time.monotonic() + TIMEOUT_S
+        end = time.monotonic() + (timeout_s or TIMEOUT_S)
         while time.monotonic() < end:
             await self.pilot.pause()
             if ready():
