@@ -465,8 +465,7 @@ class Navigator:
                     campaign, self._placeholder = self._player_campaign, None
                     campaign.level = own
                 campaign.request_level(campaign.level, "", message.against.result.seed)
-                campaign.mark_received(message.against)
-                campaign.is_visiting = self.home_screen is None
+                campaign.mark_received(message.against, is_visiting=self.home_screen is None)
             await self._switch_to(self._make_briefing(campaign))
 
     def _single_level_campaign(self, level: Level) -> Campaign:

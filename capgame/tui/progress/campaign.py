@@ -395,9 +395,9 @@ class Campaign:
         )
         return replace(view, level_number=tr("saving.own-tag")) if self.is_senders_own_level else view
 
-    def mark_received(self, opponent: Opponent | None) -> None:
+    def mark_received(self, opponent: Opponent | None, *, is_visiting: bool = True) -> None:
         """Note that the selected level came with another player's run, which is no opponent if it can't be replayed."""
-        self._received, self.opponent, self.is_visiting = self.level, opponent, True
+        self._received, self.opponent, self.is_visiting = self.level, opponent, is_visiting
 
     @property
     def is_senders_own_level(self) -> bool:
