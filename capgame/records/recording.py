@@ -93,7 +93,7 @@ def run_identity(recording: Recording, *, with_result: bool = True) -> tuple[obj
     """Return a key that is equal for the code and the replay of one run. `with_result` adds their claims."""
     if isinstance(replay := recording.found, Replay):
         claims = [replay.claims[key] for key in ("digest", "outcome", "stars", "score")] if with_result else []
-        return replay.level_hash, replay.choices, *claims
+        return replay.level_hash, replay.choices, replay.until_us, *claims
     with suppress(CapgameError):
         return decode_frame(recording.code, "", code_format(recording.code))  # a week
     return (str(replay),)

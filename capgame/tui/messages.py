@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING
@@ -13,6 +14,7 @@ if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.level import Level
     from capgame.playground.state import PlaygroundState
+    from capgame.records.recording import Recording
     from capgame.rewind.race import Opponent
     from capgame.rewind.snapshots import TimedMoves
     from capgame.tui.lookback.played_run import PlayedRun
@@ -135,6 +137,7 @@ class CodePasted(Message):
 
     text: str
     autoplay: bool = False
+    file_runs: Sequence[Recording] = ()  # all runs of the dropped file that `text` is taken from
 
 
 @dataclass

@@ -3,6 +3,7 @@
 import os
 import re
 import shlex
+import threading
 import zipfile
 from dataclasses import replace
 from email.message import EmailMessage
@@ -25,6 +26,7 @@ from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, replay_comes_first
 from capgame.records.share_text import format_share_text
 from capgame.tui.home.tutorial_screen import TutorialScreen
+from capgame.tui.sharing import pasting
 from capgame.tui.sharing.screens import unverified_view, verdict_screen
 from capgame.tui.terminal.capabilities import Platform
 from capgame.views.share_code import CodeState, verify_pasted_code
@@ -152,12 +154,14 @@ async def test_friends_run_in_a_new_save_plays_at_once_and_returns_to_the_tutori
 async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
     first = encode_run(idle_result(), FIRST_CUT)
     second = encode_run(RunChoices("raft", "PEAR").run(FIRST_CUT, until_us=1_000_000).result, FIRST_CUT)
+    longer = encode_run(RunChoices("raft", "PEAR").run(FIRST_CUT, until_us=2_000_000).result, FIRST_CUT)
     chat, copies = tmp_path / "chat.txt", tmp_path / "copies.txt"
     chat.write_text(f"A: {first}\nB: {second}\nC: {first}\n", "utf-8")
     copies.write_text(f"{first}\n\n{replay_text()}", "utf-8")
     expected = {
         str(chat): [tr("game.first-of-runs", total=2)],
         chat.read_text("utf-8"): [tr("game.first-of-runs", total=2)],
+        f"{first}\n\n{second}\n\n{longer}": [tr("game.first-of-runs", total=3)],
         str(copies): [],
         f"{first}\n\n{encode_run(replace(idle_result(), rules=17, score=7), FIRST_CUT)}": [],
         f"{first}\n\nA preview of the link: {first[:12]}…": [],
@@ -174,6 +178,34 @@ async def test_notice_counts_the_runs_and_files_that_were_given(tmp_path):
             assert (player.app.screen.view.result.digest, notices) == (idle_result().digest, messages)
             notices.clear()
             await player.press("escape")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("dropped", [False, True])
+async def test_later_paste_cancels_an_unfinished_count(tmp_path, monkeypatch, dropped):
+    codes = [encode_run(replace(idle_result(), seed=seed), FIRST_CUT) for seed in ("FIG", "LIME", "PEAR")]
+    chat = tmp_path / "chat.txt"
+    chat.write_text("\n\n".join(codes), "utf-8")
+    started, released, notices = threading.Event(), threading.Event(), []
+
+    def count_runs(runs):
+        if len(runs) == 3:
+            started.set()
+            released.wait()
+        return len(runs)
+
+    monkeypatch.setattr(pasting, "_count_runs", count_runs)
+    async with playing(tmp_path, home=True) as player:
+        player.app.notify = lambda message, **_: notices.append(message)
+        try:
+            player.app.post_message(events.Paste(str(chat) if dropped else chat.read_text("utf-8")))
+            await player.until(started.is_set)
+            player.app.post_message(events.Paste("\n\n".join(codes[:2])))
+            await player.until(lambda: notices)
+        finally:
+            released.set()
+        await player.until(lambda: all(worker.group != "pasted runs" for worker in player.app.workers))
+    assert notices == [tr("game.first-of-runs", total=2)]
 
 
 def test_page_of_a_long_chat_decodes_only_its_first_code():

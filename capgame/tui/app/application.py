@@ -397,7 +397,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             return
         self._navigation.followed_link = (message.text, page) if message.autoplay else None
         await self.push_screen(page)
-        self.run_worker(notify_of_other_runs(self, message.text), group="pasted runs", exclusive=True)
+        self.run_worker(notify_of_other_runs(self, message), group="pasted runs", exclusive=True)
 
     async def on_follow_link(self, message: FollowLink) -> None:
         await self._navigation.follow_link(message.link)

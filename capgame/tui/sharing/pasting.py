@@ -31,10 +31,11 @@ async def open_pasted(app: App[Any], text: str, platform: Platform) -> None:
         app.notify(_describe_unusable(text, platform), markup=False)
 
 
-async def notify_of_other_runs(app: App[Any], text: str) -> None:
+async def notify_of_other_runs(app: App[Any], pasted: CodePasted) -> None:
     """Say so if opening the first run leaves others out. A long chat takes seconds to decode."""
-    count = await asyncio.to_thread(lambda: _count_runs(find_recordings(text, "")))
-    _notify_of_count(app, count)
+    count = await asyncio.to_thread(lambda: _count_runs(pasted.file_runs or find_recordings(pasted.text, "")))
+    if count > 1:
+        app.notify(tr("game.first-of-runs", total=count), markup=False)
 
 
 def _count_runs(runs: Sequence[Recording]) -> int:
@@ -42,21 +43,14 @@ def _count_runs(runs: Sequence[Recording]) -> int:
     return len({run_identity(run, with_result=False) for run in runs if run.replay_text or clean_code(run.code)})
 
 
-def _notify_of_count(app: App[Any], count: int) -> None:
-    if count > 1:
-        app.notify(tr("game.first-of-runs", total=count), markup=False)
-
-
 async def _open_first_file(app: App[Any], paths: Sequence[str]) -> None:
     if len(paths) > 1:
         app.notify(tr("game.first-of-files", total=len(paths), name=sanitize(Path(paths[0]).name)), markup=False)
     try:
         runs = await asyncio.to_thread(read_dropped_file, paths[0])
-        app.post_message(CodePasted(first_as_pasted(runs)))
+        app.post_message(CodePasted(first_as_pasted(runs), file_runs=runs))
     except CapgameError as error:
         app.notify(str(error), severity="warning", markup=False)
-    else:
-        _notify_of_count(app, await asyncio.to_thread(_count_runs, runs))
 
 
 def _describe_unusable(text: str, platform: Platform) -> str:
