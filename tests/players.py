@@ -42,7 +42,7 @@ from capgame.tui.widgets.text import Text
 
 FRAME_US = 66_667
 SECOND_US = 1_000_000  # the frame length while waiting
-TIMEOUT_S = 20.0  # how long to wait before failing
+TIMEOUT_S = 120.0  # only to end a hung test: a long level's analysis is slow on a busy machine, as is Wine
 _MAX_LAYOUTS = 12  # each layout may request another
 
 # After each key, Textual sleeps at least 40 ms to see whether the app is idle. That adds a minute to the test run.
@@ -204,9 +204,9 @@ class Player:
         await self.until(lambda: screen.report.summary)
         await self.until(lambda: all(worker.is_finished for worker in self.app.workers if worker.node is screen))
 
-    async def until(self, ready: Callable[[], object], timeout_s: float | None = None) -> None:
+    async def until(self, ready: Callable[[], object]) -> None:
         """Wait for a condition that depends on another process or a later message."""
-        end = time.monotonic() + (timeout_s or TIMEOUT_S)
+        end = time.monotonic() + TIMEOUT_S
         while time.monotonic() < end:
             await self.pilot.pause()
             if ready():

@@ -29,7 +29,6 @@ async def play(saves):
 
 
 if __name__ == "__main__":
-    players.TIMEOUT_S = 120  # a new process is slow under Wine
     with tempfile.TemporaryDirectory() as folder:
         result = asyncio.run(play(Path(folder)))
     players.SHARED_POOL._process.close()

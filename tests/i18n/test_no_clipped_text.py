@@ -81,8 +81,8 @@ async def reach(player: Player, kind: type, *keys: str) -> None:
 
 
 async def rest(player: Player) -> None:
-    """Wait for all background workers to finish, which may replay a long level many times."""
-    await player.until(lambda: not any(worker.is_running for worker in player.app.workers), timeout_s=300)
+    """Wait for all background workers to finish."""
+    await player.until(lambda: not any(worker.is_running for worker in player.app.workers))
 
 
 async def look_at(player: Player, *keys: str) -> None:
