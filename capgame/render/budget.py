@@ -31,6 +31,7 @@ class Gauge(NamedTuple):
     flashes: bool = False
     is_urgent: bool = False
     text_width: int = 17  # reserved in a single row, so that the bar's length is constant
+    hatch: str = "╱"  # the glyph of `at_risk_ppm`
 
 
 def draw_budgets(canvas: Canvas, area: Rect, uptime: Gauge, correctness: Gauge) -> int:
@@ -95,7 +96,7 @@ def draw_bar(canvas: Canvas, x: int, y: int, width: int, gauge: Gauge, colour: s
 
     used = cells(gauge.left_ppm + gauge.at_risk_ppm)
     at_risk = cells(gauge.left_ppm) - used
-    bar = "█" * used + "╱" * at_risk
+    bar = "█" * used + gauge.hatch * at_risk
     canvas.put(x, y, "·" * size, palette.dim)
     canvas.put(x, y, bar[:size], palette.text if gauge.flashes else colour)
     canvas.put(x + size, y, "┃", palette.text, bold=True)
