@@ -6,7 +6,7 @@ Start with `session`, which builds and advances a run, or `headless`, which play
 - `service`: one product's cluster, clients and judge. Its parts are `probes`, `move_tracker`, `log_growth`,
   `replica_reports`, `wipes` and `final_check`, which see it as a `service_state`.
 - `operator`: the player's moves. `scoring`: checks and budgets. `results`: the final result and its JSON.
-- `ledger`: what became of each acknowledged update.
+- `ledger`: what became of each acknowledged update. `outlook`: where a run is heading.
 - `settling`: the final reads after the shift. `fog`: what the player learns, and when.
 - `events`: the typed events that the pager reports. `attribution`: the fault behind a wrong answer.
 - `requests` and `request_path`: single requests sent by hand, and the messages that they cause.

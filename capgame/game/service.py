@@ -115,10 +115,6 @@ class Service:
         name = self.cluster.address + group
         return draw_arrivals(self.timeline.streams, name, steps, level.duration_us, level.workload.shares)
 
-    def change_rates(self, group: str, rates: Sequence[RateStep]) -> None:
-        """Continue a copy of a run with other request rates. The budgets keep their size."""
-        self.clients[group].replace_arrivals(self._draw_arrivals(group, rates))
-
     def _create_judge(self, log: EventLog, explain: Callable[[str, int], str]) -> Judge:
         rules = self.level.score
         weights = parse_amounts(rules.weights)

@@ -123,23 +123,6 @@ def is_foretold(level: Level, fault: Fault, now: int) -> bool:
     )
 
 
-def known_rates(level: Level, now: int) -> dict[str, tuple[RateStep, ...]]:
-    """Return the rates to expect at `now`, for each region whose real ones may differ.
-
-    A crowd keeps its present rate, except where the forecast gives another.
-    """
-    crowds, rates = forecast_at(level, now).crowds, {}
-    for region in level.cluster.regions:
-        steps = [step for step in region.clients if step.at <= now]
-        for crowd in crowds.get(region.name, ()):
-            rate = steps[-1].milli if steps else 0
-            if crowd.begins > now and not crowd.least <= rate <= crowd.most:
-                steps.append(RateStep(crowd.begins, max(crowd.least, min(rate, crowd.most))))
-        if tuple(steps) != region.clients:
-            rates[region.name] = tuple(steps)
-    return rates
-
-
 @cached_by_identity
 def as_announced(level: Level, seed: str) -> Level:
     """Return the level as written, with only the causes that this night's first forecast leaves possible."""

@@ -1,15 +1,23 @@
 """The faults that the player knows of: from the forecast, from a story or page, or from an earlier attempt.
 
-This is only for the screens. The clock's stops, the previews and the search follow the forecast alone (`forecast.py`).
+The timeline, the planner and the outlook read this. The clock's stops and the search follow the forecast alone.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
-from capgame.levels.forecast import BEFORE_SHIFT, AnnouncedFault, FaultSchedule, outline_fault, standing_forecast
+from capgame.levels.forecast import (
+    BEFORE_SHIFT,
+    AnnouncedFault,
+    FaultSchedule,
+    Forecast,
+    outline_fault,
+    pages_rung,
+    standing_forecast,
+)
 from capgame.levels.level import Level
 from capgame.levels.paging import fault_page_time, page_times
 from capgame.nemesis.faults import Fault
@@ -20,12 +28,29 @@ from capgame.values.units import format_clock
 _CLOCK_TIME = re.compile(r"(?<![\d:])\d+:\d\d(?!:?\d)")
 
 
-@cached_by_identity
-def known_faults(level: Level, rung: int, seen_us: int) -> FaultSchedule[AnnouncedFault]:
-    """Add to the forecast after page `rung`. An earlier attempt has shown the night up to `seen_us`.
+@dataclass(frozen=True, slots=True)
+class Knowledge:
+    """What the player knows of a night, from one announcement until the next."""
 
-    A fault's target is empty if the player knows only its kind.
-    """
+    level: Level
+    forecast: Forecast  # without its faults
+    faults: FaultSchedule[AnnouncedFault]  # a target is empty if the player knows only the fault's kind
+
+
+def player_knowledge(level: Level, now: int, seen_us: int = 0) -> Knowledge:
+    """Return what the player knows at `now`. An earlier attempt has shown the night up to `seen_us`."""
+    latest = max(now, seen_us) if seen_us else now  # `now` is negative before the shift
+    return _knowledge_after(level, pages_rung(level, latest), seen_us)
+
+
+@cached_by_identity
+def _knowledge_after(level: Level, rung: int, seen_us: int) -> Knowledge:
+    forecast, _ = standing_forecast(level, rung)
+    return Knowledge(level, forecast, _known_faults(level, rung, seen_us))
+
+
+def _known_faults(level: Level, rung: int, seen_us: int) -> FaultSchedule[AnnouncedFault]:
+    """Add the told and seen faults to the forecast after page `rung`."""
     entries, pages = list(standing_forecast(level, rung)[1].entries), (BEFORE_SHIFT, *page_times(level))
     for fault in level.faults:
         for times, told in _tellings(level, fault, pages, seen_us):

@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
@@ -209,17 +209,9 @@ class Nemesis:
                 matches.append(active)
         return matches
 
-    def freeze(self, starts: Iterable[Fault] = (), ends: Iterable[tuple[int, int]] = ()) -> None:
-        """Ignore the rest of the script: no fault starts, and none expires. A flapping cut keeps flapping.
-
-        In its place, begin the faults in `starts`, and end those in `ends`, which are (index in `begun`, time) pairs.
-        """
+    def freeze(self) -> None:
+        """Ignore the rest of the script: no fault starts, and none expires. A flapping cut keeps flapping."""
         self._stopped = self._frozen = True
-        for fault in starts:
-            if not fault.takes_message:
-                self._schedule(fault.at, RANK_FAULT, self._activate, fault)
-        for index, at in ends:
-            self._schedule(at, RANK_FAULT_END, self._end, self.begun[index])
 
     def end_all(self) -> None:
         """End every fault and start no more. Crashed machines boot from what their disks kept."""
@@ -232,9 +224,6 @@ class Nemesis:
         if self._stopped:
             return
         self._pending_starts[fault.at] -= 1
-        self._activate(fault)
-
-    def _activate(self, fault: Fault) -> None:
         active = ActiveFault(fault, self.cluster.timeline.now)
         self.begun.append(active)
         match fault.spec.target:

@@ -19,6 +19,7 @@ from capgame.render.palette import DARK_PALETTE, Palette
 if TYPE_CHECKING:
     from capgame.render.copies.merge import MergeFrame
     from capgame.rewind.race import RivalSample
+    from capgame.views.shift.outlook import OutlookView
     from capgame.views.shift.plan import PlanView
     from capgame.views.shift.view import Headline, ShiftView
 
@@ -112,6 +113,7 @@ class RenderState:
     rival: RivalSample | None = None  # the run being compared with, at this time
     script: tuple[PlannedFault, ...] | None = None  # the playground's whole fault script
     plan: PlanView | None = None
+    outlook: OutlookView | None = None  # only while the clock is stopped
     picks_time: bool = False  # a click anywhere on the timeline gives the move being entered its time
     actions: tuple[tuple[str, str], ...] = ()  # the playground's common actions, as (key, label)
     scored: bool = True  # False once a run on real servers has lost its score

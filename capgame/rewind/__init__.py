@@ -6,6 +6,7 @@ the last snapshot before the requested time and runs it forward.
 - `snapshots`: the forked processes and the protocol that controls them.
 - `keeper`: maintains the snapshots of one run, in a worker process beside the game.
 - `jobs`, `space_time`: the queries that can be run against a moment.
+- `outlooks`: the other job of the keeper's process, which needs no snapshot.
 - `past`: a played run and the moments that the player can jump to.
 - `race`: compares the current run with another one as it plays.
 - `storage`: how a best run is kept in the save file.

@@ -15,16 +15,14 @@ from __future__ import annotations
 
 import os
 from contextlib import ExitStack
-from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol, TypeVar
 
 from capgame.game.config import RunConfig
 from capgame.game.crashes import RunCrash, describe_crash, is_crash
-from capgame.game.headless import RunChoices
 from capgame.game.session import Session
 from capgame.i18n import current_language
-from capgame.moves import Move
+from capgame.rewind.past import RewindableRun
 from capgame.rewind.snapshots import (
     KeeperJob,
     RunPosition,
@@ -203,8 +201,7 @@ class ReplayKeeper:
 class KeeperRequest(NamedTuple):
     """A request to run `job` at time `now`, or `ahead_us` later.
 
-    `is_past` means that the live run is already beyond `now`, so the keeper must not rewind to it. `trying` is a
-    move that the job submits, which a report of a crash must name.
+    `is_past` means that the live run is already beyond `now`, so the keeper must not rewind to it.
     """
 
     moves: TimedMoves
@@ -212,7 +209,6 @@ class KeeperRequest(NamedTuple):
     job: KeeperJob[Any]
     ahead_us: int = 0
     is_past: bool = False
-    trying: Move | None = None
 
 
 class _KeeperCache:
@@ -254,8 +250,4 @@ def handle_request(config: RunConfig, request: KeeperRequest) -> Any:
 
 
 def _describe_crash(config: RunConfig, request: KeeperRequest, error: Exception) -> RunCrash:
-    level, values = config.level, config.knob_texts
-    moves = (*request.moves, *([(request.now, request.trying)] if request.trying else []))
-    knobs = tuple((name, values[name]) for name in level.plan_knobs if name in values)
-    choices = RunChoices(config.offer.name, config.seed, knobs, tuple(replace(move, at=at).line for at, move in moves))
-    return describe_crash(level, choices, error)
+    return describe_crash(config.level, RewindableRun(config, request.moves, request.now).choices, error)

@@ -79,7 +79,6 @@ class ClientGroup(ABC):
         self._machines = cluster.machines
         self._shed_draw = cluster.timeline.streams.draw(f"shed/{cluster.address}{name}")
         self._arrivals = iter(arrivals)
-        self._next_arrival: Arrival | None = None
         self.gone = False
         cluster.attach_clients(name, self)
 
@@ -87,19 +86,14 @@ class ClientGroup(ABC):
         self._schedule_next()
 
     def _schedule_next(self) -> None:
-        arrival = self._next_arrival = next(self._arrivals, None)
+        arrival = next(self._arrivals, None)
         if arrival is not None:
             self.timeline.at(arrival.at, RANK_ARRIVAL, self.timeline.world, self._on_arrival, arrival)
 
     def _on_arrival(self, arrival: Arrival) -> None:
-        if arrival is self._next_arrival and not self.gone:
+        if not self.gone:
             self._schedule_next()
             self.ask(arrival)
-
-    def replace_arrivals(self, arrivals: Sequence[Arrival]) -> None:
-        """Go on with those of these arrivals that are still to come."""
-        self._arrivals = iter([arrival for arrival in arrivals if arrival.at > self.timeline.now])
-        self._schedule_next()
 
     def leave(self) -> None:
         """Stop new arrivals. Operations in progress continue."""

@@ -310,9 +310,11 @@ class ShiftLost(Claim):
     """At `at`, the charges so far exceed the product's "uptime" or "truth" budget, or break a "contract".
 
     With `projected`, that holds only if the losses that would be found by ending the shift now are included.
+    `is_final` adds that no move can undo them.
     """
 
     product: str
     at: int
     what: str
     projected: bool = False
+    is_final: bool = False

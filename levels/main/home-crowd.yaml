@@ -30,6 +30,8 @@ faults:
   - {at: 13s, for: 18s, cut: us | eu, page: never, told: page 1}  # announced by the page below
 pages:
   - {at: 3s, say: "The cable will be down from 0:13 to 0:31, and Europe's fans will ask n3 for some 250 seats."}
+forecast:
+  - {from: page 1, crowds: exact}
 
 moves: {budget: 2, refill: 1m, allow: [rebalance], from: page}
 

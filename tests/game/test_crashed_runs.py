@@ -14,6 +14,7 @@ from command import capgame
 from capgame.game.config import configure_run
 from capgame.game.crashes import RunCrash
 from capgame.game.headless import run_level
+from capgame.game.outlook.run import OutlookQuery
 from capgame.game.session import Session
 from capgame.levels.loader import load_file
 from capgame.moves import parse_move
@@ -23,7 +24,7 @@ from capgame.sim.stepped import run_stepped
 from capgame.strategies.majority import Majority
 from capgame.strategies.raft import Raft
 from capgame.tui.debrief.analysis import DebriefAnalysis
-from capgame.tui.engine.trials import TrialRunner
+from capgame.tui.engine.outlooks import OutlookRunner
 from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
 
 LEVEL = """
@@ -144,12 +145,12 @@ def test_preview_reports_the_move_that_it_tried(path: str) -> None:
     crashes: list[RunCrash] = []
     session, move = Session(configure_run(load_file(Path(path)))), parse_move("transfer n2")
     run_stepped(session.advance(2_000_000))
-    trials = TrialRunner(KeeperProcess(InlinePool(), crashes.append))
+    runner = OutlookRunner(KeeperProcess(InlinePool(), crashes.append))
 
     async def poll() -> None:
-        for _ in range(10):
-            trials.poll(session, [move])
-            await asyncio.sleep(0)
+        query = OutlookQuery.of(session, move)
+        while not (runner.has_failed(query) or runner.result(query)):
+            runner.poll(query)
             await asyncio.sleep(0)
 
     try:

@@ -28,7 +28,6 @@ from capgame.tui.playground.request_keys import TAKEN_KEYS
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.preview.dispatch import PREVIEWERS
 from capgame.views.preview.risks import RISKS
-from capgame.views.shift import alert_moves
 
 SCHEMA = Path(__file__).parents[2] / "levels" / "level.schema.json"
 
@@ -81,17 +80,6 @@ def check_preview(verb: Verb) -> Iterator[str]:
         yield "a warning in RISKS, in capgame/views/preview/risks.py"
 
 
-def check_offered_at_a_page(verb: Verb) -> Iterator[str]:
-    remedies = (
-        *alert_moves.STOPPED_NODE_REMEDIES,
-        *alert_moves.PARTITION_REMEDIES,
-        *alert_moves.WRONG_ANSWER_REMEDIES,
-        *alert_moves.AFTERMATH_REMEDIES,
-    )
-    if verb.name not in remedies and not (verb.undoes or verb.in_fog):
-        yield "a place among the remedies in capgame/views/shift/alert_moves.py"
-
-
 def check_schema(verb: Verb) -> Iterator[str]:
     if verb.name not in verbs_in_schema():
         yield "an entry in levels/level.schema.json: rewrite the generated files, as in CONTRIBUTING.md"
@@ -111,7 +99,6 @@ REQUIREMENTS = (
     check_messages,
     check_effect,
     check_preview,
-    check_offered_at_a_page,
     check_schema,
     check_examples,
 )

@@ -49,12 +49,6 @@ def requests_failing(claim, truth):
     yield from differs("the count", claim.count, sum(outcome in claim.failures for outcome in outcomes))
 
 
-def requests_served(claim, truth):
-    requests = truth.requests(claim.product, claim.since, claim.until, claim.groups)
-    outcomes = [outcome for op, outcome in requests if op.f in claim.operations]
-    yield from differs("(served, total)", (claim.served, claim.total), (outcomes.count(SERVED), len(outcomes)))
-
-
 def error_received(claim, truth):
     errors = {
         op.why
@@ -160,18 +154,6 @@ def took_over(claim, truth):
 
 def no_leader(claim, truth):
     yield from differs("the leaders", [], _leaders(truth, claim))
-
-
-def working_leaders(claim, truth):
-    machines = truth.at(claim.at, claim.product).machines
-    working = [name for name, state in machines.items() if state.running and not (state.fenced or state.frozen)]
-    yield from differs("the leaders", sorted(claim.nodes), sorted({*working} & {*_leaders(truth, claim)}))
-
-
-def fenced_leader(claim, truth):
-    machine = truth.at(claim.at, claim.product).machines[claim.node]
-    if not (machine.running and machine.fenced and machine.status.role in ("leader", "primary", "head")):
-        yield f"it is {machine}"
 
 
 def leader_changes(claim, truth):
@@ -351,8 +333,5 @@ CHECKS = {
     claims.Culprit: culprit,
     claims.FaultActive: fault_active,
     claims.ShiftLost: shift_lost,
-    preview_claims.RequestsServed: requests_served,
-    preview_claims.WorkingLeaders: working_leaders,
-    preview_claims.FencedLeader: fenced_leader,
     preview_claims.QuorumOverlap: quorum_overlap,
 }

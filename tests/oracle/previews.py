@@ -3,93 +3,77 @@
 from __future__ import annotations
 
 from functools import cache
+from typing import NamedTuple
 
 from capgame.game.session import Session
 from capgame.sim.stepped import run_stepped
 from capgame.values.sequential import Bank, Counter
-from capgame.views.preview.claims import LaterUpdatesLost, MoveFails, Predicted, TrialPlan, UpdatesLost
 from capgame.views.preview.dispatch import preview_move
 from capgame.views.preview.known import KnownState
-from tests.oracle.facts import contradictions, differs
+from tests.oracle.facts import contradictions
 from tests.oracle.truth import Truth
 from tests.previews import preview_now
 
-STAGE_US = 6_000_000  # for a move whose preview has no trial of its own
-PREDICTIONS = (Predicted, MoveFails, UpdatesLost, LaterUpdatesLost)
+STAGE_US = 6_000_000
+
+
+class Plan(NamedTuple):
+    """The faults stay as they are at `at` until `heals_at`, and the run is settled at `ends_at`."""
+
+    at: int
+    due: int
+    heals_at: int
+    ends_at: int
 
 
 def check_preview(truth, view, move, report):
-    """Check the preview's claims, and that a move which discards acknowledged updates warns without a trial."""
+    """Check the preview's claims, and that a move which discards acknowledged updates warns without an outlook."""
     session = truth.session
     preview = preview_now(session, move)
     replay = cache(lambda plan, text: _replay(session, plan, text))
     text = f"{move.text}: {preview.sentence if preview else ''}"
-    plan = None
     for claim in preview.claims if preview else ():
-        if isinstance(claim, Predicted):
-            plan = claim.plan
-            reasons = [*differs("the time", plan.at, session.now), *_prediction(claim, replay)]
-            report.add_claim(claim.fact, text, reasons)
-        else:
-            report.add_claim(claim, text, contradictions(claim, truth))
+        report.add_claim(claim, text, contradictions(claim, truth))
     warning = preview_move(KnownState(session, view.nodes), move, confirming=True)
     if type(session) is Session and not (warning and (warning.harmful or warning.is_noop)) and not move.row.in_fog:
-        plan = plan or _plan(session, move)
+        plan = _plan(session, move)
         report.add("unwarned loss", text, _discarded(plan, move.text, replay))
 
 
 def _plan(session, move):
     due = session.now + move.row.takes_us
     heals_at, ends_at = (min(due + stages * STAGE_US, session.duration) for stages in (1, 2))
-    return TrialPlan(session.now, due, heals_at, ends_at)
+    return Plan(session.now, due, heals_at, ends_at)
 
 
 def _replay(session, plan, text):
-    """Return the truth of a trial and whether its move took effect."""
+    """Return the truth of the run that follows the plan."""
     copy = Session(session.config, traced=False)
     truth = Truth(copy)
     for record in session.operator.records:
         run_stepped(copy.advance(record.at))
         copy.operator.submit(record.move)
     run_stepped(copy.advance(plan.at))
-    copy.nemesis.freeze(plan.starts, plan.ends)
-    for service in copy.services:
-        for group, rates in plan.rates:
-            service.change_rates(group, rates)
-    accepted = bool(text) and copy.submit(text).accepted
+    copy.nemesis.freeze()
+    if text:
+        copy.submit(text)
     run_stepped(copy.advance(plan.heals_at))
     truth.record()
-    failed = not accepted or not (copy.operator.records[-1].done or copy.operator.records[-1].pending)
     copy.nemesis.end_all()
     if plan.ends_at > plan.heals_at:
         run_stepped(copy.advance(plan.ends_at))
         truth.record()
     run_stepped(copy.settle())
     copy.close()
-    return truth, failed
-
-
-def _prediction(claim, replay):
-    plan, fact = claim.plan, claim.fact
-    trial, failed = replay(plan, claim.move)
-    match fact:
-        case MoveFails():
-            yield from differs("its failure", True, failed)
-        case UpdatesLost():
-            lost, usual = (_lost(truth, fact.product, plan)[0] for truth in (trial, replay(plan, "")[0]))
-            yield from differs("(lost, saved)", (fact.count, fact.saved), (len(lost - usual), len(usual - lost)))
-        case LaterUpdatesLost():
-            yield from differs("the count", fact.count, len(_lost(trial, fact.product, plan)[1]))
-        case _:
-            yield from contradictions(fact, trial)
+    return truth
 
 
 def _discarded(plan, text, replay):
-    trial, _ = replay(plan, text)
+    trial = replay(plan, text)
     for service in trial.session.services:
         if not (gone := _gone(trial, service.name, plan)):
             continue
-        usual = _gone(replay(plan, "")[0], service.name, plan)
+        usual = _gone(replay(plan, ""), service.name, plan)
         if usual and _loses_arbitrary_updates(service):
             continue
         if discarded := gone - usual:

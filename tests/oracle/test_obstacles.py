@@ -5,7 +5,7 @@ import pytest
 from capgame.game.config import build_topology
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
-from capgame.levels.told import known_faults
+from capgame.levels.told import player_knowledge
 from capgame.moves.parser import parse_move
 from capgame.views.forecast.obstacles import find_obstacle
 
@@ -25,7 +25,7 @@ moves: {budget: 6, allow: [transfer, rebalance, promote, repair, freeze, reads, 
 
 def obstacle_of(level, *lines):
     moves = [(move.at, move) for move in map(parse_move, lines)]
-    return find_obstacle(moves[-1], moves, known_faults(level, 0, 0).at(0), build_topology(level), "n1")
+    return find_obstacle(moves[-1], moves, player_knowledge(level, 0).faults.at(0), build_topology(level), "n1")
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ from capgame.views.analysis import fault_set, impacts
 from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.sides import ClusterLayout
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
-from capgame.views.preview import consequences, risks
+from capgame.views.preview import risks
 from capgame.views.shift import headline
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
@@ -83,7 +83,7 @@ def test_four_rounds_play_every_level_and_a_week_in_every_style():
 
 def test_every_type_of_claim_has_a_check():
     declared = {kind.__name__ for kind in Claim.__subclasses__() if kind.__module__.startswith("capgame.")}
-    assert declared == {kind.__name__ for kind in (*facts.CHECKS, *previews.PREDICTIONS, *debriefs.CHECKS)}
+    assert declared == {kind.__name__ for kind in (*facts.CHECKS, *debriefs.CHECKS)}
 
 
 @dataclass(frozen=True)
@@ -169,20 +169,6 @@ def check_promotion_during_a_cut():
     truth.record()
     previews.check_preview(truth, build_shift_view(session), parse_immediate_move("promote n2"), report)
     return report
-
-
-@pytest.mark.slow
-def test_a_preview_of_data_loss_is_true():
-    report = check_promotion_during_a_cut()
-    assert_all_true(report)
-    assert {"UpdatesLost", "WorkingLeaders"} <= report.checked.keys()
-
-
-@pytest.mark.slow
-def test_a_preview_that_understates_a_loss_is_caught(monkeypatch):
-    discarded = consequences._discarded
-    monkeypatch.setattr(consequences, "_discarded", lambda comparison: discarded(comparison)[1:])
-    assert "UpdatesLost" in false_kinds(check_promotion_during_a_cut())
 
 
 @pytest.mark.slow

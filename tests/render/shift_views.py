@@ -22,6 +22,7 @@ from capgame.views.shift.view import (
     Headline,
     KeySuggestion,
     KnobView,
+    MeterLabel,
     MonitorSiteView,
     MoveMark,
     NodeView,
@@ -38,14 +39,17 @@ S = 1_000_000
 QUIET, BUSY = (2, 1, 1, 2, 3, 2, 1, 2), (30, 34, 38, 43, 40, 38, 41, 43)
 
 
+def usage(used: int, allowed: int, unit: str) -> BudgetUsage:
+    limits = (f"max {allowed}",)
+    return BudgetUsage((), "", label=MeterLabel(str(used), (f"{unit}s",), unit, limits, limits))
+
+
 def missed(used: int, allowed: int) -> BudgetUsage:
-    count = f"{used} of {allowed}"
-    return BudgetUsage((f"{count} allowed failed requests", f"{used}/{allowed} failed", f"{used}/{allowed}"), "")
+    return usage(used, allowed, "failed request")
 
 
 def wrong(used: int, allowed: int) -> BudgetUsage:
-    count = f"{used} of {allowed}"
-    return BudgetUsage((f"{count} allowed wrong answers", f"{used}/{allowed} wrong answers", f"{used}/{allowed}"), "")
+    return usage(used, allowed, "wrong answer")
 
 
 def seconds(*spans: tuple[int, int, int, int, int]) -> tuple[SecondView, ...]:

@@ -10,7 +10,7 @@ from capgame.render.budget import Gauge, draw_budget
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.footer import draw_key_hints
 from capgame.render.palette import DARK_PALETTE
-from capgame.render.shift.top_bar import draw_top_bar, risk_text
+from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
 from capgame.render.text import clip_middle
 from tests.render.shift_views import first_cut
@@ -60,6 +60,6 @@ def test_harm_fills_the_meter_towards_its_limit(used, at_risk, bar):
 def test_correctness_label_and_figures_fit_the_compact_top_bar():
     view = first_cut()
     budget = replace(view.truth, left_ppm=-400_000, at_risk_ppm=900_000, as_of=19_000_000)
-    canvas = Canvas(80, 2, DARK_PALETTE)
+    canvas = Canvas(80, 3, DARK_PALETTE)
     draw_top_bar(canvas, replace(view, truth=budget), RenderState())
-    assert re.search(rf"CORRECTNESS .*{re.escape(risk_text(budget))} 0:19", canvas.text())
+    assert re.search(r"as of 0:19 .*WRONG ANSWERS \(correctness\)", canvas.text())

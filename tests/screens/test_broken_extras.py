@@ -25,9 +25,8 @@ def assert_reported(player, extra):
     ("function", "extra"),
     [
         ("shift.move_input.preview_move", Extra.PREVIEW),
-        ("shift.move_input.wants_trial", Extra.PREVIEW),
+        ("shift.outlooks.ShiftOutlooks._query", Extra.PREVIEW),
         ("engine.projector.Projector.poll", Extra.FORECAST),
-        ("shift.headlines.moves_for_alert", Extra.ADVICE),
     ],
 )
 async def test_the_shift_goes_on(tmp_path, monkeypatch, function, extra):

@@ -5,18 +5,10 @@ from pathlib import Path
 import pytest
 from players import playing
 
-from capgame.game.config import configure_run
-from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.lint.variations import reference_play
-from capgame.moves.parser import parse_timed_move
-from capgame.sim.stepped import run_stepped
-from capgame.trials.plays import trial_of_play
 from capgame.tui.shift.screen import ShiftScreen
-from capgame.views.shift.alert_moves import moves_for_alert
-from capgame.views.shift.builder import build_shift_view
 
 TESTS = Path(__file__).parents[1]
 PRICES = (TESTS / "views/prices.yaml").read_text(encoding="utf-8")
@@ -89,20 +81,6 @@ async def test_the_pager_is_a_drawer_where_the_level_has_no_side_panel(tmp_path)
         await begin(player)
         await player.press("g")
         assert "PAGER" in player.text
-
-
-@pytest.mark.parametrize("name", SHIPPED)
-@pytest.mark.slow
-def test_alert_offers_the_first_move_of_the_reference_play(name):
-    level = find_level(name)
-    play = reference_play(level)
-    if play is None or not (trial := trial_of_play(level, play)).moves:
-        assert not level.lesson.without or level.lesson.choice or "plan" in level.lesson.without
-        return
-    first = min(map(parse_timed_move, trial.moves), key=lambda move: move.at)
-    session = Session(configure_run(level, offer=trial.offer, seed=trial.seed), kernel="stepped")
-    run_stepped(session.advance(max((page.at for page in session.pages if page.at <= first.at), default=first.at)))
-    assert first.verb in [verb.verb for verb in moves_for_alert(build_shift_view(session))]
 
 
 async def until_the_alert(player, name, offer, seed=""):

@@ -17,7 +17,6 @@ from capgame.game.session import Session
 from capgame.i18n import tr, using_language
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.render.shift.top_bar import risk_text
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.live_view import LiveView, describe_loss
 from capgame.tui.engine.projector import Projector
@@ -117,7 +116,7 @@ def test_projected_contract_breach_is_shown_as_at_risk():
 def test_recoverable_budget_is_not_called_spent():
     seen = seen_with({8: (500, ())})
     assert describe_loss(seen) == tr("game.budget-at-risk", name=tr("screens.truth"))
-    assert risk_text(seen.truth) == quote("screens.budget-at-risk")
+    assert seen.truth.usage.label.status[-1] == quote("display.more-at-risk")
 
 
 def test_overwrite_advice_is_given_only_if_keys_can_be_overwritten():

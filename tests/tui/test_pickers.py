@@ -12,7 +12,6 @@ from capgame.moves.validation import suggest_arguments
 from capgame.moves.verbs import VERBS
 from capgame.render.shift.headline import draw_headline, headline_height
 from capgame.render.state import RenderState
-from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline, KeySuggestion
 
@@ -114,18 +113,6 @@ def test_a_narrow_headline_wraps_its_keys():
     canvas = RenderState().canvas(80, headline_height(view, RenderState(headline=headline), 80))
     draw_headline(canvas, view, RenderState(headline=headline))
     assert [row.count("now semi") for row in canvas.text().splitlines()] == [0, 2, 2, 1]
-
-
-@pytest.mark.slow
-def test_no_backup_is_suggested_for_promotion_while_each_side_has_a_primary():
-    def suggested(*moves):
-        _, view = begin("cash-in-hand", "", 22, "promote", moves)
-        return [verb.brief for verb in moves_for_alert(view)]
-
-    assert tr("display.move-promote") in suggested()
-    with_two = suggested("14s promote n2")
-    assert tr("display.move-promote") not in with_two
-    assert with_two[-1] == tr("display.move-promote-one")
 
 
 @pytest.mark.parametrize("typed", ["2o0", "1.5", "0"])

@@ -6,7 +6,7 @@ import re
 
 import pytest
 from every_verb import level, run_until
-from previews import instant_preview, known_state, tried_preview
+from previews import instant_preview, known_state, outlook_of
 from quotes import quote
 
 from capgame.checkers.anomaly import AnomalyKind
@@ -18,16 +18,13 @@ from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_calls
-from capgame.render.shift.top_bar import risk_text
 from capgame.views.analysis.mechanism import OBSERVATION_IDS
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
-from capgame.views.preview.claims import UpdatesLost
 from capgame.views.preview.dispatch import PREVIEWERS
 from capgame.views.preview.help import describe_knobs
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
-from capgame.views.shift.view import BudgetUsage, BudgetView
 from capgame.views.shift.workload_state import spare_share, workload_panel
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES
 
@@ -169,20 +166,13 @@ def test_debrief_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over):
     assert (span.ends is not None and span.ends < 6 * S) is is_over
 
 
-@pytest.mark.parametrize(("share_ppm", "times"), [(1_010_000, "1.1"), (2_000_000, "2"), (31_280_000, "31")])
-def test_risk_above_the_budget_is_shown_as_a_multiple(share_ppm, times):
-    budget = BudgetView("TRUTH", 0, 0, 1_000_000 - share_ppm, 0, BudgetUsage((), ""), at_risk_ppm=share_ppm)
-    assert risk_text(budget) == tr("screens.budget-at-risk", times=times)
-
-
 @pytest.mark.slow
-def test_the_trial_of_a_promotion_includes_a_repair_that_is_under_way():
+def test_the_outlook_of_a_promotion_includes_a_repair_that_is_under_way():
     text = level("primary-backup", duration="14s").source.replace("cluster:\n", "cluster:\n  lag: {n4: 3s}\n")
     text, losses = re.sub(r"keys: \d+", "keys: fresh", text), []
     for moves in ((), ("5s repair n4",)):
-        preview = tried_preview(run_until(load_text(text), 5 * S + 100_000, moves=moves), "promote n4")
-        assert preview.harmful
-        losses += [claim.fact.count for claim in preview.claims if isinstance(claim.fact, UpdatesLost)]
+        outlook = outlook_of(run_until(load_text(text), 5 * S + 100_000, moves=moves), "promote n4")
+        losses.append(outlook.products[0].charged)
     unrepaired, repaired = losses
     assert repaired < unrepaired
 

@@ -12,7 +12,6 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import CommandLineState, RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import may_skip, no_decision_left
 from tests.ledger.test_cheats import case_level
@@ -43,7 +42,7 @@ def test_the_heal_reveals_the_sales_that_the_primary_lacks_until_they_are_replay
         f"{missing} reservations from DOOR are not on the primary. n2 has {400 - len(kept)} free seats."
     )
     assert (view.headline.tag, view.aftermath in view.headline.sentence) == ("AFTERMATH", True)
-    assert [verb.verb for verb in moves_for_alert(view)] == ["reconcile", "thaw"]
+    assert {"reconcile", "thaw"} <= {verb.verb for verb in view.verbs if not verb.futile}
     assert not build_shift_view(at("two-box-offices", 40, *BOTH_SELL, "38.5s reconcile all replay")).aftermath
 
 
@@ -158,7 +157,7 @@ def test_a_skip_does_not_pass_a_second_decision_unless_the_timeline_shows_what_i
     view = build_shift_view(session)
     assert may_skip(session, view)
     assert not may_skip(session, replace(view, forecast=None))
-    assert [verb.brief for verb in moves_for_alert(view) if verb.verb == "reads"] == ["forbid stale reads"]
+    assert [verb.brief for verb in view.verbs if verb.verb == "reads"] == ["forbid stale reads"]
     spent = at("opening-bell", 24, "3s reads n3 stale", "23s reads n3 strong", offer="raft")
     assert may_skip(spent, replace(build_shift_view(spent), forecast=None))
 

@@ -18,7 +18,6 @@ from capgame.sim.stepped import run_stepped
 from capgame.views.briefing.plan import plan_knobs
 from capgame.views.copy_picture import Mark
 from capgame.views.preview.help import describe_knobs
-from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ReplicaStatus
 
@@ -65,14 +64,14 @@ def test_failing_node_is_shown_as_refusing_in_a_write_only_workload():
     assert build_shift_view(run("sold-out", "raft", "KIWI", 12)).nodes[2].status is ReplicaStatus.REFUSING
 
 
-def test_rebalance_is_suggested_only_while_shares_remain():
+def test_rebalance_is_usable_only_while_shares_remain():
     session = run("home-crowd", "escrow", "TEVO4", 5, "rebalance n1 n3 213")
-    assert [verb.verb for verb in moves_for_alert(build_shift_view(session))] == ["rebalance"]
+    assert [verb.futile for verb in build_shift_view(session).verbs] == [False]
     assert Mark.SHARE in {part.mark for part in build_shift_view(session).copy_at("n3").parts}
     run_stepped(session.advance(30_500_000))
     seen = build_shift_view(session)
     assert [copy.values[0] for copy in seen.copies] == ["0 left"] * 3
-    assert moves_for_alert(seen) == []
+    assert [verb.futile for verb in seen.verbs] == [True]
     assert not {Mark.SHARE, Mark.FREE} & {part.mark for copy in seen.copies for part in copy.parts}
 
 
@@ -145,11 +144,11 @@ def test_a_latency_cost_names_the_region_that_pays_it():
 
 
 @pytest.mark.parametrize(
-    ("offer", "move", "suggested"), [("quorum", "", False), ("quorum", "tune r 2", True), ("raft", "", True)]
+    ("offer", "move", "usable"), [("quorum", "", False), ("quorum", "tune r 2", True), ("raft", "", True)]
 )
-def test_stale_reads_are_suggested_only_where_a_lone_replica_would_refuse_to_read(offer, move, suggested):
-    verbs = moves_for_alert(build_shift_view(run("opening-bell", offer, "BEAR", 6, move)))
-    assert ("reads" in [verb.verb for verb in verbs]) is suggested
+def test_stale_reads_are_usable_only_where_a_lone_replica_would_refuse_to_read(offer, move, usable):
+    verbs = build_shift_view(run("opening-bell", offer, "BEAR", 6, move)).verbs
+    assert ("reads" in [verb.verb for verb in verbs if not verb.futile]) is usable
 
 
 @pytest.mark.slow

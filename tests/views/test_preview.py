@@ -1,4 +1,4 @@
-"""A preview shows what a trial found or, without one, what is known and what is at risk."""
+"""A preview shows what an outlook found or, without one, what is known and what is at risk."""
 
 from __future__ import annotations
 
@@ -7,13 +7,11 @@ from dataclasses import replace
 
 import pytest
 from every_verb import WORKLOADS, edition, level, run_until
-from previews import as_move, instant_preview, known_state, run_trial, tried_preview
+from previews import as_move, instant_preview, known_state, outlook_of, tried_preview
 from quotes import QuotableText, quote
 
 from capgame.checkers.contracts import DATA_LOSS_KINDS
-from capgame.game.config import configure_run
 from capgame.game.headless import run_level
-from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -21,12 +19,8 @@ from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_times
 from capgame.moves import Move
 from capgame.moves.validation import suggest_arguments
-from capgame.rewind.keeper import ReplayKeeper
-from capgame.rewind.past import submitted_moves
-from capgame.rewind.snapshots import advance_with_moves
 from capgame.strategies import STRATEGIES
-from capgame.views.preview.dispatch import preview_move, wants_trial
-from capgame.views.preview.trial import play_out
+from capgame.views.preview.dispatch import preview_move, wants_outlook
 
 S = 1_000_000
 ROW = 78  # cells that a sentence has in an 80x24 terminal
@@ -40,6 +34,12 @@ def at(shift, offer, second, *moves, seed=""):
 
 def sentence(preview):
     return QuotableText(preview.sentence)
+
+
+def change(session, move):
+    """Return how many more requests fail with the move, and how much more is charged."""
+    (idle,), (tried,) = outlook_of(session).products, outlook_of(session, move).products
+    return tried.failed - idle.failed, tried.charged - idle.charged
 
 
 def in_fog(*faults):
@@ -70,49 +70,30 @@ def test_the_first_sentence_of_every_preview_fits_in_a_row(strategy):
 
 
 @pytest.mark.slow
-def test_a_trial_leaves_the_run_unchanged():
+def test_an_outlook_leaves_the_run_unchanged():
     shift = level("primary-backup", faults=("at: 1s, cut: us | eu",), duration="4s")
     tried = run_level(shift, hooks=[(2 * S, lambda session: tried_preview(session, "promote n4"))])
     assert tried.result.digest == run_level(shift).result.digest
 
 
-@pytest.mark.slow
-def test_a_trial_does_not_reveal_faults_that_are_still_to_come():
-    calm, doomed = (at(level("raft", faults=faults), "", 2) for faults in ((), ("at: 3s, crash: n4",)))
-    assert tried_preview(calm, "route us n4").sentence == tried_preview(doomed, "route us n4").sentence
-
-
-@pytest.mark.slow
-def test_a_replayed_trial_equals_a_forked_one(monkeypatch):
-    session, move = Session(configure_run(edition("two-rooms"), offer="pb-async")), as_move("promote n2")
-    advance_with_moves(session, ((19 * S, as_move("freeze n1")),), 20 * S)
-    forked = run_trial(session, move)
-    monkeypatch.setattr("previews.can_fork_now", lambda: False)
-    assert run_trial(session, move) == forked
-    keeper = ReplayKeeper(session.config)
-    outcome = keeper.follow(submitted_moves(session), session.now, lambda copy: play_out(copy, forked.plan, move))
-    keeper.close()
-    assert outcome == forked.outcome
-
-
 def test_no_move_is_tried_while_something_is_hidden():
     for shift in (in_fog("at: 1s, crash: n1"), level("raft", faults=("at: 1s, crash: n1, unseen: 9s",))):
-        assert not wants_trial(known_state(at(shift, "", 3)), as_move("restart n2"))
-    assert wants_trial(known_state(at(level("raft", faults=("at: 1s, crash: n1",)), "", 3)), as_move("restart n2"))
+        assert not wants_outlook(known_state(at(shift, "", 3)), as_move("restart n2"))
+    assert wants_outlook(known_state(at(level("raft", faults=("at: 1s, crash: n1",)), "", 3)), as_move("restart n2"))
 
 
 @pytest.mark.slow
-def test_fencing_the_newer_primary_warns_that_service_will_stop():
-    preview = tried_preview(at(find_level("shoot-the-other-node"), "pb-async", 11, seed="DOMO5"), "fence n2")
-    assert preview.harmful
-    assert sentence(preview).startswith(quote("preview.fenced-leader-later", node="n2"))
+def test_fencing_the_newer_primary_warns_and_shows_that_service_will_stop():
+    session = at(find_level("shoot-the-other-node"), "pb-async", 11, seed="DOMO5")
+    assert tried_preview(session, "fence n2").harmful
+    assert change(session, "fence n2")[0] > 100
 
 
 @pytest.mark.slow
 def test_promoting_past_a_fenced_primary_says_what_really_happens():
     shift, fence = find_level("shoot-the-other-node"), "11s fence n2"
     preview = tried_preview(at(shift, "pb-async", 27, fence, seed="DOMO5"), "promote n1")
-    assert quote("preview.new-leader", node="n1") in sentence(preview)
+    assert quote("preview.promoted", node="n1") in sentence(preview)
     assert "monitor" not in preview.sentence
     promoted = at(shift, "pb-async", 33, fence, "27s promote n1", seed="DOMO5")
     assert promoted.service.statuses()["n1"].leads
@@ -122,23 +103,23 @@ def test_promoting_past_a_fenced_primary_says_what_really_happens():
 def test_unfencing_a_stale_primary_warns_but_adds_no_loss_to_what_the_end_of_the_shift_would():
     shift, fence = find_level("shoot-the-other-node"), "11s fence n2"
     session = at(shift, "pb-async", 27, fence, seed="DOMO5")
-    warning, tried = instant_preview(session, "unfence n2", confirming=True), tried_preview(session, "unfence n2")
+    warning = instant_preview(session, "unfence n2", confirming=True)
     assert warning.harmful
-    assert sentence(warning).startswith(quote("preview.risk-returns", node="n2"))
+    assert quote("preview.risk-returns", node="n2") in sentence(warning)
     result = run_level(
         shift, strategy="pb-async", seed="DOMO5", moves=[fence, "27s unfence n2"], until_us=34 * S
     ).result
     lost = sum(result.counts.get(kind, 0) for kind in DATA_LOSS_KINDS)
     left_fenced = run_level(shift, strategy="pb-async", seed="DOMO5", moves=[fence], until_us=34 * S).result
     assert left_fenced.ledger.lost >= lost > 100
-    assert "No writes would count as lost because of it." in sentence(tried)
+    assert change(session, "unfence n2")[1] <= 0
 
 
 @pytest.mark.slow
 def test_promoting_beside_a_running_primary_makes_two():
     session = at("two-rooms", "pb-async", 20)
     assert quote("preview.risk-primary-running", old="n1") in sentence(instant_preview(session, "promote n2"))
-    assert sentence(tried_preview(session, "promote n2")).startswith(quote("preview.two-primaries", nodes="n1 and n2"))
+    assert sentence(tried_preview(session, "promote n2")).startswith(quote("preview.two-primaries"))
 
 
 @pytest.mark.slow
@@ -148,24 +129,22 @@ def test_preview_accounts_for_a_pending_move():
     assert quote("preview.two-primaries") not in sentence(tried_preview(session, "promote n2"))
 
 
-def test_a_risky_move_needs_confirmation_even_if_its_trial_loses_nothing():
-    preview = tried_preview(at(level("primary-backup"), "", 2), "promote n2")
-    assert preview.harmful
-    assert quote("preview.discards-nothing") in sentence(preview)
+def test_a_risky_move_needs_confirmation_even_if_its_outlook_loses_nothing():
+    session = at(level("primary-backup"), "", 2)
+    assert tried_preview(session, "promote n2").harmful
+    assert change(session, "promote n2")[1] == 0
 
 
 @pytest.mark.slow
 def test_writes_held_only_by_a_dead_primary_count_as_lost():
     lagging = level("primary-backup", faults=("at: 2s, cut: n1 | n2 n3 n4 n5", "at: 5s, crash: n1"))
     fresh = load_text(re.sub(r"keys: \d+", "keys: fresh", lagging.source))
-    assert tried_preview(at(fresh, "it", 6), "promote n2").text == quote("preview.tag-loses")
+    assert change(at(fresh, "it", 6), "promote n2")[1] > 0
 
 
 @pytest.mark.slow
 def test_a_forced_fork_is_counted_even_if_later_writes_replace_its_writes():
-    preview = tried_preview(at(level("raft", faults=("at: 1s, cut: n5 | *",)), "", 5), "force n5")
-    assert quote("preview.loses-budget", count=54) in sentence(preview)
-    assert quote("preview.discards-nothing") not in sentence(preview)
+    assert change(at(level("raft", faults=("at: 1s, cut: n5 | *",)), "", 5), "force n5")[1] >= 54
 
 
 @pytest.mark.slow
@@ -177,11 +156,8 @@ def test_force_makes_two_clusters_only_where_a_majority_is_left_out():
 
 @pytest.mark.slow
 def test_a_knob_counts_the_requests_that_it_stops_or_restores():
-    stops = tried_preview(at("odd-one-out", "pb-async", 25), "tune replication sync")
-    restores = tried_preview(at("odd-one-out", "pb-semi", 25), "tune replication async")
-    assert quote("preview.more-unserved") in sentence(stops)
-    assert not stops.looks_good
-    assert quote("preview.fewer-unserved") in sentence(restores)
+    assert change(at("odd-one-out", "pb-async", 25), "tune replication sync")[0] > 0
+    assert change(at("odd-one-out", "pb-semi", 25), "tune replication async")[0] < 0
 
 
 def test_a_move_that_would_fail_says_only_that():
@@ -257,4 +233,4 @@ def test_a_knob_that_starts_a_failover_warns_of_the_loss():
     healthy, broken = at(shift, "", 1), at(shift, "", 6)
     assert not instant_preview(healthy, "tune failover auto").harmful
     assert instant_preview(broken, "tune failover auto").harmful
-    assert tried_preview(broken, "tune failover auto").text == quote("preview.tag-loses")
+    assert change(broken, "tune failover auto")[1] > 0

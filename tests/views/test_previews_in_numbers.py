@@ -1,4 +1,4 @@
-"""Previews use the map's numbers, and don't promise success without a trial."""
+"""Previews use the map's numbers, and don't promise success without an outlook."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def test_shed_preview_gives_the_request_rate_before_and_after():
 
 
 @pytest.mark.slow
-def test_route_gets_no_check_mark_without_a_trial():
+def test_route_gets_no_check_mark_without_an_outlook():
     session = run_until(find_level("unfriend-then-post"), 5 * S, seed="JEVI4")
     route = instant_preview(session, "route eu us-lists")
     assert route.unsure

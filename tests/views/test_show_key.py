@@ -19,7 +19,6 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
 from capgame.views.copy_picture import Mark
-from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.stores.pictures import with_stores
 from capgame.views.shift.view import ReplicaStatus
@@ -220,17 +219,6 @@ def test_a_main_level_shows_data_and_whole_budgets_on_the_smallest_screen(name, 
     for budget in (seen.uptime, seen.truth):
         assert any(wording in text for wording in budget.usage.texts)
         assert not re.search(r"\d\.\d", budget.usage.texts[0])
-
-
-def test_an_alert_leaves_out_moves_that_have_nothing_to_do_with_it():
-    level = prices("[reads, freeze]", "[clock, restart, freeze, reads]", "budget: 1", "budget: 3")
-    assert [verb.verb for verb in moves_for_alert(build_shift_view(run(level, "strong", 3)))] == ["reads", "freeze"]
-
-
-def test_after_the_partition_an_alert_offers_to_undo_a_move():
-    assert [verb.verb for verb in moves_for_alert(build_shift_view(run(prices(), "eventual", 11, "freeze n3")))] == [
-        "thaw"
-    ]
 
 
 def test_simple_screen_matches_its_golden():

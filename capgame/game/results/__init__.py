@@ -3,5 +3,6 @@
 - `schema` and `serialization`: the result's types and their JSON form.
 - `builder`: builds the result from a settled session.
 - `projection`: the result that a run in progress would get if it were settled now.
+- `final_loss`: whether any move could still undo such a result.
 - `comparison`: where two runs diverge, and which did better.
 """

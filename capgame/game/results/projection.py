@@ -17,6 +17,7 @@ from decimal import Decimal
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.ledger.entries import UpdateState
 from capgame.game.recovery import Recovery, RecoveryVerbs, affordable_recoveries, estimate_recovery, offered_recovery
+from capgame.game.results.final_loss import LastingHarm, find_lasting_harm
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, ErrorBudget, Tally
 from capgame.game.scoring.judge import Charge, Judge
 from capgame.game.service import Service
@@ -46,6 +47,7 @@ class ProductProjection:
     spent: tuple[Decimal, Decimal] | None = None  # uptime and truth spent when the projection was made
     recovery: Recovery | None = None  # None unless it would help
     waives: bool = False  # whether the final check would waive any read; released for scripts
+    is_lost: bool = False  # these losses lose the shift, whatever the player does
 
     def recovered(self) -> ProductProjection:
         """Return the costs after the `recovery`."""
@@ -79,13 +81,16 @@ async def project_run(session: Session) -> RunProjection:
     snapshots = [_snapshot_meters(service, at) for service in session.services]
     recoveries = affordable_recoveries(session)
     gone = [_gone_updates(session, service) for service in session.services]
+    lasting = [find_lasting_harm(session, service) for service in session.services]
     await _finish_pending_moves(session)
     session.nemesis.end_all()  # restart crashed nodes, so that their hints are visible
     hinted = [service.losses_without_hints() for service in session.services]
     await session.settle()
     products = (
-        _project_product(service.judge, *snapshot, at_risk, ids, recoveries)
-        for service, snapshot, at_risk, ids in zip(session.services, snapshots, hinted, gone, strict=True)
+        _project_product(service.judge, *snapshot, at_risk, ids, recoveries, harm)
+        for service, snapshot, at_risk, ids, harm in zip(
+            session.services, snapshots, hinted, gone, lasting, strict=True
+        )
     )
     return RunProjection(at, tuple(products))
 
@@ -121,6 +126,7 @@ def _project_product(
     hinted: Sequence[Anomaly],
     gone: Container[int],
     recoveries: Sequence[RecoveryVerbs],
+    lasting: LastingHarm,
 ) -> ProductProjection:
     tally = judge.meters.tally
     new_charges = judge.charges[charge_count:]
@@ -139,6 +145,7 @@ def _project_product(
         spent=(before.uptime.spent, before.truth.spent),
         recovery=best if helps else None,
         waives=any(charge.refunded for charge in judge.charges),
+        is_lost=not tally.holds and lasting.loses(judge, new_charges, before.truth.left),
     )
 
 

@@ -1,8 +1,8 @@
 """The headline: a tag and a sentence that say what is broken and who is affected, followed by suggested keys.
 
 A red tag means trouble, an amber one a fault that fails no request, and a green one a move that has worked. Blue means
-calm, or a question to the player. A superseded tag is plain grey text. The "you can" suggestions list options,
-never the solution. Text after a line break starts a new row under the tag. In a question, that row previews the
+calm, or a question to the player. A superseded tag is plain grey text.
+Text after a line break starts a new row under the tag. In a question, that row previews the
 selected answer, and the keys go beside the question itself.
 
 Text that the player did not ask for is cut to two lines, after a sentence if possible, and a key shows the rest.
@@ -36,6 +36,8 @@ class HeadlineText(NamedTuple):
 
 def headline_text(view: ShiftView, state: RenderState, width: int) -> HeadlineText:
     headline = state.headline or view.headline
+    if headline.is_preview:
+        return HeadlineText(_wrap_preview(headline, width))
     if headline.makes_room or state.headline_is_prompt:
         return HeadlineText(_wrap_paragraphs(headline, width, keeps_all=headline.makes_room))
     lines = _wrap_paragraphs(headline, width, keeps_all=True)
@@ -45,7 +47,7 @@ def headline_text(view: ShiftView, state: RenderState, width: int) -> HeadlineTe
 def headline_height(view: ShiftView, state: RenderState, width: int) -> int:
     """Return the rows that the headline needs.
 
-    Only the keys of a question or an alert get extra rows; others may be dropped, because the footer repeats them.
+    Only the keys of a question get extra rows; others may be dropped, because the footer repeats them.
     """
     headline, text = state.headline, headline_text(view, state, width)
     if headline is None or not _must_show_keys(headline) or _inline_keys_row(headline, text, width) is not None:
@@ -93,10 +95,8 @@ def _draw_suggestions(canvas: Canvas, headline: Headline, text: HeadlineText, te
     if (row := _inline_keys_row(headline, text, width)) is not None:
         canvas.put_right(width - 1, row, *_suggestion_spans(palette, suggestions))
     elif below < canvas.height:
-        # A single suggestion only continues the game, so it gets no "you can".
-        x = canvas.put(1, below, tr("screens.you-can") if len(suggestions) > 1 else "", palette.muted)
         for y, keys in enumerate(_wrap_suggestions(suggestions, width), below):
-            canvas.put_spans(x, y, *_suggestion_spans(palette, keys))
+            canvas.put_spans(1, y, *_suggestion_spans(palette, keys))
     else:
         while suggestions and text_end + 2 + _suggestions_width(suggestions) > width:
             suggestions = suggestions[:-1]
@@ -108,7 +108,9 @@ def _rebound(suggestions: tuple[KeySuggestion, ...], state: RenderState) -> tupl
 
 
 def _must_show_keys(headline: Headline) -> bool:
-    return headline.mood == "you" or headline.offers_moves or headline.makes_room
+    if headline.is_preview:  # the footer has Enter and Tab
+        return False
+    return headline.mood == "you" or headline.makes_room
 
 
 def _tag_text(headline: Headline, width: int) -> str:
@@ -134,6 +136,19 @@ def _wrap_paragraphs(headline: Headline, width: int, *, keeps_all: bool) -> list
     return lines
 
 
+def _wrap_preview(headline: Headline, width: int) -> list[str]:
+    """Keep the whole sentences that fit in two rows. A warning (`makes_room`) keeps them all."""
+    text = str(headline.sentence)
+    lines = _wrap_beside_tag(text, headline, width)
+    while len(lines) > MAX_TEXT_ROWS and not headline.makes_room:
+        shorter = first_sentences(text, text_width(text) - 1)
+        if text_width(shorter) >= text_width(text):
+            break
+        text = shorter
+        lines = _wrap_beside_tag(text, headline, width)
+    return lines
+
+
 def _shorten(headline: Headline, state: RenderState, width: int) -> HeadlineText:
     """Run the paragraphs together. If that is not enough, keep the sentences that leave room for the hint."""
     text = join_sentences(*str(headline.sentence).split("\n"))
@@ -155,7 +170,7 @@ def _inline_keys_row(headline: Headline, text: HeadlineText, width: int) -> int 
     row = len(text.lines) - 1
     if has_preview:
         row = min(row, len(_wrap_beside_tag(question, headline, width)) - 1)
-    if headline.offers_moves or text.is_cut or not (row or has_preview):
+    if text.is_cut:
         return None
     end = (1 if row else _text_x(headline, width)) + text_width(text.lines[row])
     return row if end + 2 + _suggestions_width(headline.suggestions) <= width else None
@@ -163,7 +178,7 @@ def _inline_keys_row(headline: Headline, text: HeadlineText, width: int) -> int 
 
 def suggestions_fit(suggestions: tuple[KeySuggestion, ...], width: int) -> bool:
     """Return whether the suggestions fit in one row of `width` cells."""
-    return 1 + text_width(tr("screens.you-can")) + _suggestions_width(suggestions) <= width
+    return 1 + _suggestions_width(suggestions) <= width
 
 
 def _wrap_suggestions(suggestions: tuple[KeySuggestion, ...], width: int) -> list[tuple[KeySuggestion, ...]]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Span, spans_width
-from capgame.render.indicators import star_spans
 from capgame.render.screen import WIDE_COLUMNS
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width
@@ -35,7 +34,7 @@ def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -
     elif not state.scored:
         right.append(Span("  " + tr("servers.stalled-tag"), palette.muted))
     elif not view.is_simple:
-        right += [Span(f"  {view.score} ", palette.text, bold=True), *star_spans(canvas, view.stars)]
+        right.append(Span(f"  {view.score}", palette.text, bold=True))
     canvas.put_right(canvas.width - 2, 0, *right, bg=palette.panel)
     setting = " ".join((view.strategy, *(f"{knob.name}={knob.value}" for knob in view.changed_knobs)))
     title = clip(view.title, TITLE_WIDTH_MAX)
@@ -47,13 +46,12 @@ def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -
 
 
 def draw_model(canvas: Canvas, x: int, y: int, view: ShiftView) -> None:
-    """Draw the harm done and the consistency model that counts it, from `x` or as far to the left as they need."""
+    """Draw the consistency model that counts the harm, from `x` or as far to the left as it needs."""
     palette, key = canvas.palette, canvas.key_labels.get(MODEL_KEY, MODEL_KEY)
     brief = model_in_brief(view.model)
     label = tr("playground.model-named", brief=brief, model=view.model) if canvas.width >= WIDE_COLUMNS else brief
     spans = [
         Span(f" {key} ", palette.background, True, palette.you, ("key", key)),
         Span(f" {label} ▾  ", palette.you, meta=("key", key)),
-        Span(view.truth.usage.harm, palette.text, bold=True),
     ]
     canvas.put_spans(max(1, min(x, canvas.width - 1 - spans_width(spans))), y, *spans)

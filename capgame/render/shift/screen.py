@@ -18,6 +18,7 @@ from capgame.render.map.layout import min_map_height
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import MAX_TEXT_ROWS, draw_headline, headline_height
+from capgame.render.shift.meters import outlook_height
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.step_strip import draw_step_strip
@@ -55,20 +56,16 @@ def has_side_panel(width: int, view: ShiftView) -> bool:
 
 def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -> ShiftLayout:
     tall = height >= TALL_ROWS
-    wide = width >= WIDE_COLUMNS
-    top_rows, timeline_rows = top_bar_height(view), _timeline_height(view, state, tall=tall)
-    min_headline_rows = MAX_TEXT_ROWS
-    if not view.is_playground:
-        min_headline_rows += 1  # for an alert's keys, so that the map stays where it is
+    timeline_rows = _timeline_height(view, state, tall=tall)
     has_side = has_side_panel(width, view)
-    full_move_rows = move_bar_height(view, width, wide=wide and tall)
+    full_move_rows = move_bar_height(view, width)
     command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1
-    move_rows = 1 if full_move_rows > 1 and not tall and command_rows else full_move_rows
-    headline_rows = max(min_headline_rows, headline_height(view, state, width))
-    map_top = top_rows + min_headline_rows  # a longer prompt covers the map, which must not move while picking on it
+    move_rows = full_move_rows - 1 if full_move_rows > 1 and not tall and command_rows else full_move_rows
     action_rows = int(bool(state.actions))
     map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
     needed = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
+    map_top = usual_map_top = _usual_map_top(view, map_bottom - needed, tall=tall)
+    top_rows, headline_rows = _share_top_rows(map_top, width, view, state)
     if state.plan is not None and not tall:  # its lane takes a row from the map, or else from the controls
         timeline_rows += 1
         if map_bottom - map_top > needed or move_rows + command_rows < 2:
@@ -77,15 +74,15 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
             move_rows -= 1
         else:
             command_rows = 0
-    makes_room = state.headline is not None and state.headline.makes_room
+    makes_room = state.headline is not None and state.headline.makes_room and not state.headline.is_preview
     # The map matters more.
-    spare_rows = max(0, timeline_rows - 1) if not tall and (state.selected or makes_room) else 0
+    spare_rows = max(0, timeline_rows - 1) if not tall and makes_room else 0
     if makes_room:
         map_top = max(map_top, min(top_rows + headline_rows, map_bottom + spare_rows - needed))
     if view.has_forecast:  # the player is planning from it, so it gives up only what the map can't do without
         spare_rows = min(spare_rows, max(0, needed - (map_bottom - map_top)))
     if spare_rows:
-        borrowed = min(spare_rows, map_top - top_rows - min_headline_rows)
+        borrowed = min(spare_rows, map_top - usual_map_top)
         timeline_rows, map_bottom = timeline_rows - borrowed, map_bottom + borrowed
     rows = max(0, map_bottom - map_top)
     y = map_top + rows
@@ -108,6 +105,23 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     )
 
 
+def _usual_map_top(view: ShiftView, lowest: int, *, tall: bool) -> int:
+    """Return the map's first row, which no outlook or preview changes. Below `lowest` the map would be too small."""
+    least = top_bar_height(view) + MAX_TEXT_ROWS
+    if view.is_experiment:
+        return least
+    spare_rows = 3 if tall else 1  # for a move's outlook, its note and the ledger
+    return max(least, min(least + spare_rows, lowest))
+
+
+def _share_top_rows(map_top: int, width: int, view: ShiftView, state: RenderState) -> tuple[int, int]:
+    """Return the rows of the top bar and of the headline. If they need more than there are, they cover the map."""
+    top_rows = top_bar_height(view) + outlook_height(state)
+    headline_rows = headline_height(view, state, width)
+    top_rows = max(top_rows, map_top - max(MAX_TEXT_ROWS, headline_rows))  # so the headline keeps its place
+    return top_rows, max(headline_rows, map_top - top_rows)
+
+
 def _strip_height(view: ShiftView, spare_rows: int, *, tall: bool) -> int:
     if view.requests is None or view.requests.strip is None:
         return 0
@@ -127,8 +141,11 @@ def _timeline_height(view: ShiftView, state: RenderState, *, tall: bool) -> int:
 
 
 def with_risk_note(view: ShiftView, state: RenderState) -> RenderState:
-    """Let an idle command row say what is at risk, and as of when if a newer projection is pending."""
-    if not view.at_risk or state.command.note or state.command.open:
+    """Let an idle command row say what is at risk, and as of when if a newer projection is pending.
+
+    An outlook replaces this note.
+    """
+    if not view.at_risk or state.outlook is not None or state.command.note or state.command.open:
         return state
     note = view.at_risk
     if state.projection_pending and state.projected_at is not None:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from capgame.i18n import punctuate, tr
 from capgame.render.canvas import Canvas, Span, spans_width
-from capgame.render.shift.top_bar import draw_top_bar
+from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width
 from capgame.views.shift.view import ShiftView
@@ -29,7 +29,7 @@ class NightStatus(NamedTuple):
 def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, night: NightStatus) -> None:
     """Draw the week's budgets without a shift's score, then the products and debts."""
     palette = canvas.palette
-    y = canvas.height - 1
+    y = top_bar_height(view) - 1
     budgets = state.canvas(canvas.width, y)
     wide = canvas.width >= MAX_PAGE_WIDTH
     fits = wide or text_width(state.pause_reason) <= _NARROW_PAUSE_REASON_WIDTH  # also in the headline

@@ -14,7 +14,6 @@ class Extra(Enum):
 
     PREVIEW = "terminal.no-preview"
     FORECAST = "terminal.no-forecast"
-    ADVICE = "terminal.no-advice"
     ANALYSIS = "terminal.no-analysis"
     PAGE = "terminal.no-page"
 

@@ -25,18 +25,21 @@ def describe_loss(view: ShiftView) -> str:
     """Name the budget or contract that is lost or at risk if the shift ends now; empty if it would be won."""
     if view.stars:
         return ""
-    shown = {tr("screens.uptime"): view.uptime, tr("screens.truth"): view.truth}
-    budgets = [(name, budget.left_ppm) for name, budget in shown.items() if view.savable or budget.spent]
-    for product in (product for product in view.products if not product.shown):
-        remaining = product.uptime_left_ppm, product.truth_left_ppm
-        meters = zip(("game.uptime-of", "game.truth-of"), remaining, product.spent, strict=True)
-        budgets += [
-            (tr(message_id, name=product.name), left) for message_id, left, spent in meters if view.savable or spent
-        ]
-    exceeded = next((name for name, left in budgets if left < 0), "")
+    budgets = [
+        (tr("screens.uptime"), view.uptime.left_ppm, view.uptime.spent),
+        (tr("screens.truth"), view.truth.left_ppm, view.truth.spent),
+    ]
+    for product in view.products:
+        if not product.shown:
+            budgets.append((tr("game.uptime-of", name=product.name), product.uptime_left_ppm, product.spent[0]))
+            budgets.append((tr("game.truth-of", name=product.name), product.truth_left_ppm, product.spent[1]))
+    exceeded = [name for name, left_ppm, _ in budgets if left_ppm < 0]
     if view.savable:
-        return tr("game.budget-at-risk", name=exceeded) if exceeded else tr("game.contract-at-risk")
-    return tr("game.budget-gone", name=exceeded) if exceeded else tr("game.contract-broken")
+        return tr("game.budget-at-risk", name=exceeded[0]) if exceeded else tr("game.contract-at-risk")
+    gone = [name for name, _, is_spent in budgets if is_spent]
+    if not gone and not view.broken:  # the loss is final, but has yet to be charged
+        gone = exceeded
+    return tr("game.budget-gone", name=gone[0]) if gone else tr("game.contract-broken")
 
 
 def cannot_be_won(view: ShiftView) -> bool:
@@ -76,6 +79,11 @@ class LiveView:
         self.just_projected = self._is_exact and not was_exact
         self._waited_us = 0 if self._is_exact or live.running else self._waited_us + real_us
         return not (was_exact and self._is_exact)
+
+    @property
+    def looks_ahead(self) -> bool:
+        """Whether other runs of this night are played in the background."""
+        return not self._projector.is_stopped
 
     def next_projection_time(self, session: Session) -> int | None:
         """Return the time of the next available projection. A frame ends there so that it matches the screen."""

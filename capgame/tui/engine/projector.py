@@ -118,6 +118,10 @@ class Projector:
         if projection is not None:
             self._projections = [*self._projections[1 - MAX_PROJECTIONS :], (moves, projection)]
 
+    @property
+    def is_stopped(self) -> bool:
+        return self._stopped
+
     def stop(self) -> None:
         """Stop requesting projections."""
         self._stopped = True

@@ -23,7 +23,9 @@ from capgame.tui.engine.extras import Extra, contain_errors
 
 if TYPE_CHECKING:
     from capgame.game.crashes import RunCrash
+    from capgame.game.outlook.run import Outlook, OutlookQuery
     from capgame.rewind.keeper import KeeperRequest
+    from capgame.rewind.outlooks import Progress
 
 
 T = TypeVar("T")
@@ -56,11 +58,21 @@ class KeeperProcess:
 
     async def ask(self, config: RunConfig, request: KeeperRequest) -> Any:
         """Return the keeper's answer, or None if the run crashed. Raises KeeperUnavailable."""
-        from capgame.game.crashes import RunCrash
         from capgame.rewind.keeper import handle_request
 
+        return await self._run(partial(handle_request, config, request))
+
+    async def continue_outlook(self, run_id: int, query: OutlookQuery) -> Outlook | Progress | None:
+        """Give an outlook's run one turn. Return None if it crashed. Raises KeeperUnavailable."""
+        from capgame.rewind.outlooks import continue_outlook
+
+        return cast("Outlook | Progress | None", await self._run(partial(continue_outlook, run_id, query)))
+
+    async def _run(self, task: Callable[[], Any]) -> Any:
+        from capgame.game.crashes import RunCrash
+
         try:
-            answer = await asyncio.wrap_future(self._process.submit(partial(handle_request, config, request)))
+            answer = await asyncio.wrap_future(self._process.submit(task))
         except (WorkerLost, OSError, RuntimeError) as error:  # a closed pool raises RuntimeError
             raise KeeperUnavailable from error
         if isinstance(answer, RunCrash):

@@ -12,7 +12,6 @@ from textual.screen import Screen
 from capgame.game.config import RunConfig
 from capgame.i18n import join_sentences, tr, tr_lazy
 from capgame.render.actions import HINT, INSPECT
-from capgame.render.shift.headline import suggestions_fit
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.logs import LOG_KEY, LogScreen
@@ -23,7 +22,6 @@ from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.picture import START_SUGGESTION
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.values.units import SECOND_US
-from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import Headline, KeySuggestion
 
@@ -52,7 +50,7 @@ class RealShiftScreen(ShiftScreen):
         self._banner_until_us = 0
         self._state.speed_name = run.session.server
         hint = (HINT,) if run.config.level.hints else ()
-        self._state.idle_keys = (LOG_KEY, (":", tr_lazy("keys.command")), *INSPECT_KEYS, *hint, *TRAILING_KEYS)
+        self._state.idle_keys = (LOG_KEY, *INSPECT_KEYS, *hint, *TRAILING_KEYS)
         sentence = tr("servers.ready", count=len(run.session.logs), server=run.session.server)
         self._ready_banner = Headline(tr("servers.ready-tag"), "you", sentence, (START_SUGGESTION,))
         self._state.banner = None if running else self._ready_banner
@@ -91,10 +89,7 @@ class RealShiftScreen(ShiftScreen):
         self._paged_until_us = session.now
         if pages:
             message = join_sentences(*(sentence for page in pages for sentence in read_page(session, page)))
-            moves = [KeySuggestion(verb.key, verb.verb) for verb in moves_for_alert(self.view)]
-            while moves and not suggestions_fit((*moves, CLOSE_SUGGESTION), self.size.width):
-                moves.pop()
-            self._show_banner(Headline(tr("game.page"), "trouble", message, (*moves, CLOSE_SUGGESTION)))
+            self._show_banner(Headline(tr("game.page"), "trouble", message, (CLOSE_SUGGESTION,)))
         elif session.lag.worst_us > session.lag.limit_us and self._state.scored:
             self._state.scored = False
             message = tr("servers.stalled", worst=session.lag.worst_us // 1000)

@@ -10,16 +10,13 @@ from dataclasses import dataclass
 
 from capgame.game.session import Session
 from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy, tr_prose
-from capgame.levels.paging import may_hide_fault
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves import VERBS, Move
+from capgame.moves import Move
 from capgame.moves.verbs import HOME, MoveArgument
 from capgame.render.actions import HINT, RUN_PLAN
 from capgame.render.screen import MIN_WIDTH
-from capgame.render.shift.headline import suggestions_fit
 from capgame.render.shift.screen import has_side_panel
 from capgame.render.text import first_sentences, text_width
-from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import cannot_be_won, describe_loss
 from capgame.tui.shift.input_state import InputMode, InputState
@@ -28,7 +25,6 @@ from capgame.tui.shift.markers import MARKER_SUGGESTIONS
 from capgame.tui.shift.move_draft import NUMERIC_ARGUMENTS, MoveDraft
 from capgame.values.units import format_clock, format_instant, format_seconds
 from capgame.views.preview.view import MovePreview
-from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.plan import PlanView, describe_timed_move
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
@@ -60,7 +56,7 @@ ARGUMENTS_WITH_PREVIEW = (
 
 def choose_headline(
     view: ShiftView, run: LiveRun, input_state: InputState, *, coach: bool, settling: bool, brief: bool = False,
-    width: int = MIN_WIDTH, offers_moves: bool = False, new_details: Container[str] = (),
+    width: int = MIN_WIDTH, offers_help: bool = False, new_details: Container[str] = (),
 ) -> Headline | None:  # fmt: skip
     """Return the headline to show, or None to keep the shift's own. `brief` leaves more rows for the map."""
     if run.error is not None:
@@ -76,8 +72,8 @@ def choose_headline(
         return _leave_headline(view)
     if input_state.mode is InputMode.TYPING and input_state.refused:
         return Headline(tr("game.refused"), "you", input_state.note)
-    if input_state.typed_move is not None:
-        return _typed_move_headline(input_state.typed_move, input_state)
+    if move := input_state.typed_move:
+        return _preview_headline(move.text.upper(), move, input_state, input_state.describe_knob_range(move))
     if input_state.typed_draft is not None:
         return Headline(
             input_state.typed_draft.move.text.upper(),
@@ -87,23 +83,21 @@ def choose_headline(
     if input_state.draft is not None:
         return _picking_headline(input_state.draft, input_state, view, brief=brief)
     waits = run.paused and view.now == 0
-    is_opening = waits or (offers_moves and _is_quiet_opening(view, run))
+    is_opening = waits or (offers_help and _is_quiet_opening(view, run))
     if is_opening and (opening := _opening_headline(view, width, new_details, coach=coach, waits=waits)):
         return opening
     if not run.paused:
-        has_started_itself = offers_moves and view.now == 0 and view.headline.mood == "calm"
+        has_started_itself = offers_help and view.now == 0 and view.headline.mood == "calm"
         return view.headline._replace(tag=tr("headline.tag-well")) if has_started_itself else None
     stopped = _paused_headline(view, run, brief=brief)
-    return _with_advice(stopped, view, run, width) if offers_moves else stopped
+    return _with_final_loss(stopped, view) if offers_help and cannot_be_won(view) else stopped
 
 
-def _with_advice(stopped: Headline, view: ShiftView, run: LiveRun, width: int) -> Headline:
-    """Offer the moves that answer an alert, unless none can win the shift any more."""
-    if cannot_be_won(view):
-        lost = loss_headline(view)
-        sentence = stopped.sentence if stopped.hopeless else join_sentences(lost.sentence, stopped.sentence)
-        return stopped._replace(sentence=sentence, suggestions=lost.suggestions)
-    return add_move_suggestions(stopped, view, run, width) if stopped.mood == "trouble" else stopped
+def _with_final_loss(stopped: Headline, view: ShiftView) -> Headline:
+    """Put first that no move can win the shift any more."""
+    lost = loss_headline(view)
+    sentence = stopped.sentence if stopped.hopeless else join_sentences(lost.sentence, stopped.sentence)
+    return stopped._replace(sentence=sentence, suggestions=lost.suggestions)
 
 
 def plan_headline(plan: PlanView, input_state: InputState, problem: str) -> Headline | None:
@@ -160,26 +154,10 @@ def _opening_headline(
     return None
 
 
-def add_move_suggestions(alert: Headline, view: ShiftView, run: LiveRun, width: int) -> Headline:
-    """Suggest the moves that answer an alert: with descriptions if they fit, else by name, else only the first few."""
-    verbs = []
-    with contain_errors(Extra.ADVICE):
-        verbs = [] if run.session.operator.too_soon(view.now) else moves_for_alert(view)
-    if not verbs or (run.pause_reason is None and not view.is_simple):
-        return alert
-    rest = (*((HINT_SUGGESTION,) if run.session.level.hints else ()), _resume_suggestion(run))
-    described = tuple(KeySuggestion(verb.key, f"{verb.brief} ({verb.of})" if verb.of else verb.brief) for verb in verbs)
-    named = tuple(KeySuggestion(verb.key, verb.verb) for verb in verbs)
-    layouts = [(*described, *rest), (*described, rest[-1])] if view.is_simple else []
-    layouts += [(*named, *rest), *((*named[:count], rest[-1]) for count in range(len(named), 0, -1))]
-    suggestions = next((layout for layout in layouts if suggestions_fit(layout, width)), layouts[-1])
-    return alert._replace(suggestions=suggestions, offers_moves=True)
-
-
-def _resume_suggestion(run: LiveRun) -> KeySuggestion:
-    """Mention a pending move, which would otherwise look ignored on the paused map."""
+def _resume_suggestions(run: LiveRun) -> tuple[KeySuggestion, ...]:
+    """Mention a pending move, which would otherwise look ignored on the paused map. The footer has the plain key."""
     has_pending = any(record.pending for record in run.session.operator.records)
-    return KeySuggestion("space", tr("game.resume-move") if has_pending else tr("keys.resume"))
+    return (KeySuggestion("space", tr("game.resume-move")),) if has_pending else ()
 
 
 def recalled_page_headline(session: Session, number: int) -> Headline:
@@ -201,17 +179,13 @@ def _coach_headline(view: ShiftView, *, waits: bool) -> Headline:
     copies = sum(node.role not in ("witness", "resource") for node in view.nodes)
     sentence = tr("game.coach", copies=copies) if view.verbs else tr("display.task-watch")
     suggestions = [KeySuggestion("space", tr("game.coach-start"))] if waits else []
-    suggestions += [KeySuggestion(verb.key, tr("game.coach-move")) for verb in view.verbs[:1]]
     return Headline(tr("game.on-call"), "you", sentence, tuple(suggestions))
 
 
 def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     """Explain the pause, adding the shift's own headline unless `brief`, and say how to continue."""
     headline, reason = view.headline, run.pause_reason
-    may_hide = may_hide_fault(run.session.level, view.now) and not run.session.operator.too_soon(view.now)
-    probes = [verb for verb in view.verbs if may_hide and VERBS[verb.verb].in_fog and verb.affordable]
-    # Next to a long sentence, the last suggestions are dropped first.
-    suggestions = (_resume_suggestion(run), *(KeySuggestion(verb.key, verb.verb) for verb in probes))
+    suggestions = _resume_suggestions(run)
     if reason is not None and reason.kind == "page":
         addition = "" if brief or headline.mood != "trouble" else f"\n{headline.tag} · {headline.sentence}"
         if view.aftermath and not addition:
@@ -253,11 +227,10 @@ def _picking_headline(draft: MoveDraft, input_state: InputState, view: ShiftView
             return Headline(tag, "you", str(problem))
         return Headline(tag, "you", input_state.note or _argument_prompt(draft, input_state))
     if draft.ready_move is not None:
-        preview = input_state.current_preview or MovePreview("", True)
         more = tr("game.more-nodes") if draft.may_end and draft.candidates else ""
-        sentence = (input_state.note or preview.in_business_terms or more) + _preview_text(input_state)
+        headline = _preview_headline(tag, draft.ready_move, input_state, input_state.note or more)
         alternatives = candidates if len(candidates) <= _MAX_ALTERNATIVES else ()
-        return Headline(tag, "you", sentence, (*alternatives, CONFIRM_SUGGESTION), makes_room=preview.harmful)
+        return headline._replace(suggestions=(*alternatives, CONFIRM_SUGGESTION))
     question = input_state.note or _argument_prompt(draft, input_state)
     if not draft.args and view.products and not draft.verb.protocol and draft.argument is not MoveArgument.KNOB:
         question = join_sentences(question, tr("game.all-products"))
@@ -269,14 +242,11 @@ def _argument_prompt(draft: MoveDraft, input_state: InputState) -> str:
     return join_sentences(str(draft.verb.question(len(draft.args))), input_state.describe_knob_range(draft.move))
 
 
-def _typed_move_headline(move: Move, input_state: InputState) -> Headline:
-    """Describe a complete move on the command line and preview its effect."""
-    return Headline(
-        move.text.upper(),
-        "you",
-        (input_state.describe_knob_range(move) or as_sentence(move.row.help)) + _preview_text(input_state),
-        makes_room=input_state.current_preview is not None and input_state.current_preview.harmful,
-    )
+def _preview_headline(tag: str, move: Move, input_state: InputState, remark: str = "") -> Headline:
+    """Say what a complete move does. The meters show where it leads."""
+    preview = input_state.current_preview or MovePreview("", True)
+    sentence = join_sentences(remark or preview.in_business_terms, preview.sentence) or as_sentence(move.row.help)
+    return Headline(tag, "you", sentence, makes_room=preview.harmful, is_preview=True)
 
 
 def _preview_text(input_state: InputState) -> str:
@@ -339,17 +309,17 @@ def loss_headline(view: ShiftView) -> Headline:
     """Return the headline for a pause caused by a loss."""
     suggestions: tuple[KeySuggestion, ...]
     if view.savable:
-        outlook = view.missing or tr("game.would-lose")
+        prospect = view.missing or tr("game.would-lose")
         suggestions = (KeySuggestion("space", tr("keys.resume")), BACK_SUGGESTION, HINT_SUGGESTION)
     else:
-        outlook = tr("game.cannot-win")
+        prospect = tr("game.cannot-win")
         debrief, watch = KeySuggestion("↵", tr("whatif.to-debrief")), KeySuggestion("space", tr("game.watch-on"))
         suggestions = (debrief, BACK_SUGGESTION, watch)
-    return Headline(describe_loss(view).upper(), "trouble", outlook, suggestions)
+    return Headline(describe_loss(view).upper(), "trouble", prospect, suggestions)
 
 
 def loss_alert(view: ShiftView) -> Headline:
-    """Return the loss's headline with its cause. A final loss begins with the broken promise and the outlook."""
+    """Return the loss's headline with its cause. A final loss begins with the broken promise and the verdict."""
     headline = loss_headline(view)
     cause = view.broken or (view.headline.sentence if view.headline.urgent else "")
     if view.savable:

@@ -118,17 +118,14 @@ class InputState:
         move = self.typed_move if draft is None else draft.previewed_move
         return None if move is None else self._preview_or_none(move.verb, move.args)
 
-    def considered_moves(self) -> list[Move]:
-        """Return the legal moves whose previews are on screen, starting with the one that Enter would make."""
-        draft = self.draft
+    @property
+    def selected_move(self) -> Move | None:
+        """The complete, legal move that is being previewed for now; None if there is none, or it is for later."""
         if self.time.at is not None or self.timed_move:
-            return []
-        if draft is None:
-            return [] if self.typed_move is None else [self.typed_move]
-        moves = [draft.previewed_move]
-        if draft.argument in (MoveArgument.NODE, MoveArgument.WAY):
-            moves += [draft.move_with(name) for name in draft.candidates]
-        return [move for move in moves if self.parse(move.text)]
+            return None
+        if self.draft is None:
+            return self.typed_move
+        return self.parse(self.draft.previewed_move.text)
 
     def describe_knob_range(self, move: Move) -> str:
         """Describe the range of the knob that a `tune` move sets; empty if its values are listed instead."""

@@ -15,13 +15,14 @@ from capgame.render.canvas import ClickTarget
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView
-from capgame.tui.engine.trials import TrialRunner
+from capgame.tui.engine.outlooks import OutlookRunner
 from capgame.tui.shift.command_line import MoveCommandLine
 from capgame.tui.shift.draft_time import DraftTime, as_script_line, earliest_time
 from capgame.tui.shift.input_state import InputMode, InputState, NodeFlags, node_flags
+from capgame.tui.shift.outlooks import ShiftOutlooks
 from capgame.tui.shift.planner import Planner
 from capgame.values.units import SECOND_US, format_seconds
-from capgame.views.preview.dispatch import preview_move, wants_trial
+from capgame.views.preview.dispatch import preview_move
 from capgame.views.preview.known import KnownState
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.plan import describe_timed_move
@@ -46,7 +47,7 @@ class MoveInput:
         self,
         attempt: ShiftAttempt,
         live_view: LiveView,
-        trials: TrialRunner,
+        runner: OutlookRunner,
         *,
         holds_clock: Callable[[], bool],
         focused_node: Callable[[], str],
@@ -54,7 +55,7 @@ class MoveInput:
         planner: Planner | None = None,
     ) -> None:
         self.planner = planner
-        self._attempt, self._live_view, self._trials = attempt, live_view, trials
+        self._attempt, self._live_view = attempt, live_view
         self._holds_clock, self._focused_node, self._on_change = holds_clock, focused_node, on_change
         self._note_us = 0  # how long the note has been shown
         self._note_clock: bool | None = None  # for a note that follows the clock: whether that was paused
@@ -62,6 +63,7 @@ class MoveInput:
         self._unconfirmed: Move | None = None  # awaiting confirmation when the command line was opened
         legal_moves = attempt.live.session.legal_moves
         self.state = InputState(attempt.live.session.operator.config, legal_moves, self._preview)
+        self.outlooks = ShiftOutlooks(attempt, live_view, self.state, runner)
         self.line = MoveCommandLine(
             legal_moves,
             parse=self.state.parse,
@@ -75,19 +77,9 @@ class MoveInput:
         session, move = self._attempt.live.session, Move(verb, args)
         is_ready = draft is not None and draft.ready_move == move
         with contain_errors(Extra.PREVIEW):
-            known = KnownState(session, self._live_view.view.nodes)
-            return preview_move(known, move, self._trials.result(session, move), confirming=is_ready)
+            known = KnownState(session, self._live_view.view.nodes, self._live_view.view.copies)
+            return preview_move(known, move, self.outlooks.result(move), confirming=is_ready)
         return MovePreview("", True, as_sentence(tr(Extra.PREVIEW.value)), harmful=move.row.irreversible, unsure=True)
-
-    def _poll_trials(self) -> None:
-        """Request trials of the moves being considered, and show those that have arrived."""
-        live = self._attempt.live
-        if live.running or not live.is_open or not (considered := self.state.considered_moves()):
-            return
-        known = KnownState(live.session, self._live_view.view.nodes)
-        if self._trials.poll(live.session, (move for move in considered if wants_trial(known, move))):
-            self.state.refresh_previews()
-            self._on_change()
 
     def has_verb(self, name: str) -> bool:
         """Return whether the level allows this verb."""
@@ -353,10 +345,12 @@ class MoveInput:
         self._note_us, self._note_clock = 0, self._attempt.live.paused if follows_clock else None
 
     def tick(self, real_us: int) -> None:
-        """Account for `real_us` of real time: poll trials, report finished moves and expire old notes."""
+        """Account for `real_us` of real time: poll the outlooks, report finished moves and expire old notes."""
         self._prompt_us += real_us
         with contain_errors(Extra.PREVIEW):
-            self._poll_trials()
+            if self.outlooks.poll():
+                self.state.refresh_previews()
+                self._on_change()
         session = self._attempt.live.session
         moves_now_allowed = self.state.note is TOO_SOON and not session.operator.too_soon(session.now)
         if moves_now_allowed or self._note_clock not in (None, self._attempt.live.paused):
@@ -385,7 +379,9 @@ def _unaffordable_reason(name: str, view: ShiftView, flags: NodeFlags) -> str:
     if verb_view is None or verb_view.affordable or name in _undoable_verbs(view, flags):
         return ""
     attention = view.attention
-    wait = "" if attention.refill_in_us is None else tr("game.one-more-in", wait=format_seconds(attention.refill_in_us))
+    wait = ""
+    if attention.refill_in_us is not None and view.now + attention.refill_in_us < view.duration:
+        wait = tr("game.one-more-in", wait=format_seconds(attention.refill_in_us))
     return tr("game.too-dear", name=name, cost=verb_view.cost, have=attention.have, wait=wait)
 
 

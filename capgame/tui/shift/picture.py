@@ -18,7 +18,7 @@ from capgame.render.map.cluster_map import CachedMap
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import draw_headline, headline_text, suggestions_fit
-from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar
+from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
 from capgame.render.shift.screen import ShiftLayout, has_side_panel, shift_layout, with_risk_note
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.step_strip import draw_step_strip
@@ -30,26 +30,22 @@ from capgame.tui.compat.common import begin_direct_update
 from capgame.tui.engine.autopause import PauseReason
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import LiveView, cannot_be_won, describe_loss
-from capgame.tui.preferences.keys import HELP_KEY, KeyHints
+from capgame.tui.preferences.keys import KeyHints
 from capgame.tui.shift.footer_keys import (
-    DEBRIEF_KEY,
-    DECIDED_KEYS,
     IDLE_KEYS,
     LATER_KEY,
     LEAVING_KEYS,
     LOST_KEYS,
-    NARROW_KEYS,
-    RECALL_KEY,
     TIME_KEYS,
+    TRAILING_KEYS,
     TYPING_KEYS,
     WATCHING_KEYS,
+    pace_keys,
     picking_keys,
-    simple_keys,
     with_plan_keys,
 )
 from capgame.tui.shift.headlines import (
     OPENING_US,
-    add_move_suggestions,
     choose_headline,
     has_prompt,
     loss_alert,
@@ -63,7 +59,6 @@ from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.values.units import format_duration
-from capgame.views.shift.decisions import is_only_watching, may_skip, timing_matters
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
 PART_NAMES = ("top", "map", "side", "headline", "strip", "timeline", "action_bar", "moves", "command", "keys", "small")
@@ -119,7 +114,8 @@ class ShiftPicture:
             return
         view = live_view.view
         render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
-        render_state = _with_plan(render_state, view, move_input, state)
+        has_spare_row = live.paused and (height >= TALL_ROWS or move_bar_height(view, width) < 2)
+        render_state = _with_plan(render_state, view, move_input, state, has_spare_row=has_spare_row)
         render_state = state.animator.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
         if state.stepping or view.is_experiment:
             render_state = replace(render_state, dots=None)
@@ -190,6 +186,7 @@ class ShiftPicture:
             pause_reason=_pause_label(live.pause_reason, view),
             projection_pending=live_view.is_stale,
             projected_at=live_view.projected_at,
+            outlook=None if state.settling else move_input.outlooks.view(),
             rival=live_view.race.rival_at(view.now),
             headline=_with_ignored_pause(
                 _headline_override(view, live, input_state, state, self.size), live, input_state, self.size[0]
@@ -213,31 +210,16 @@ class ShiftPicture:
     def _footer(self, view: ShiftView, live: LiveRun, input_state: InputState, state: ShiftScreenState) -> KeyHints:
         if input_state.mode is InputMode.IDLE and state.idle_keys:
             return state.idle_keys
-        keys = self._keys(view, input_state, state, running=live.running)
+        keys = self._keys(input_state, state, running=live.running)
         session = live.session
-        was_paged = state.offers_help and bool(session.pages_between(-1, session.now))
-        if input_state.mode is InputMode.PICKING and was_paged:
-            return (*keys[:-1], RECALL_KEY, keys[-1])
         if input_state.mode is not InputMode.IDLE or not state.offers_help:
             return keys
         if cannot_be_won(view):
-            keys = (DEBRIEF_KEY, *keys)
-        elif session.now and is_only_watching(session):
-            keys = (keys[0], *DECIDED_KEYS)
-        elif view.display is not None:
-            skips, timing = (was_paged or bool(view.forecast)) and may_skip(session, view), timing_matters(session)
-            keys = (keys[0], *simple_keys(view, skips=skips, timing=timing, was_paged=was_paged, narrow=self.is_narrow))
-        keys = tuple(key for key in keys if key != HINT and (view.verbs or key[0] != ":"))
-        if not live.session.level.hints:
-            return keys
-        if self.is_narrow:  # the move bar and the command row already say how to move
-            keys = tuple(key for key in keys if key[0] != ":")
-        index = keys.index(HELP_KEY)
-        return (*keys[:index], HINT, *keys[index:])
+            return LOST_KEYS
+        hint = (HINT,) if session.level.hints else ()
+        return keys[0], *pace_keys(session, view), *hint, *TRAILING_KEYS
 
-    def _keys(
-        self, view: ShiftView, input_state: InputState, state: ShiftScreenState, *, running: bool
-    ) -> tuple[tuple[str, str], ...]:
+    def _keys(self, input_state: InputState, state: ShiftScreenState, *, running: bool) -> tuple[tuple[str, str], ...]:
         match input_state.mode:
             case InputMode.PICKING:
                 return picking_keys(input_state.draft)
@@ -245,24 +227,19 @@ class ShiftPicture:
                 return TYPING_KEYS
             case InputMode.LEAVING:
                 return LEAVING_KEYS
-        if state.watching:
-            keys: KeyHints = WATCHING_KEYS
-        elif cannot_be_won(view):
-            keys = LOST_KEYS
-        else:
-            keys = NARROW_KEYS if self.is_narrow else IDLE_KEYS
+        keys = WATCHING_KEYS if state.watching else IDLE_KEYS
         return keys if running else (("space", tr_lazy("keys.resume")), *keys[1:])
 
 
 def _with_plan(
-    render_state: RenderState, view: ShiftView, move_input: MoveInput, state: ShiftScreenState
+    render_state: RenderState, view: ShiftView, move_input: MoveInput, state: ShiftScreenState, *, has_spare_row: bool
 ) -> RenderState:
     """Add the plan's lane, its keys, and the headline of the move that is being planned."""
     planner, input_state = move_input.planner, move_input.state
     if planner is None:
         return render_state
     plan, keys = planner.view(view, input_state.timed_move, input_state.time.replaces), render_state.keys
-    if view.is_simple and render_state.command == CommandLineState() and planner.needs_explaining:
+    if view.is_simple and has_spare_row and render_state.command == CommandLineState() and planner.needs_explaining:
         render_state = replace(render_state, command=CommandLineState(note=tr("planner.how")))
     if move_input.picks_time:
         keys = TIME_KEYS if input_state.time.has_focus else (keys[0], LATER_KEY, *keys[1:])
@@ -302,15 +279,14 @@ def _headline_override(
         if view.is_experiment and live.error is None:
             return None
         if live.paused and live.pause_reason is not None and live.pause_reason.kind == "loss" and describe_loss(view):
-            banner = loss_alert(view)
-            return add_move_suggestions(banner, view, live, width) if view.is_simple and view.savable else banner
+            return loss_alert(view)
         if state.fast_forwarding and live.running and not live.skipping:
             return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-explanation"))
         if state.lesson and view.headline.mood == "calm" and live.pause_reason is None and view.now < OPENING_US:
             return Headline(tr("evidence.last-night"), "you", state.lesson, () if live.running else (START_SUGGESTION,))
     return choose_headline(
         view, live, input_state, coach=state.coach, settling=state.settling, brief=brief, width=width,
-        offers_moves=state.offers_help, new_details=state.new_details,
+        offers_help=state.offers_help, new_details=state.new_details,
     )  # fmt: skip
 
 
@@ -322,7 +298,7 @@ def _with_ignored_pause(banner: Headline | None, live: LiveRun, input_state: Inp
     suggestions = (KeySuggestion("space", tr("game.already-paused")), *others)
     while len(suggestions) > 1 and not suggestions_fit(suggestions, width):
         suggestions = suggestions[:-1]
-    return banner._replace(suggestions=suggestions, offers_moves=True)
+    return banner._replace(suggestions=suggestions, makes_room=True)
 
 
 def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> CommandLineState:

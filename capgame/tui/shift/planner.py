@@ -1,7 +1,7 @@
 """Edits the plan of an attempt: adds, selects, nudges and removes moves.
 
 A move is checked against the level's rules, and against the faults that the player knows of. The rest is left to the
-console, because a trial could give the night away.
+console, because trying it could give the night away.
 """
 
 from __future__ import annotations
@@ -10,10 +10,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from capgame.i18n import tr
-from capgame.levels.forecast import forecast_at, pages_rung
+from capgame.levels.forecast import forecast_at
 from capgame.levels.paging import console_opens_at
 from capgame.levels.sections.display import ScreenDetail
-from capgame.levels.told import known_faults
+from capgame.levels.told import player_knowledge
 from capgame.moves.plan import MovePlan, TimedMove, flags_after
 from capgame.moves.verbs import Move, Verb
 from capgame.tui.engine.attempt import ShiftAttempt
@@ -143,8 +143,7 @@ class Planner:
 
     def _obstacles(self, plan: MovePlan, shift: ShiftView) -> Iterator[tuple[int, Obstacle]]:
         session, seen_us = self._attempt.live.session, self._attempt.seen_us
-        rung = pages_rung(session.level, max(session.now, seen_us))
-        faults = known_faults(session.level, rung, seen_us).at(session.now)
+        faults = player_knowledge(session.level, session.now, seen_us).faults.at(session.now)
         made = [(record.at, record.move) for record in session.operator.records if record.accepted]
         leader = next((node.name for node in shift.nodes if node.leads), "")
         for index, (at, move) in plan.waiting.items():

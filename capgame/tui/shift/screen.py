@@ -37,9 +37,9 @@ from capgame.tui.engine.attempt import ResumePoint, ShiftAttempt
 from capgame.tui.engine.frame_clock import use_idle_time
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import LiveView
+from capgame.tui.engine.outlooks import OutlookRunner
 from capgame.tui.engine.projector import Projector
 from capgame.tui.engine.rewind_history import current_moment
-from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import GoHome, OpenBriefing, ShiftOver, StartShift
 from capgame.tui.preferences.keys import bind, key_for_label
@@ -228,7 +228,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.move_input = MoveInput(
             self.attempt,
             self._live_view,
-            TrialRunner(self.game.keeper),
+            OutlookRunner(self.game.keeper),
             holds_clock=lambda: options.stop_while_typing,
             focused_node=lambda: self._state.focused_node,
             on_change=self.repaint,
@@ -270,8 +270,10 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Hold the clock while another screen covers this one."""
         self.live.hold("covered", True)
         self.game.clock.stop(self)
+        self.move_input.outlooks.stop()
 
     def on_unmount(self) -> None:
+        self.move_input.outlooks.stop()
         self.attempt.close()
         asyncio.get_running_loop().call_later(COLLECT_DELAY_S, free_closed_screens, context=Context())
 
@@ -553,7 +555,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         if self.live.over or self.live.error is not None:
             self._end(GoHome())
             return
-        if self._state.banner is not None:
+        if self._state.banner is not None and self.move_input.state.mode is InputMode.IDLE:  # a prompt covers it
             self._state.banner = None
         elif (stepped := self.move_input.back()) or not self._state.clear_focus():
             # After a tentative rewind with no move made, return to the look-back screen.

@@ -17,7 +17,7 @@ INSPECT_DRAWER, PAGER_DRAWER = "inspect", "pager"
 class ShiftScreenState:
     watching: bool = False  # the run is unattended
     coach: bool = False  # the opening headline explains the first keys to a new player
-    offers_help: bool = False  # alerts offer moves and the footer offers hints; not in the playground or a week
+    offers_help: bool = False  # the player can plan, skip and ask for hints; not in the playground or a week
     new_details: frozenset[str] = frozenset()  # those of the full screen that the player has not met
     lesson: str = ""  # from the previous attempt's debrief
     script: tuple[PlannedFault, ...] | None = None  # the timeline's faults; set only in the playground

@@ -8,9 +8,9 @@ from dataclasses import replace
 from capgame import week as weeks
 from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import tr
 from capgame.moves import VERBS, Move, MoveKind
-from capgame.render.actions import INSPECT, SKIP
+from capgame.render.actions import SKIP
 from capgame.render.week.top_bar import NightStatus
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.autopause import AutoPause
@@ -145,22 +145,15 @@ class NightPlayback(PlaybackControls):
 class NightPicture(ShiftPicture):
     usable_kit: Callable[[], str]  # returns the kit that can be used now, or ""
 
-    def _keys(self, view: ShiftView, input_state: InputState, state: ShiftScreenState, *, running: bool) -> KeyHints:
+    def _keys(self, input_state: InputState, state: ShiftScreenState, *, running: bool) -> KeyHints:
         if input_state.mode is not InputMode.IDLE:
-            return super()._keys(view, input_state, state, running=running)
+            return super()._keys(input_state, state, running=running)
         return (
             ("space", tr("keys.pause") if running else tr("keys.resume")),
             SKIP,
             ("h", tr("week.key.runbook")),
             ("l", tr("week.key.loan")),
             *((("k", tr(f"week.key.{kit}")),) if (kit := self.usable_kit()) else ()),
-            INSPECT,
-            *(
-                (("g", tr_lazy("keys.pager")),)
-                if self.is_narrow
-                else (("tab", tr_lazy("keys.focus")), (":", tr_lazy("keys.command")))
-            ),
-            ("esc", tr("keys.leave") if self.is_narrow else tr("week.key.leave")),
-            ("-+", tr_lazy("keys.speed")),
             HELP_KEY,
+            ("esc", tr("keys.leave") if self.is_narrow else tr("week.key.leave")),
         )

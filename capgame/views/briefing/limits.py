@@ -51,7 +51,7 @@ def limits_view(level: Level, night: str, product: int) -> LimitsView:
     if contracts := join_names([tr_term(name.replace("-", " ")) for name in part.level.score.contracts]):
         counts = (*(tr("display.both", first=contracts, second=text) for text in counts[:1]), contracts)
     return LimitsView(
-        limit_wordings(uptime // 1, uptime_units(part.level, has_late=False), is_exact=is_exact),
+        limit_wordings(uptime // 1, uptime_units(part.level), is_exact=is_exact),
         counts,
         "" if usage.unit else _list_prices(part.level),
         bool(contracts),

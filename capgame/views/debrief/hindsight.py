@@ -3,7 +3,7 @@
 1. A move that a known play makes needs no hindsight, unless it is brought forward past a page or a fault's start.
 2. Any other change must also gain on the nights that looked the same when it was due. Those are the nights of the
    causes that were still possible, without the faults that had neither begun nor been announced. In tonight's copy
-   the crowds have their `known_rates`.
+   the crowds are those that were known.
 """
 
 from __future__ import annotations
@@ -14,7 +14,8 @@ from dataclasses import replace
 
 from capgame.game.headless import RunChoices, ScriptRunner, build_move_script
 from capgame.game.session import Session
-from capgame.levels.forecast import forecast_at, known_rates
+from capgame.levels.forecast import forecast_at
+from capgame.levels.known_night import with_known_crowds
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night, force_cause, freeze_night
 from capgame.levels.paging import fault_page_time, page_times
@@ -69,9 +70,7 @@ def _similar_nights(level: Level, own: RunChoices, at: int) -> Iterator[Level]:
     possible, tonight = VisibilityFilter(session).possible_causes(), session.level
     session.close()
     names = (cause.name for cause in level.causes if cause.name in possible and cause.name != tonight.cause)
-    rates = known_rates(tonight, at)
-    regions = tuple(replace(each, clients=rates.get(each.name, each.clients)) for each in tonight.cluster.regions)
-    expected = replace(tonight, cluster=replace(tonight.cluster, regions=regions)) if rates else tonight
+    expected = with_known_crowds(tonight, at)
     for night in (expected, *(draw_night(force_cause(level, name), own.seed) for name in names)):
         faults = tuple(fault for fault in night.faults if _is_known(night, fault, at))
         if (night is not tonight or faults != night.faults) and _rates_until(night, at) == _rates_until(tonight, at):

@@ -94,7 +94,7 @@ def table_of_plays(
     uptime = yours.judged.uptime
     allowed = displayed_budget(Decimal(str(uptime.spent)), Decimal(str(uptime.budget)))
     return ResultTable(
-        limit_wordings(allowed, uptime_units(level, has_late=bool(uptime.late))),
+        limit_wordings(allowed, uptime_units(level)),
         limit_wordings(yours.harm.allowed, yours.harm.unit_names),
         tuple(runs),
         tuple(others),

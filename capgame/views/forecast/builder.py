@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from capgame.game.config import build_topology
 from capgame.i18n import current_language, join_names, punctuate, tr
-from capgame.levels.forecast import AnnouncedFault, FaultSchedule, Forecast, pages_rung, standing_forecast
+from capgame.levels.forecast import AnnouncedFault, FaultSchedule, Forecast
 from capgame.levels.level import Level
-from capgame.levels.told import known_faults
+from capgame.levels.told import Knowledge, player_knowledge
 from capgame.nemesis.descriptions import fault_tag
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.partitions.parser import parse_cut
@@ -28,8 +28,7 @@ def forecast_view(level: Level, now: int, seen_us: int = 0) -> ForecastView | No
 
     None if that is nothing, and the level has no forecast.
     """
-    rung = pages_rung(level, max(now, seen_us) if seen_us else now)
-    view, schedule = _standing_view(level, rung, seen_us, current_language())
+    view, schedule = _standing_view(player_knowledge(level, now, seen_us), current_language())
     faults = schedule.at(now)
     if not (faults or level.forecast):
         return None
@@ -38,13 +37,12 @@ def forecast_view(level: Level, now: int, seen_us: int = 0) -> ForecastView | No
 
 
 @cached_by_identity
-def _standing_view(
-    level: Level, rung: int, seen_us: int, _language: str
-) -> tuple[ForecastView, FaultSchedule[ComingFault]]:
-    (forecast, _), topology = standing_forecast(level, rung), build_topology(level)
+def _standing_view(knowledge: Knowledge, _language: str) -> tuple[ForecastView, FaultSchedule[ComingFault]]:
+    level, forecast = knowledge.level, knowledge.forecast
+    topology = build_topology(level)
     crowds, demand = tuple(forecast.crowds.items()), _describe_demand(level, forecast)
     view = ForecastView(level.duration_us, (), crowds, demand, is_only_told=not level.forecast)
-    return view, known_faults(level, rung, seen_us).convert(lambda fault: _coming_fault(fault, topology))
+    return view, knowledge.faults.convert(lambda fault: _coming_fault(fault, topology))
 
 
 def _coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:

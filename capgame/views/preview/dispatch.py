@@ -2,9 +2,9 @@
 
 1. What the move does by definition, and the visible facts about its target: one entry of `PREVIEWERS` for each verb.
 2. Where something is hidden, the latest evidence about the target.
-3. Where nothing is hidden, the consequences that a trial found, once there is one.
-4. Until then, the risk of discarding acknowledged updates. Such a move needs confirmation whatever its trial finds, so
-   this warning never depends on how fast the trial was.
+3. Where nothing is hidden, whether the move fails or leaves two leaders in its outlook. The meters have the figures.
+4. The risk of discarding acknowledged updates. Such a move needs confirmation whatever its outlook is, so this warning
+   never depends on how fast that arrives.
 """
 
 from __future__ import annotations
@@ -12,10 +12,10 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from capgame.game.operator.rules import supports_verb
+from capgame.game.outlook.run import Outlook
 from capgame.i18n import as_sentence, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
 from capgame.moves.verbs import MoveArgument, RepeatEffect, RequiredReach
-from capgame.views.preview.consequences import Severity, describe_trial
 from capgame.views.preview.evidence import latest_evidence
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.leadership import (
@@ -41,9 +41,8 @@ from capgame.views.preview.maintenance import (
     preview_tune,
 )
 from capgame.views.preview.recovery import preview_reconcile, preview_refund
-from capgame.views.preview.risks import describe_risk, describe_split_risk, describe_stake
+from capgame.views.preview.risks import describe_risk, describe_split_risk
 from capgame.views.preview.routing import preview_drain, preview_route, preview_shed, preview_undrain
-from capgame.views.preview.trial import Trial, can_copy
 from capgame.views.preview.view import MovePreview
 from capgame.views.wording.regions import capitalize_regions
 
@@ -61,18 +60,13 @@ EVIDENCE_VERBS = (
 )
 
 
-def wants_trial(known: KnownState, move: Move) -> bool:
-    """Return whether the move's preview should rest on a trial."""
-    if known.hides_something or known.out_of_sight:
-        return False
-    if not can_copy(known.session) or not _is_complete(move) or move.row.in_fog:
-        return False
-    # A refund's effect is known, and a trial would count the refunds as wrong answers.
-    return move.verb != MoveKind.REFUND and not _noop_reason(known, move)
+def wants_outlook(known: KnownState, move: Move) -> bool:
+    """Return whether the move gets a row of its own on the meters."""
+    return known.allows_outlook and _is_complete(move) and not move.row.in_fog and not _noop_reason(known, move)
 
 
 def preview_move(
-    known: KnownState, move: Move, trial: Trial | None = None, *, confirming: bool = False
+    known: KnownState, move: Move, outlook: Outlook | None = None, *, confirming: bool = False
 ) -> MovePreview | None:
     """Return the preview for the move's last argument, or None if there is nothing to say. Raises BadInput.
 
@@ -88,17 +82,19 @@ def preview_move(
         return preview._replace(
             looks_good=False, sentence=punctuate("{}.", why), harmful=False, is_noop=True, claims=()
         )
+    if confirming and preview.effect:
+        preview = preview._replace(text=preview.effect)
     preview = _with_target_state(known, move, preview)
     if move.verb in (MoveKind.REPAIR, MoveKind.RESTART) and (split := describe_lasting_split(known)):
         preview = preview._replace(looks_good=False, sentence=split)
     risk = describe_risk(known, move) if _is_complete(move) else ""
-    if trial is not None:
-        return _with_consequences(known, preview, trial, risk)
+    if outlook is not None:
+        return _with_outlook(known, move, preview, outlook, risk)
     if not risk:
         return preview
-    warns_first = confirming and (known.hides_something or not preview.unreachable)
+    warns_first = confirming and known.hides_something
     split = describe_split_risk(known, move)
-    parts = (split, risk, describe_stake(known), preview.sentence) if warns_first else (preview.sentence, split, risk)
+    parts = (split, risk, preview.sentence) if warns_first else (preview.sentence, split, risk)
     return preview._replace(sentence=join_sentences(*parts), harmful=True, unsure=True)
 
 
@@ -148,32 +144,28 @@ def _with_target_state(known: KnownState, move: Move, preview: MovePreview) -> M
     if not known.hides_something or move.verb not in EVIDENCE_VERBS:
         return preview
     evidence = latest_evidence(known, node)
+    is_news = not (evidence.is_responsive and move.row.irreversible)  # a warning needs the room, and the tag says it
     return preview._replace(
         text=evidence.tag,
         looks_good=preview.looks_good and (evidence.is_responsive or move.row.boots),
-        sentence=join_sentences(evidence.sentence, preview.sentence),
+        sentence=join_sentences(evidence.sentence, preview.sentence) if is_news else preview.sentence,
         unreachable=not (evidence.is_responsive or move.row.boots),
         unsure=True,
     )
 
 
-def _with_consequences(known: KnownState, preview: MovePreview, trial: Trial, risk: str) -> MovePreview:
-    consequences = describe_trial(known.session, trial, risk)
-    does_harm = any(consequence.severity is Severity.HARM for consequence in consequences)
-    sentences = [consequence.sentence for consequence in consequences]
-    if trial.outcome.products:  # a move that fails does not do what its own sentence says
-        sentences.append(preview.sentence)
-    has_cost = any(consequence.severity is not Severity.NEUTRAL for consequence in consequences)
-    text = next((consequence.tag for consequence in consequences if consequence.tag), preview.text)
-    if preview.latency and text == preview.latency and consequences:
-        text += " ╱" if has_cost else " ✓"
+def _with_outlook(known: KnownState, move: Move, preview: MovePreview, outlook: Outlook, risk: str) -> MovePreview:
+    """Say whether the move fails, or leaves several leaders, in place of what it does by definition."""
+    if outlook.failure:
+        sentence = tr("preview.would-fail", why=outlook.failure)
+        return preview._replace(text=tr("preview.tag-fails"), looks_good=False, sentence=sentence, harmful=bool(risk))
+    if outlook.splits and move.row.irreversible and move.row.appoints:
+        kind = "primaries" if known.strategy.has_primary() else "clusters"
+        preview = preview._replace(
+            text=tr(f"preview.tag-two-{kind}"), looks_good=False, sentence=tr(f"preview.two-{kind}")
+        )
     return preview._replace(
-        text=text,
-        looks_good=preview.looks_good and not has_cost,
-        sentence=join_sentences(*sentences),
-        harmful=preview.harmful or bool(risk) or does_harm,
-        unsure=False,
-        claims=(*preview.claims, *(claim for consequence in consequences for claim in consequence.claims)),
+        sentence=join_sentences(preview.sentence, risk), harmful=preview.harmful or bool(risk), unsure=False
     )
 
 

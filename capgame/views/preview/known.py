@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from capgame.game.fog import PROBE_VISIBILITY_US
+from capgame.game.outlook.run import can_replay_run
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.paging import may_hide_fault
 from capgame.moves import Move, MoveKind
 from capgame.values.sequential import WRITE
+from capgame.views.copy_picture import CopyPicture
 from capgame.views.shift.view import NodeView
 from capgame.views.shift.visibility import VisibilityFilter
 
@@ -17,18 +19,27 @@ STOPPED_STATES = ("down", "paused")
 
 
 class KnownState:
-    """The product on screen at one instant. `nodes` must be the views that the player sees."""
+    """The product on screen at one instant. `nodes` and `copies` must be the views that the player sees."""
 
-    def __init__(self, session: Session, nodes: tuple[NodeView, ...]) -> None:
+    def __init__(self, session: Session, nodes: tuple[NodeView, ...], copies: tuple[CopyPicture, ...] = ()) -> None:
         visibility = VisibilityFilter(session)
         self.session = session
         self.strategy = session.service.config.strategy
         self.nodes = {node.name: node for node in nodes}
+        self.copies = {copy.node: copy for copy in copies}
         self.through_monitor = visibility.fog
         # True whenever another night could hide a fault now. Otherwise the kind of preview would give this one away.
         self.hides_something = visibility.hides_reasons or may_hide_fault(session.level, session.now)
         self.out_of_sight = visibility.out_of_sight  # the nodes that the console can't reach
         self.updates = updates_noun(session.service)
+
+    @property
+    def allows_outlook(self) -> bool:
+        """Whether the rest of the night can be played without showing what is hidden."""
+        session = self.session
+        if self.hides_something or self.out_of_sight or session.discovery.unseen(session.now):
+            return False
+        return can_replay_run(session) and not session.over and session.now < session.duration
 
     @property
     def pending_moves(self) -> list[Move]:

@@ -14,6 +14,13 @@ from capgame.views.shift.view import NodeView
 
 
 def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
+    preview = _compare_log(known, args)
+    if known.allows_outlook and not known.nodes[args[0]].leads:  # that shows what the lag costs
+        return preview._replace(sentence=tr("preview.promoted", node=args[0]), effect=tr("preview.tag-will-lead"))
+    return preview
+
+
+def _compare_log(known: KnownState, args: MoveArgs) -> MovePreview:
     """Say how a would-be leader's log compares with the newest one on the map."""
     node = known.nodes[args[0]]
     if node.leads:
@@ -34,6 +41,8 @@ def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
 
 def preview_promote(known: KnownState, args: MoveArgs) -> MovePreview:
     preview = preview_transfer(known, args)
+    if known.allows_outlook:
+        return preview
     if not known.through_monitor:
         return preview._replace(sentence=_describe_catching_up(known, args[0]) or preview.sentence)
     progress = _describe_progress(known, args[0]) if known.nodes[args[0]].lag < 0 else ""
@@ -56,8 +65,7 @@ def _describe_progress(known: KnownState, name: str) -> str:
     rate = known.session.service.log_growth(name, 1)
     if rate is None:
         return ""
-    time = format_duration(VERBS[MoveKind.PROMOTE].takes_us)
-    return tr("evidence.log-moves", node=name, rate=rate, takes=time) if rate else tr("evidence.log-stands", node=name)
+    return tr("evidence.log-moves", rate=rate) if rate else tr("evidence.log-stands")
 
 
 def _describe_groups_left_behind(known: KnownState, successor: str) -> str:
@@ -125,7 +133,9 @@ def preview_unfence(_: KnownState, args: MoveArgs) -> MovePreview:
 
 
 def preview_freeze(known: KnownState, args: MoveArgs) -> MovePreview:
-    return _stopping_preview(known, known.nodes[args[0]], tr("preview.frozen", node=args[0], updates=known.updates))
+    sentence = tr("preview.frozen", node=args[0], updates=known.updates)
+    preview = _stopping_preview(known, known.nodes[args[0]], sentence)
+    return preview._replace(effect=tr("preview.tag-frozen"))
 
 
 def preview_thaw(known: KnownState, args: MoveArgs) -> MovePreview:

@@ -11,6 +11,7 @@ from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr,
 from capgame.moves import MoveKind
 from capgame.moves.verbs import READ_MODES
 from capgame.values.units import MILLISECOND_US, format_seconds
+from capgame.views.copy_picture import Mark
 from capgame.views.preview.claims import QuorumOverlap
 from capgame.views.preview.common import format_groups, format_holdings, lag_tag
 from capgame.views.preview.known import KnownState, MoveArgs
@@ -96,8 +97,9 @@ def preview_repair(known: KnownState, args: MoveArgs) -> MovePreview:
 def _preview_repair_of_shown_product(known: KnownState, args: MoveArgs) -> MovePreview:
     node = known.nodes[args[0]]
     untold = tr("preview.tag-untold", count=node.untold) if node.untold else ""
-    text = untold or node.meter or lag_tag(node) or tr("preview.tag-nothing")
-    good = bool(untold or node.meter) or node.lag < 0
+    missing = _missing_tag(known, node.name)
+    text = missing or untold or node.meter or lag_tag(node) or tr("preview.tag-nothing")
+    good = bool(missing or untold or node.meter) or node.lag < 0
     if known.strategy.leaderless:
         peers = [name for name in known.session.cluster.copies if name != node.name]
         far = [] if known.hides_something else [peer for peer in peers if not known.hear_each_other(node.name, peer)]
@@ -108,6 +110,12 @@ def _preview_repair_of_shown_product(known: KnownState, args: MoveArgs) -> MoveP
     if node.resync and node.resync.waits:
         return MovePreview(text, good, tr("preview.jumps-queue", node=node.name))
     return MovePreview(text, good, tr("preview.is-sent", node=node.name))
+
+
+def _missing_tag(known: KnownState, name: str) -> str:
+    """Return what the map says that the node lacks, such as "430 behind"; empty if that is nothing."""
+    counts = known.copies[name].counts if name in known.copies else ()
+    return next((count.label for count in counts if count.mark is Mark.MISSING), "")
 
 
 def preview_rebalance(known: KnownState, args: MoveArgs) -> MovePreview:

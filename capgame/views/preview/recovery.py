@@ -36,8 +36,11 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
 
 
 def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
-    """State the price, and how tickets and seats would compare now. Later cancellations are not predicted."""
+    """State the price and, where no outlook shows the result, how tickets and seats would compare now."""
     service, count = known.session.service, int(args[0])
+    if known.allows_outlook:
+        price = lookup_amount(service.judge.prices, AnomalyKind.REFUND)
+        return MovePreview("", True, tr("aftermath.refunds", amount=count, price=format_cost(price)))
     is_unknown = known.through_monitor or is_catching_up(known.session)
     seats, refundable = None if is_unknown else seats_left(service), _refundable(service)
     ordered = _ordered_refunds(known)

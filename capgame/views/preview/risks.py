@@ -1,21 +1,17 @@
 """Warnings about moves that can discard acknowledged updates.
 
-They use only what the player knows, so they are ready at once and work where no trial can be run. They name a risk and
-predict nothing. They must cover every move whose trial can lose an update that was acknowledged before it took effect.
+They use only what the player knows, so they are ready at once and work where there is no outlook. They name a risk and
+predict nothing. They must cover every move that can lose an update that was acknowledged before it took effect.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from decimal import Decimal
 
-from capgame.checkers.contracts import DATA_LOSS_KINDS, NO_LOST_WRITES
 from capgame.game.recovery import can_replay
-from capgame.game.scoring.budgets import parse_amounts
 from capgame.i18n import join_names, tr
 from capgame.moves import Move, MoveKind
 from capgame.views.preview.known import KnownState, MoveArgs
-from capgame.views.shift.budgets import budget_status, no_projection
 
 # Primary-backup's knobs that can let a held-back failover proceed, or make a replaced primary give up its writes.
 FAILOVER_KNOBS = ("failover", "detect", "failover-scope", "fencing", "witness-vote", "recovery-block", "old-primary")
@@ -38,22 +34,10 @@ def describe_split_risk(known: KnownState, move: Move) -> str:
     return tr("preview.risk-two-clusters", others=join_names(alive, "or")) if alive else ""
 
 
-def describe_stake(known: KnownState) -> str:
-    """Say how many lost updates the shift can afford, by the budget as it is shown; "" if they cost nothing."""
-    score = known.session.service.level.score
-    prices = parse_amounts(score.prices)
-    price = next((prices[kind] for kind in DATA_LOSS_KINDS if kind in prices), Decimal(1))
-    if NO_LOST_WRITES in score.contracts:
-        return tr("preview.stake-none")
-    if not price:
-        return ""
-    affordable = budget_status(known.session, no_projection).live[known.session.shown].truth.affords(price)
-    return tr("preview.stake", count=affordable) if affordable else tr("preview.stake-none")
-
-
 def _appointment_risk(known: KnownState, args: MoveArgs) -> str:
-    message_id = "aftermath.risk-missing" if can_replay(known.session) else "preview.risk-missing"
-    return tr(message_id, nodes=join_names(args), updates=known.updates)
+    if can_replay(known.session):
+        return tr("aftermath.risk-missing", nodes=join_names(args, "or"))
+    return tr("preview.risk-missing", nodes=join_names(args), updates=known.updates)
 
 
 def _describe_rival(known: KnownState, successor: str) -> str:

@@ -24,4 +24,5 @@ class MovePreview(NamedTuple):
     allowed_values: str = ""  # a knob's range: "a duration from 100ms to 10s"
     amounts: tuple[str, ...] = ()  # amounts to suggest if this node gives away a share
     in_business_terms: str = ""  # the level's own sentence for a knob at this value
+    effect: str = ""  # replaces `text` once the target is selected: "will lead"
     claims: tuple[Claim, ...] = ()

@@ -9,5 +9,5 @@
 - `headline`: the rules for the one message to read now. `causes` finds its cause, and `hold` keeps it readable.
 - `quiet`: when a shift may be fast-forwarded.
 - `latency`, `losses`, `resyncs`: explanations for headlines and previews.
-- `findings`, `alert_moves`: what an alert reports and offers when the clock stops.
+- `findings`, `outlook`: what an alert reports when the clock stops, and where the meters are heading.
 """

@@ -52,7 +52,7 @@ def recovery_bar(session: Session, visibility: VisibilityFilter) -> LedgerBar | 
 
 
 def describe_assumed_recovery(verbs: RecoveryVerbs) -> str:
-    """Return the condition to show beside the stars; empty if there is none."""
+    """Return the condition of `ShiftView.stars`, which only scripts read; empty if there is none."""
     if len(verbs) != 1:
         return tr("ledger.if-both") if verbs else ""
     return tr("ledger.if-refunded" if verbs[0] == MoveKind.REFUND else "ledger.if-replayed")

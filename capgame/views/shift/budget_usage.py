@@ -14,14 +14,16 @@ from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr, tr_term
 from capgame.levels.level import Level
 from capgame.values.units import WHOLE_PPM, format_share
-from capgame.views.shift.view import BudgetUsage
+from capgame.views.shift.view import BudgetUsage, MeterLabel
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     CorrectnessUsage,
+    HarmUnit,
     describe_prices,
     displayed_budget,
     format_cost,
     format_total,
+    limit_wordings,
     measure_correctness,
     usage_wordings,
 )
@@ -29,17 +31,60 @@ from capgame.views.wording.correctness import (
 
 def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
     budget = tally.uptime
-    units = uptime_units(service.level, has_late=bool(service.judge.meters.totals().late))
+    units = uptime_units(service.level)
     wordings = usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size), *units)
-    return BudgetUsage(wordings, _describe_allowance(service, budget))
+    return BudgetUsage(wordings, _describe_allowance(service, budget), label=uptime_label(service.level, budget))
 
 
-def uptime_units(level: Level, *, has_late: bool) -> tuple[str, ...]:
+def uptime_units(level: Level) -> tuple[str, ...]:
     """Return the names of what the uptime budget counts, longest first."""
     if _has_weights(level):
-        return (tr("display.unit-weighted"),)
-    unit = "missed" if has_late else "unanswered"
-    return tr(f"display.unit-{unit}"), tr(f"display.unit-{unit}-brief")
+        return tr("display.unit-weighted"), tr("display.unit-weighted-brief")
+    return tr("display.unit-unanswered"), tr("display.unit-unanswered-brief")
+
+
+def uptime_label(level: Level, budget: ErrorBudget) -> MeterLabel:
+    limits = limit_wordings(displayed_budget(budget.spent, budget.size), ())
+    singular = tr("outlook.one-weighted" if _has_weights(level) else "outlook.one-failed")
+    return MeterLabel(format_total(budget.spent), uptime_units(level), singular, limits, limits)
+
+
+def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> MeterLabel:
+    """Count in `unit`, or in points if that is None. `projected` is the tally if the shift ended now."""
+    budget = tally.truth
+    at_risk = projected.truth.spent - budget.spent
+    if unit is None:
+        usage = CorrectnessUsage(budget.spent, displayed_budget(budget.spent, budget.size), None, ())
+    else:
+        usage = CorrectnessUsage(budget.spent / unit.price, budget.size // unit.price, unit, ())
+        at_risk = Decimal(ceil(at_risk / unit.price))
+    (limit,) = limit_wordings(usage.allowed, ())
+    status = _correctness_status(tally, projected, limit, at_risk)
+    singular = anomaly_name(unit.kind, 1) if unit else tr("outlook.one-point")
+    units = (anomaly_name(unit.kind, 2),) if unit else usage.unit_names
+    return MeterLabel(format_total(usage.used), units, singular, (limit,), status)
+
+
+def _correctness_status(tally: Tally, projected: Tally, limit: str, at_risk: Decimal) -> tuple[str, ...]:
+    if broken := _name_contracts(tally, kept=False):
+        return tr("display.contract-broken", contracts=broken), tr("display.broken")
+    if threatened := _name_contracts(projected, kept=False):
+        return tr("display.contract-at-risk", contracts=threatened), tr("display.at-risk")
+    if at_risk > 0:
+        risk = tr("display.more-at-risk", count=format_total(at_risk))
+        return tr("display.both", first=risk, second=limit), risk
+    contracts = _name_contracts(tally, kept=True)
+    if not contracts:
+        return (limit,)
+    kept = tr("display.contract-kept-short", contracts=contracts)
+    if tally.truth.spent:
+        return tr("display.both", first=limit, second=kept), limit
+    return kept, tr("display.kept-short")  # "max 5" would suggest that the contract may be broken five times
+
+
+def _name_contracts(tally: Tally, *, kept: bool) -> str:
+    names = [tr_term(name.replace("-", " ")) for name, is_kept in tally.contracts.items() if is_kept == kept]
+    return join_names(names) if names else ""
 
 
 def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemized: bool) -> BudgetUsage:
@@ -52,7 +97,7 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
     name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else usage.unit_name
     harm = tr("harm.count", used=format_total(usage.used), unit=name) if usage.is_priced else ""
-    described = partial(BudgetUsage, harm=harm)
+    described = partial(BudgetUsage, harm=harm, label=correctness_label(tally, projected, usage.unit))
     contracts = {tr_term(name.replace("-", " ")): kept for name, kept in tally.contracts.items()}
     if broken := [name for name, kept in contracts.items() if not kept]:
         texts = (tr("display.contract-broken", contracts=join_names(broken)), tr("display.broken"))

@@ -14,6 +14,7 @@ from capgame.game.results.projection import ProjectedLoss, RunProjection
 from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
+from capgame.views.shift.aftermath import can_hide_faults
 from capgame.views.shift.budget_usage import correctness_usage, uptime_usage
 from capgame.views.shift.view import BudgetUsage, BudgetView, ProductView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -37,11 +38,13 @@ class BudgetStatus:
     live: tuple[Tally, ...]  # without the projected losses
     losses: tuple[tuple[ProjectedLoss, ...], ...]  # the projected losses, by product
     recovery: RecoveryVerbs = ()  # the moves that `tallies` assume
-    unsaved: int = 0  # the updates that those moves would not save
+    is_final: bool = False  # the projected losses lose the shift, whatever the player does
 
     @property
     def is_savable(self) -> bool:
         """Whether the shift would be lost if it ended now, but that is not final."""
+        if self.is_final:
+            return False
         return all(tally.holds for tally in self.live) and not all(tally.holds for tally in self.tallies)
 
     @property
@@ -73,7 +76,8 @@ def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus
     recoveries = [product.recovery for product in projection.products if product.recovery]
     verbs = tuple({verb: None for recovery in recoveries for verb in recovery.verbs})
     losses = tuple(product.losses for product in projection.products)
-    return BudgetStatus(at, tallies, live, losses, verbs, sum(recovery.unsaved for recovery in recoveries))
+    is_final = any(product.is_lost for product in projection.products) and not can_hide_faults(session)
+    return BudgetStatus(at, tallies, live, losses, verbs, is_final)
 
 
 def _stable_projection(session: Session, projected: ProjectionLookup, at: int) -> RunProjection | None:

@@ -9,14 +9,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.session import Session
-from capgame.i18n import current_language, tr, tr_prose
+from capgame.i18n import current_language, tr_prose
 from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import ScreenDetail
 from capgame.views.claims import ServedInARow
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import describe_assumed_recovery, recovery_bar
 from capgame.views.shift.budgets import (
-    BudgetStatus,
     ProjectionLookup,
     budget_status,
     budget_views,
@@ -54,6 +53,8 @@ def build_shift_view(
     uptime, truth = budget_views(session, status)
     stars, third_star = visibility.certain_stars(status.tallies)
     ledger = recovery_bar(session, visibility)
+    # The ledger's bar counts what is at risk.
+    at_risk = "" if ledger else describe_projected_losses(session.service, status.losses[session.shown], session)
     headline = choose_headline(state)
     view = ShiftView(
         level=level.id,
@@ -66,14 +67,13 @@ def build_shift_view(
         outcome=tally.outcome(session.over).value,
         uptime=uptime,
         truth=truth,
-        at_risk=_describe_risk(session, status, has_bar=ledger is not None)
-        or _describe_visible_stranded_stock(session, visibility),
+        at_risk=at_risk or _describe_visible_stranded_stock(session, visibility),
         if_saved=0
         if visibility.knows_of_a_wipe()
         else status.score_if_recovered,  # data on a wiped disk cannot be recovered
         savable=status.is_savable,
         broken=state.broken_contract,
-        missing=state.outlook,
+        missing=state.missing_data,
         score=min(product_tally.score for product_tally in status.tallies),
         stars=stars,
         most_stars=visibility.possible_stars(status.at_best),
@@ -137,16 +137,6 @@ def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilt
     if (view.is_playground and has_begun) or view.shows(ScreenDetail.LOG):
         view = with_stores(view, session)
     return replace(view, headline=qualify_calm(view)) if view.headline.mood == "calm" else view
-
-
-def _describe_risk(session: Session, status: BudgetStatus, *, has_bar: bool) -> str:
-    """The ledger's bar counts what is at risk, so beside it only say what recovery can't save."""
-    losses = status.losses[session.shown]
-    if not has_bar:
-        return describe_projected_losses(session.service, losses, session)
-    if status.recovery:
-        return tr("ledger.beyond-recovery", count=status.unsaved) if status.unsaved else ""
-    return tr("ledger.no-recovery") if any(loss.price for loss in losses) else ""
 
 
 def _describe_visible_stranded_stock(session: Session, visibility: VisibilityFilter) -> str:

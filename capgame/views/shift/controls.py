@@ -69,17 +69,13 @@ def verb_views(session: Session, nodes: tuple[NodeView, ...]) -> tuple[VerbView,
             verb.help,
             _sole_product_with_verb(session, verb),
             undoes=bool(verb.undoes),
-            brief=_short_help(session, verb, flags, nodes),
+            brief=_short_help(session, verb, flags),
             futile=_is_futile(session, verb, nodes),
             closed=bool(operator.too_soon(now) or operator.outside_window(verb.name, now)),
         )
         for verb in session.legal_moves.verbs
         if not verb.undoes or verb.origin.sets in flags
     )
-
-
-def has_several_primaries(nodes: tuple[NodeView, ...]) -> bool:
-    return sum(node.leads and node.state not in ("down", "paused") for node in nodes) > 1
 
 
 def is_risky_by_default(knob: Knob) -> bool:
@@ -115,16 +111,14 @@ def _can_give_share(session: Session, nodes: tuple[NodeView, ...]) -> bool:
     return any((spare_share(service, name) or 0) > 0 for service in session.services for name in givers)
 
 
-def _short_help(session: Session, verb: Verb, flags: Container[str], nodes: tuple[NodeView, ...]) -> str:
+def _short_help(session: Session, verb: Verb, flags: Container[str]) -> str:
     config = session.service.config
-    if verb.name == MoveKind.PROMOTE and has_several_primaries(nodes):
-        return tr("display.move-promote-one")
     if verb.name == MoveKind.READS and ("stale" in flags or config.strategy.reads_laxly(session.cluster.knobs)):
         return tr("display.move-reads-strong")
     if verb.name == MoveKind.RECONCILE and session.legal_moves.merges == (REPLAY_POLICY,):
         return tr("display.move-replay")
     knobs = [name for name in config.level.moves.knobs if name in config.strategy.knobs]
-    if verb.name == MoveKind.TUNE and 0 < len(knobs) <= 2:
+    if verb.name == MoveKind.TUNE and 0 < len(knobs) <= 2 and config.level.show is not None:
         return tr("display.move-tune-named", knobs=join_names(knobs, "or"))
     return tr(f"display.move-{verb.name}")
 

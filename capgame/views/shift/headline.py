@@ -271,10 +271,10 @@ def lost_shift(state: ObservedState) -> Headline | None:
     loss = state.loss
     if loss is None:
         return None
-    if loss.projected:
+    if loss.projected and not loss.is_final:
         sentence = (
-            join_sentences(state.broken_contract, state.outlook)
-            if state.outlook
+            join_sentences(state.broken_contract, state.missing_data)
+            if state.missing_data
             else tr(f"headline.would-lose-{loss.what}")
         )
         return Headline(tr("headline.tag-lost-now"), "trouble", sentence, claims=(loss,))

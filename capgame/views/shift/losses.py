@@ -98,7 +98,7 @@ def describe_broken_contract(session: Session, status: BudgetStatus) -> tuple[st
     """
     if not VisibilityFilter(session).shows_wrong_answers:
         return "", ""
-    tallies, losses = status.tallies if status.is_savable else status.live, status.losses
+    tallies, losses = status.tallies if status.is_savable or status.is_final else status.live, status.losses
     for service, tally, projected in zip(session.services, tallies, losses, strict=True):
         for name in (name for name, kept in tally.contracts.items() if not kept):
             contract = tr_term(name.replace("-", " "))

@@ -62,7 +62,7 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
     nodes = {node.name: node for node in visibility.visible_nodes(node_views(session))}
     groups = {name: visibility.visible_group(_group_view(session, name)) for name in session.clients}
     statuses = visibility.visible_statuses()
-    broken, outlook = describe_broken_contract(session, status)
+    broken, missing_data = describe_broken_contract(session, status)
     spans = fault_spans(session, visibility.shows_fault)
     recent_reigns = [reign for reign in session.cluster.reigns[1:] if reign.at > now - LEADER_CHANGE_WINDOW_US]
     return ObservedState(
@@ -83,7 +83,7 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
         absent_holder=_absent_holder(session, visibility),
         loss=_loss(session, status),
         broken_contract=broken,
-        outlook=outlook,
+        missing_data=missing_data,
         aftermath=describe_aftermath(session, visibility),
         regions=region_views(session, visibility),
         cuts=link_fault_views(session, TargetKind.CUT, visibility),
@@ -290,7 +290,7 @@ def _loss(session: Session, status: BudgetStatus) -> ShiftLost | None:
     if projected.holds:
         return None
     what = _exceeded(projected if charged.holds else charged)
-    return ShiftLost(session.service.name, session.now, what, projected=charged.holds)
+    return ShiftLost(session.service.name, session.now, what, projected=charged.holds, is_final=status.is_final)
 
 
 def _exceeded(tally: Tally) -> str:

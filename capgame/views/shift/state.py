@@ -162,7 +162,7 @@ class ObservedState:
     absent_holder: NodeDown | None  # a stopped lock worker whose lock has not passed on yet
     loss: ShiftLost | None
     broken_contract: str  # describes the first contract that is broken or at risk
-    outlook: str  # whether missing data that would lose the shift may still return
+    missing_data: str  # whether missing data that would lose the shift may still return
     aftermath: Statement | None  # what a partition has left for the player to put right
     regions: tuple[RegionView, ...]
     cuts: tuple[CutView, ...]

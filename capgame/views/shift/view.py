@@ -210,13 +210,24 @@ class FlightView(NamedTuple):
     lost: bool = False
 
 
+class MeterLabel(NamedTuple):
+    """The words around a meter. Each tuple has the longest wording first."""
+
+    used: str = "0"
+    units: tuple[str, ...] = ("",)  # "failed requests"
+    singular: str = ""  # "failed request"
+    limits: tuple[str, ...] = ("",)  # "max 60"
+    status: tuple[str, ...] = ("",)  # the limit, with what is at risk and how the contracts stand
+
+
 class BudgetUsage(NamedTuple):
     """A budget's usage, expressed as counts."""
 
-    texts: tuple[str, ...]  # longest first: "12 of 60 allowed failed requests"
+    texts: tuple[str, ...]  # longest first: "12 of 60 allowed failed requests"; only for scripts
     working: str  # the calculation: "60 is 10% of 600 requests (promised: 90%)"
     broken: bool = False  # a contract is broken, whatever the counts say
     harm: str = ""  # "42 oversold seats", where prices would make a percentage misleading
+    label: MeterLabel = MeterLabel()
 
 
 @dataclass(frozen=True, slots=True)
@@ -267,7 +278,7 @@ class Headline(NamedTuple):
     hopeless: bool = False  # the shift can no longer be won
     about: str = ""  # the affected group; `EU (prices)` if there are several products
     makes_room: bool = False  # the map moves down so that both stay visible
-    offers_moves: bool = False  # the suggestions get a row of their own
+    is_preview: bool = False  # it describes the move being entered, so the map must stay where it is
     claims: tuple[Claim, ...] = ()  # what the tag and the sentence assert
     age_us: int = 0  # if it is kept up to be read, the time since it was last true
     note: str = ""  # what a move has achieved, while other trouble takes the headline
@@ -400,7 +411,10 @@ class RegionView(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class ShiftView:
-    """Everything that the screen shows of one instant of a shift."""
+    """Everything that the screen shows of one instant of a shift.
+
+    A week's policy may read every field, so some are kept that no screen draws, such as those about stars.
+    """
 
     level: str
     title: str

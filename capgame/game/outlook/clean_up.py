@@ -1,0 +1,126 @@
+"""The clean-up that an outlook assumes after a heal that is still to come.
+
+1. Every measure that is free to undo is undone: a freeze, a fence, a drain or shedding.
+2. Discarded updates are replayed, unless no seat is left for any of them.
+3. After the last heal, the sales that still have no seat are refunded, if that is cheaper than leaving them.
+
+The moves go through the console, which refuses what the level doesn't allow or the player can't afford.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from decimal import Decimal
+
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.contracts import CONTRACTS
+from capgame.game.recovery import REPLAY_POLICY, can_replay
+from capgame.game.refunds import RefundableSale, refundable_tickets, refunding_node
+from capgame.game.scoring.budgets import ZERO, lookup_amount
+from capgame.game.service import Service
+from capgame.game.session import Session
+from capgame.levels.level import Level
+from capgame.moves import VERBS, Move, MoveKind
+from capgame.moves.verbs import ALL_KEYS
+from capgame.nemesis.faults import Fault
+from capgame.values.units import SECOND_US
+
+CLEAN_UP_DELAY_US = SECOND_US // 2  # replicas need a moment to find out what they have missed
+REPLAY = Move(MoveKind.RECONCILE, (ALL_KEYS, REPLAY_POLICY))
+
+
+def clean_up_steps(session: Session, since: int) -> Iterator[int]:
+    """Clean up after each heal later than `since`. Yield the times to which the caller must advance the session."""
+    times = [at + CLEAN_UP_DELAY_US for at in heal_times(session.level) if at > since]
+    times = [at for at in times if at < session.duration]
+    for at in times:
+        yield at
+        if _should_replay(session):
+            session.operator.submit(REPLAY)
+        for move in _undoing_moves(session):
+            session.operator.submit(move)
+    if times and MoveKind.REFUND in session.legal_moves.allow:
+        yield from _refund_steps(session)
+
+
+def heal_times(level: Level) -> list[int]:
+    """Return the times at which a fault ends and leaves nothing to wait for, earliest first."""
+    ends = {fault.at + fault.for_us for fault in level.faults if fault.for_us}
+    return [at for at in sorted(ends) if not any(_delays_clean_up(fault, at) for fault in level.faults)]
+
+
+def _delays_clean_up(fault: Fault, at: int) -> bool:
+    if fault.for_us is None:  # nobody waits for a dead machine, but the sides of a cut must meet first
+        return fault.cuts_links and fault.at <= at
+    is_outage = fault.cuts_links or fault.spec.stops
+    return is_outage and fault.at <= at < fault.at + fault.for_us
+
+
+def _undoing_moves(session: Session) -> Iterator[Move]:
+    for verb in session.legal_moves.verbs:
+        if verb.undoes:
+            for name, machine in session.cluster.machines.items():
+                if getattr(machine, verb.origin.sets):
+                    yield Move(verb.name, (name,))
+        elif verb.free_reset:
+            for group, clients in session.clients.items():
+                if clients.shed_ppm:
+                    yield Move(verb.name, (group, verb.resets))
+
+
+def _should_replay(session: Session) -> bool:
+    if not can_replay(session):
+        return False
+    return any(_is_replay_useful(session, service) for service in session.services)
+
+
+def _is_replay_useful(session: Session, service: Service) -> bool:
+    if not service.inspector.discarded_updates():
+        return False
+    waiting = [sale for sale in _refundable(service) if sale.is_waiting]
+    if not waiting:  # the updates need no seats
+        return True
+    seated = sum(not sale.lacks_seat for sale in waiting)
+    affords_both = session.operator.attention.affords(REPLAY.cost + VERBS[MoveKind.REFUND].cost, session.now)
+    if affords_both or MoveKind.REFUND not in session.legal_moves.allow:
+        return seated > 0
+    loss_price = lookup_amount(service.judge.prices, AnomalyKind.LOST_SEAT)
+    refund_saves = max(ZERO, loss_price - _refund_price(service))
+    return seated * loss_price > len(waiting) * refund_saves
+
+
+def _refund_steps(session: Session) -> Iterator[int]:
+    pending = [record.due + CLEAN_UP_DELAY_US for record in session.operator.records if record.pending]
+    refund = VERBS[MoveKind.REFUND]
+    times = session.operator.times_for(refund, max(pending, default=session.now))
+    at = session.operator.attention.affords_at(refund.cost, times.start)
+    if at is None or at not in times:
+        return
+    yield at
+    if count := max(map(_refunds_needed, session.services)):
+        session.operator.submit(Move(MoveKind.REFUND, (str(count),)))
+
+
+def _refunds_needed(service: Service) -> int:
+    sales = _refundable(service)
+    count = 0
+    if _is_worse_than_refund(service, AnomalyKind.LOST_SEAT):
+        count += sum(sale.is_waiting for sale in sales)
+    # Without that price, a ticket beyond the seats was charged when it was sold.
+    if AnomalyKind.NO_SEAT in service.judge.prices and _is_worse_than_refund(service, AnomalyKind.NO_SEAT):
+        count += sum(sale.lacks_seat and not sale.is_waiting for sale in sales)
+    return count
+
+
+def _is_worse_than_refund(service: Service, kind: AnomalyKind) -> bool:
+    breaks_contract = any(kind in CONTRACTS[name] for name in service.level.score.contracts)
+    return breaks_contract or lookup_amount(service.judge.prices, kind) > _refund_price(service)
+
+
+def _refund_price(service: Service) -> Decimal:
+    return lookup_amount(service.judge.prices, AnomalyKind.REFUND)
+
+
+def _refundable(service: Service) -> list[RefundableSale]:
+    node = refunding_node(service) if service.workload.reader.limit else None
+    return [] if node is None else refundable_tickets(service, node)

@@ -1,0 +1,165 @@
+"""Plays an outlook: the moves so far, perhaps one more, and the assumed clean-up, on the known night.
+
+It is an ordinary run from 0:00 of a level that has nothing unannounced in it, so it needs no copy of the live run and
+has nothing to leak.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Generator
+from contextlib import closing
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from capgame.game.config import RunConfig
+from capgame.game.operator.console import MoveRecord
+from capgame.game.outlook.clean_up import clean_up_steps
+from capgame.game.service import Service
+from capgame.game.session import Session
+from capgame.levels.known_night import KnownNight, known_night
+from capgame.levels.level import Level
+from capgame.moves import Move
+from capgame.moves.attention import UNLIMITED_ATTENTION
+from capgame.moves.plan import TimedMove
+from capgame.sim.stepped import run_stepped
+from capgame.values.units import SECOND_US
+
+STEP_US = SECOND_US  # between two chances to interrupt the run
+HANDOVER_US = SECOND_US // 2  # for a replaced leader to hear of its successor
+
+
+@dataclass(frozen=True, slots=True)
+class OutlookQuery:
+    """A moment of a run, and the move that the player is considering there."""
+
+    config: RunConfig
+    moves: tuple[TimedMove, ...]  # those that were accepted
+    now: int
+    seen_us: int = 0  # how far an earlier attempt has shown the night
+    move: Move | None = None
+
+    @classmethod
+    def of(cls, session: Session, move: Move | None = None, seen_us: int = 0) -> OutlookQuery:
+        moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
+        return cls(session.config, moves, session.now, seen_us, move)
+
+
+@dataclass(frozen=True, slots=True)
+class ProductOutlook:
+    """What one product has spent by the end."""
+
+    failed: Decimal  # of the uptime budget
+    charged: Decimal  # of the correctness budget
+    charges: tuple[tuple[str, Decimal], ...]  # each pair of a kind and a price that occurs
+    broken: tuple[str, ...]  # contracts
+
+
+@dataclass(frozen=True, slots=True)
+class Outlook:
+    products: tuple[ProductOutlook, ...]  # in the level's order
+    clean_up: tuple[TimedMove, ...] = ()  # the moves that it assumes
+    is_estimate: bool = False
+    failure: str = ""  # why the considered move is refused or fails
+    splits: bool = False  # just after that move, several nodes lead and take writes
+
+
+def can_replay_run(session: Session) -> bool:
+    """Return whether the configuration and the moves reproduce the session.
+
+    A subclass adds state that they don't describe: real servers, or the earlier nights of a week.
+    """
+    return type(session) is Session
+
+
+def outlook_steps(query: OutlookQuery) -> Generator[None, None, Outlook]:
+    """Play the run and return its outlook. Yield often, so that the caller can do something else or give up."""
+    tonight = query.config.level
+    # In the playground the player wrote the script, and owes nobody a clean-up.
+    is_playground = tonight.moves.budget == UNLIMITED_ATTENTION
+    night = KnownNight(tonight) if is_playground else known_night(tonight, query.now, query.seen_us)
+    with closing(Session(_on_night(query.config, night.level), traced=False)) as session:
+        records = session.operator.records
+        for at, move in query.moves:
+            yield from _advance(session, at)
+            session.operator.submit(move)
+        yield from _advance(session, query.now)
+        attempt = _Attempt(session, query.move)
+        own_count = len(records)
+
+        if not is_playground:
+            for at in clean_up_steps(session, query.now):
+                yield from attempt.advance(at)
+        yield from attempt.advance(session.duration)
+        for until in session.settle_steps():
+            run_stepped(session.timeline.advance(until))
+            yield
+
+        return Outlook(
+            products=tuple(map(_product_outlook, session.services)),
+            clean_up=tuple((record.at, record.move) for record in records[own_count:] if record.done),
+            is_estimate=night.is_estimate,
+            failure=attempt.failure,
+            splits=attempt.splits,
+        )
+
+
+class _Attempt:
+    """Submits the considered move, if there is one, and watches what comes of it."""
+
+    def __init__(self, session: Session, move: Move | None) -> None:
+        self._session = session
+        self._refusal = ""
+        self._record: MoveRecord | None = None
+        self.splits = False
+        if move is None:
+            return
+        response = session.operator.submit(move)
+        if response.accepted:
+            self._record = session.operator.records[-1]
+        else:
+            self._refusal = response.why
+
+    @property
+    def failure(self) -> str:
+        return self._record.why if self._record else self._refusal
+
+    def advance(self, until: int) -> Generator[None, None, None]:
+        """Advance the session, and count the leaders on the way if the move has taken effect by then."""
+        session = self._session
+        if self._record is not None:
+            count_at = min(self._record.due + HANDOVER_US, session.duration)
+            if session.now < count_at <= until:
+                yield from _advance(session, count_at)
+                self.splits = any(map(_has_several_leaders, session.services))
+        yield from _advance(session, until)
+
+
+def _advance(session: Session, until: int) -> Generator[None, None, None]:
+    for at in (*range(session.now + STEP_US, until, STEP_US), until):
+        run_stepped(session.advance(at))
+        yield
+
+
+def _on_night(config: RunConfig, night: Level) -> RunConfig:
+    products = []
+    for part in config.products:
+        cluster = replace(part.level.cluster, regions=night.cluster.regions)
+        products.append(replace(part, level=replace(part.level, faults=night.faults, cluster=cluster)))
+    return replace(config, level=night, products=tuple(products))
+
+
+def _has_several_leaders(service: Service) -> bool:
+    if service.config.strategy.leaderless:
+        return False
+    leaders = [service.cluster.machines[name] for name, status in service.statuses().items() if status.leads]
+    return sum(machine.up and not (machine.fenced or machine.frozen) for machine in leaders) > 1
+
+
+def _product_outlook(service: Service) -> ProductOutlook:
+    tally = service.judge.meters.tally
+    return ProductOutlook(
+        failed=tally.uptime.spent,
+        charged=tally.truth.spent,
+        charges=tuple(sorted({(charge.anomaly.kind, charge.price) for charge in service.judge.charges})),
+        broken=tuple(name for name, kept in tally.contracts.items() if not kept),
+    )

@@ -1,0 +1,134 @@
+"""The night as the player knows it, as a level that can be run.
+
+1. The past is tonight's. The future has only what `player_knowledge` gives.
+2. A fault without a known end lasts. A range counts as the middle of what is left of it.
+3. A coming fault is left out if it may not happen, or only its kind is known. Of several targets, the first counts.
+4. A crowd stays as it is until the forecast gives another.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from capgame.levels.forecast import AnnouncedFault
+from capgame.levels.level import Level
+from capgame.levels.nights import freeze_night
+from capgame.levels.sections.cluster import RateStep
+from capgame.levels.sections.forecast import CrowdStep
+from capgame.levels.told import player_knowledge
+from capgame.nemesis.faults import Fault
+from capgame.nemesis.variation import TimeRange
+
+
+@dataclass(frozen=True, slots=True)
+class KnownNight:
+    level: Level
+    is_estimate: bool = False  # rule 2, 3 or 4 had to fill a gap
+
+
+def known_night(tonight: Level, now: int, seen_us: int = 0) -> KnownNight:
+    """Return the night to expect at `now`. An earlier attempt has shown it up to `seen_us`."""
+    knowledge = player_knowledge(tonight, now, seen_us)
+    announced = knowledge.faults.at(now)
+    faults, has_open_end = _expected_faults(tonight, announced, now)
+    level = replace(
+        with_known_crowds(tonight, now, seen_us),
+        faults=faults,
+        moves=replace(tonight.moves, from_page=False),  # the page that opened the console may have been left out
+    )
+    knows_faults = all(map(_is_exact, announced)) and not has_open_end
+    knows_crowds = all(
+        _is_exact_throughout(knowledge.forecast.crowds.get(region.name, ()), now, tonight.duration_us)
+        for region in tonight.cluster.regions
+        if region.clients
+    )
+    return KnownNight(freeze_night(level), is_estimate=not (knows_faults and knows_crowds))
+
+
+def with_known_crowds(tonight: Level, now: int, seen_us: int = 0) -> Level:
+    """Return the level with the rates to expect after `now`; the same object if those are tonight's."""
+    crowds = player_knowledge(tonight, now, seen_us).forecast.crowds
+    regions = tuple(
+        replace(region, clients=_expected_rates(region.clients, crowds.get(region.name, ()), now))
+        for region in tonight.cluster.regions
+    )
+    if regions == tonight.cluster.regions:
+        return tonight
+    return replace(tonight, cluster=replace(tonight.cluster, regions=regions))
+
+
+def _expected_rates(real: Sequence[RateStep], announced: Sequence[CrowdStep], now: int) -> tuple[RateStep, ...]:
+    if not real:
+        return ()
+    steps = [step for step in real if step.at <= now] or [RateStep(0, 0)]
+    for crowd in announced:
+        middle = (crowd.least + crowd.most) // 2
+        if crowd.begins > now and middle != steps[-1].milli:
+            steps.append(RateStep(crowd.begins, middle))
+    return tuple(steps)
+
+
+def _is_exact_throughout(crowds: Sequence[CrowdStep], since: int, until: int) -> bool:
+    known_until = since
+    for crowd in crowds:
+        if crowd.begins <= known_until < crowd.ends and crowd.least == crowd.most:
+            known_until = crowd.ends
+    return known_until >= until
+
+
+def _expected_faults(tonight: Level, announced: Sequence[AnnouncedFault], now: int) -> tuple[tuple[Fault, ...], bool]:
+    """Return the script to expect, and whether a fault is under way of which nothing is announced."""
+    unmatched = list(announced)
+    faults = []
+    has_open_end = False
+    for fault in tonight.faults:  # in this order, because it decides between faults that start at the same instant
+        if _is_over(fault, now):
+            faults.append(fault)
+        elif entry := _find_announcement(fault, unmatched, now):
+            unmatched.remove(entry)
+            faults.append(_with_known_end(fault, entry.ends, now, tonight.duration_us))
+        elif fault.at <= now:
+            has_open_end = True
+            faults.append(replace(fault, for_us=None))
+    for entry in unmatched:
+        if entry.certain and entry.variants[0].target and entry.begins.high > now:
+            fault = replace(entry.variants[0], at=_middle(entry.begins, after=now))
+            faults.append(_with_known_end(fault, entry.ends, now, tonight.duration_us))
+    return tuple(faults), has_open_end
+
+
+def _is_over(fault: Fault, now: int) -> bool:
+    return not fault.is_permanent and fault.at + (fault.for_us or 0) <= now
+
+
+def _find_announcement(fault: Fault, announced: Sequence[AnnouncedFault], now: int) -> AnnouncedFault | None:
+    """Return the entry that gives the fault's exact start and, unless the map shows that, its target."""
+    for entry in announced:
+        if not entry.certain or entry.begins != TimeRange(fault.at, fault.at) or len(entry.variants) > 1:
+            continue
+        told = entry.variants[0]
+        if (told.word, told.options, told.flap) != (fault.word, fault.options, fault.flap):
+            continue
+        if told.target == fault.target or (not told.target and fault.at <= now):
+            return entry
+    return None
+
+
+def _with_known_end(fault: Fault, ends: TimeRange | None, now: int, duration_us: int) -> Fault:
+    if ends is None or not fault.spec.lasts or ends.low >= duration_us:
+        return replace(fault, for_us=None)
+    ends_at = _middle(ends, after=max(now, fault.at))
+    return replace(fault, for_us=ends_at - fault.at)
+
+
+def _middle(times: TimeRange, *, after: int) -> int:
+    low = max(times.low, after + 1)
+    high = max(times.high, low)
+    return (low + high) // 2
+
+
+def _is_exact(entry: AnnouncedFault) -> bool:
+    if not entry.certain or entry.ends is None or len(entry.variants) > 1 or not entry.variants[0].target:
+        return False
+    return entry.begins.low == entry.begins.high and entry.ends.low == entry.ends.high

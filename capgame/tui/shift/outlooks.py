@@ -1,0 +1,66 @@
+"""Decides which outlooks the shift screen wants at each moment, and gives them to the meters."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from capgame.game.outlook.run import Outlook, OutlookQuery
+from capgame.moves import Move
+from capgame.tui.engine.attempt import ShiftAttempt
+from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.engine.live_view import LiveView
+from capgame.tui.engine.outlooks import OutlookRunner
+from capgame.tui.shift.input_state import InputState
+from capgame.views.preview.dispatch import wants_outlook
+from capgame.views.preview.known import KnownState
+from capgame.views.shift.outlook import OutlookView, outlook_view
+
+
+class ShiftOutlooks:
+    def __init__(
+        self, attempt: ShiftAttempt, live_view: LiveView, input_state: InputState, runner: OutlookRunner
+    ) -> None:
+        self._attempt = attempt
+        self._live_view = live_view
+        self._input_state = input_state
+        self._runner = runner
+
+    def poll(self) -> bool:
+        """Request what the screen lacks. Return whether something may have arrived."""
+        return self._runner.poll(self._query())
+
+    def stop(self) -> None:
+        self._runner.stop()
+
+    def result(self, move: Move) -> Outlook | None:
+        """Return the outlook with this move, if it has been selected at this moment and has arrived."""
+        return self._runner.result(OutlookQuery.of(self._attempt.live.session, move, self._attempt.seen_us))
+
+    def view(self) -> OutlookView | None:
+        """Return the meters' rows, or None if they should show only what is spent and at risk."""
+        with contain_errors(Extra.PREVIEW):
+            if query := self._query():
+                return self._view_of(query)
+        return None
+
+    def _view_of(self, query: OutlookQuery) -> OutlookView | None:
+        idle_query = replace(query, move=None)
+        if self._runner.has_failed(idle_query):
+            return None
+        move = None if self._runner.has_failed(query) else query.move
+        idle = self._runner.result(idle_query)
+        tried = self._runner.result(query) if move else None
+        has_plan = bool(self._attempt.plan.waiting or self._input_state.timed_move)
+        return outlook_view(self._attempt.live.session, idle, move, tried, has_plan=has_plan)
+
+    def _query(self) -> OutlookQuery | None:
+        live = self._attempt.live
+        if live.running or not live.is_open or not self._live_view.looks_ahead:
+            return None
+        known = KnownState(live.session, self._live_view.view.nodes)
+        if not known.allows_outlook:
+            return None
+        move = self._input_state.selected_move
+        if move is not None and not wants_outlook(known, move):
+            move = None
+        return OutlookQuery.of(live.session, move, self._attempt.seen_us)

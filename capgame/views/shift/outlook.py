@@ -1,0 +1,240 @@
+"""Outlooks as the meters show them: a row without a move, one with the selected move, and what they assume."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from itertools import groupby
+
+from capgame.game.outlook.run import Outlook, ProductOutlook
+from capgame.game.scoring.budgets import ONE, ErrorBudget
+from capgame.game.service import Service
+from capgame.game.session import Session
+from capgame.i18n import join_names, punctuate, tr
+from capgame.moves import Move
+from capgame.moves.plan import TimedMove
+from capgame.values.units import WHOLE_PPM, format_clock
+from capgame.views.shift.budget_usage import correctness_label, uptime_label
+from capgame.views.shift.view import MeterLabel
+from capgame.views.wording.correctness import format_total, measure_correctness
+
+Wordings = tuple[str, ...]  # longest first
+
+
+@dataclass(frozen=True, slots=True)
+class OutlookCell:
+    """Where one meter ends."""
+
+    left_ppm: int  # negative beyond the limit
+    figure: str  # "~472"
+    remarks: Wordings = ()  # the limit, or how the move changes the figure
+    is_gain: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class OutlookRow:
+    labels: Wordings
+    cells: tuple[OutlookCell, ...] = ()  # uptime and correctness; empty until the run has been played
+
+
+@dataclass(frozen=True, slots=True)
+class OutlookView:
+    rows: tuple[OutlookRow, ...]
+    meters: tuple[MeterLabel, ...] = ()  # in the unit of the rows
+    note: Wordings = ()  # what the last row assumes
+    products: tuple[Wordings, ...] = ()  # for each product: what changes or is in trouble, if anything
+
+
+@dataclass(frozen=True, slots=True)
+class _Reading:
+    amount: Decimal  # in the meter's unit
+    left_ppm: int
+    breaks_contract: bool = False
+
+    @property
+    def is_over(self) -> bool:
+        return self.left_ppm < 0
+
+
+@dataclass(frozen=True, slots=True)
+class _Meter:
+    """One meter's end without the move, and with it. They are equal while there is no outlook of a move."""
+
+    label: MeterLabel
+    before: _Reading
+    after: _Reading
+
+    @property
+    def is_solved(self) -> bool:
+        return self.before.is_over and not self.after.is_over
+
+    @property
+    def is_opened(self) -> bool:
+        return self.after.is_over and not self.before.is_over
+
+
+def outlook_view(
+    session: Session, idle: Outlook | None, move: Move | None, tried: Outlook | None, *, has_plan: bool = False
+) -> OutlookView:
+    """Describe the outlooks without a move (`idle`) and with the selected one (`tried`). Either may be missing yet."""
+    rows = [OutlookRow(_idle_labels(has_plan=has_plan))]
+    if move is not None:
+        rows.append(OutlookRow((tr("outlook.with-move", move=move.text), tr("outlook.with-this"))))
+    if idle is None:
+        return OutlookView(tuple(rows))
+
+    ends = zip(session.services, idle.products, (tried or idle).products, strict=True)
+    by_product = [_meters(*product) for product in ends]
+    meters = by_product[session.shown]
+    mark = "~" if idle.is_estimate else ""
+    rows[0] = replace(rows[0], cells=tuple(_idle_cell(meter, mark) for meter in meters))
+    note: Wordings = ()
+    if move is None:
+        note = _describe_clean_up(idle.clean_up) or (_describe_idling(idle, has_plan=has_plan),)
+    elif tried is not None:
+        rows[1] = _first_step_row(session, move, meters, mark) or _move_row(rows[1].labels, meters, mark)
+        note = _describe_clean_up(tried.clean_up)
+    return OutlookView(
+        rows=tuple(rows),
+        meters=tuple(meter.label for meter in meters),
+        note=note,
+        products=tuple(_summarize_product(product, mark) for product in by_product),
+    )
+
+
+def _idle_labels(*, has_plan: bool) -> Wordings:
+    if has_plan:
+        return tr("outlook.no-plan"), tr("outlook.no-plan-brief")
+    return tr("outlook.no-move"), tr("outlook.no-move-brief")
+
+
+def _describe_idling(idle: Outlook, *, has_plan: bool) -> str:
+    condition = tr("outlook.if-no-plan" if has_plan else "outlook.if-no-move")
+    return punctuate("{} ({})", condition, tr("outlook.estimate")) if idle.is_estimate else condition
+
+
+def _meters(service: Service, before: ProductOutlook, after: ProductOutlook) -> tuple[_Meter, _Meter]:
+    """Measure against tonight's limits, which the player sees, and in a unit that fits the charges of every row."""
+    tally = service.judge.meters.tally
+    uptime = _Meter(
+        uptime_label(service.level, tally.uptime),
+        _reading(tally.uptime, before.failed),
+        _reading(tally.uptime, after.failed),
+    )
+    charges = [(charge.anomaly.kind, charge.price) for charge in service.judge.charges]
+    unit = measure_correctness(service.level, [*charges, *before.charges, *after.charges], tally.truth.size).unit
+    price = unit.price if unit else ONE
+    correctness = _Meter(
+        correctness_label(tally, tally, unit),
+        _reading(tally.truth, before.charged, price, before.broken),
+        _reading(tally.truth, after.charged, price, after.broken),
+    )
+    return uptime, correctness
+
+
+def _reading(budget: ErrorBudget, spent: Decimal, price: Decimal = ONE, broken: Sequence[str] = ()) -> _Reading:
+    if broken:
+        return _Reading(spent / price, -WHOLE_PPM, breaks_contract=True)
+    return _Reading(spent / price, replace(budget, spent=spent).left_ppm)
+
+
+def _figure(reading: _Reading, mark: str) -> str:
+    return mark + format_total(reading.amount)
+
+
+def _broken_remarks() -> Wordings:
+    return tr("display.broken"), tr("outlook.broken-brief")
+
+
+def _idle_cell(meter: _Meter, mark: str) -> OutlookCell:
+    reading = meter.before
+    if reading.breaks_contract:
+        remarks = _broken_remarks()
+    elif reading.amount or meter.after.amount:
+        remarks = meter.label.limits
+    else:
+        remarks = meter.label.status
+    remarks = (*(f"({remark})" for remark in remarks), *remarks)
+    return OutlookCell(reading.left_ppm, _figure(reading, mark), remarks)
+
+
+def _move_row(labels: Wordings, meters: Sequence[_Meter], mark: str) -> OutlookRow:
+    cells = []
+    for meter in meters:
+        is_gain = meter.after.left_ppm > meter.before.left_ppm
+        cells.append(OutlookCell(meter.after.left_ppm, _figure(meter.after, mark), _describe_change(meter), is_gain))
+    return OutlookRow(labels, tuple(cells))
+
+
+def _describe_change(meter: _Meter) -> Wordings:
+    change = meter.after.amount - meter.before.amount
+    size = format_total(abs(change))
+    if meter.after.breaks_contract:
+        return _broken_remarks()
+    if change < 0:
+        return tr("outlook.fewer", size=size), f"▼ {size}", "▼"
+    if change > 0:
+        return tr("outlook.more", size=size), f"▲ {size}", "▲"
+    return (tr("outlook.same"),)
+
+
+def _first_step_row(session: Session, move: Move, meters: Sequence[_Meter], mark: str) -> OutlookRow | None:
+    """Return the row of a move that solves one problem and opens the other, if a second move is possible."""
+    swaps_problems = any(meter.is_solved for meter in meters) and any(meter.is_opened for meter in meters)
+    breaks_contract = any(meter.after.breaks_contract for meter in meters)  # no later move mends that
+    if not swaps_problems or breaks_contract or not _has_second_move(session, move):
+        return None
+    cells = []
+    for meter in meters:
+        remarks = (tr("outlook.solved"), "✓") if meter.is_solved else (tr("outlook.next"), "▲")
+        cells.append(OutlookCell(meter.after.left_ppm, _figure(meter.after, mark), remarks, meter.is_solved))
+    return OutlookRow((tr("outlook.first-step", move=move.text), tr("outlook.first-step-brief")), tuple(cells))
+
+
+def _has_second_move(session: Session, move: Move) -> bool:
+    if move.row.undone_by is not None:
+        return True
+    attention = session.operator.attention.spend(move.cost, session.now)
+    return any(verb.cost and attention.affords(verb.cost, session.duration) for verb in session.legal_moves.verbs)
+
+
+def _summarize_product(meters: Sequence[_Meter], mark: str) -> Wordings:
+    """Describe the meters that the move changes or that end beyond their limit; nothing if there are none."""
+    full, brief, signs = [], [], []
+    for meter in meters:
+        if meter.before == meter.after and not meter.after.is_over:
+            continue
+        figures = _figure(meter.before, mark)
+        sign = "!" if meter.after.is_over else ""
+        if meter.before != meter.after:
+            figures += f"→{format_total(meter.after.amount)}"
+            sign += "▲" if meter.after.amount > meter.before.amount else "▼"
+        count = tr("harm.count", used=figures, unit=meter.label.units[-1])
+        limit = tr("display.broken") if meter.after.breaks_contract else meter.label.limits[-1]
+        full.append(punctuate("{} ({})", count, limit))
+        brief.append(f"{count} {sign}")
+        signs.append(sign)
+    return (join_names(full, ""), join_names(brief, ""), "".join(signs)) if full else ()
+
+
+def _describe_clean_up(moves: Sequence[TimedMove]) -> Wordings:
+    """Say what the player will have to do, with what the moves mean as far as there is room."""
+    if not moves:
+        return ()
+    by_verb = groupby(sorted((move for _, move in moves), key=lambda move: move.verb), key=lambda move: move.row)
+    explained, partly_explained, named, verbs = [], [], [], []
+    for verb, group in by_verb:
+        # The amount of a refund is for the player to find.
+        targets = [] if verb.recovers else [" ".join(move.args) for move in group]
+        name = " ".join((verb.name, *targets))
+        meaning = punctuate("{} ({})", name, tr(f"outlook.means-{verb.name}"))
+        explained.append(meaning)
+        partly_explained.append(meaning if verb.recovers else name)
+        named.append(name)
+        verbs.append(verb.name)
+    first, last = (format_clock(at, tenths=False) for at, _ in (moves[0], moves[-1]))
+    at = first if first == last else f"{first}–{last}"
+    return tuple(
+        tr("outlook.clean-up", at=at, moves=join_names(names)) for names in (explained, partly_explained, named, verbs)
+    )

@@ -1,0 +1,63 @@
+"""Measure how long each row of an outlook takes to come from the keeper's process, against one headless run.
+
+    python tests/bench/outlook.py [LEVEL ...]
+
+The moment is the reference's first move. The process has started by then, as it has in a shift.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import time
+from dataclasses import replace
+from statistics import median
+
+import capgame
+from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.outlook.run import OutlookQuery
+from capgame.tui.engine.outlooks import OutlookRunner
+from capgame.tui.engine.workers import KeeperProcess
+
+LEVELS = ("just-looking", "overbooked", "two-box-offices", "opening-night", "closing-night", "any-port", "first-cut")
+ROUNDS = 5
+POLL_S = 0.005
+
+
+async def time_row(runner: OutlookRunner, query: OutlookQuery) -> float:
+    started_at = time.perf_counter()
+    while runner.result(query) is None:
+        assert not runner.has_failed(query)
+        runner.poll(query)
+        await asyncio.sleep(POLL_S)
+    return time.perf_counter() - started_at
+
+
+async def measure(keeper: KeeperProcess, name: str) -> None:
+    level = capgame.load_level(name)
+    choices = RunChoices.of_result(capgame.run(level, play="reference"), level)
+    config = choices.config(level)
+    at, move = build_move_script(config, choices.moves)[0]
+    query = OutlookQuery(config, (), at)
+    rounds = []
+    for _ in range(ROUNDS):
+        started_at = time.perf_counter()
+        choices.run(level)
+        run_s = time.perf_counter() - started_at
+        runner = OutlookRunner(keeper)
+        rounds.append((run_s, await time_row(runner, query), await time_row(runner, replace(query, move=move))))
+    run_s, idle_s, move_s = map(median, zip(*rounds, strict=True))
+    print(f"{name:18} run {run_s:.2f} s; first row {idle_s / run_s:.2f}, second row {move_s / run_s:.2f}")
+
+
+async def main() -> None:
+    keeper = KeeperProcess()
+    try:
+        for name in sys.argv[1:] or LEVELS:
+            await measure(keeper, name)
+    finally:
+        keeper.stop()
+
+
+if __name__ == "__main__":
+    asyncio.run(main())

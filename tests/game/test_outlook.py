@@ -1,0 +1,221 @@
+"""An outlook is the headless run of the night as the player knows it, and depends on nothing else."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from math import inf
+from random import Random
+
+import pytest
+
+from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.outlook.run import OutlookQuery
+from capgame.levels.catalogue import find_level
+from capgame.levels.known_night import known_night
+from capgame.levels.loader import load_text
+from capgame.levels.nights import draw_night
+from capgame.moves.parser import parse_immediate_move
+from capgame.rewind.outlooks import OutlookWorker, Progress
+from tests.oracle.generated import generated_text
+
+S = 1_000_000
+EXACT = "forecast: [{faults: exact, crowds: exact}]\n"
+LEVEL = """
+capgame: 1
+id: hall
+cluster:
+  regions:
+    door: {{nodes: n1, clients: {crowd}}}
+    web: {{nodes: n2 n3, clients: 7/s}}
+  rtt: {{inside: 2ms, door~web: 30ms}}
+strategies:
+  primary-backup: {{primary: n1}}
+workload: {{kind: tickets, seats: {seats}, reserve: 100%}}
+deadline: 400ms
+duration: 20s
+faults: [{faults}]
+moves: {{budget: {budget}, refill: 15m, allow: [promote, freeze, drain, shed, reconcile, refund]}}
+score: {{model: eventual, uptime: 70%, correctness: 70%, prices: {{lost-seat: 4, no-seat: 4, refund: {refund}}}}}
+"""
+CUT = "{at: 2s, for: 10s, cut: door | web}"
+GENERATED = [pytest.param(n, marks=pytest.mark.slow if n < 30 else pytest.mark.soak) for n in range(200)]
+
+
+def hall(faults=CUT, more=EXACT, *, crowd="3/s", seats=500, budget=6, refund=1):
+    return load_text(LEVEL.format(faults=faults, crowd=crowd, seats=seats, budget=budget, refund=refund) + more)
+
+
+def query(level, now_s, move="", *, made=(), offer="", seed="", seen_s=0):
+    config = RunChoices(offer, seed).config(level)
+    moves = tuple(build_move_script(config, made))
+    return OutlookQuery(config, moves, round(now_s * S), seen_s * S, parse_immediate_move(move) if move else None)
+
+
+def outlook(*args, **options):
+    return OutlookWorker().take_turn(0, query(*args, **options), inf)
+
+
+def clean_up(answer):
+    return [replace(move, at=at).line for at, move in answer.clean_up]
+
+
+def spent(answer):
+    return float(answer.products[0].failed), float(answer.products[0].charged)
+
+
+def headless(level, moves, offer="", seed=""):
+    result = RunChoices(offer, seed, moves=tuple(moves)).run(level).result
+    return result.uptime.spent, result.truth.spent
+
+
+def spans(night):
+    return [(fault.at / S, fault.for_us and (fault.at + fault.for_us) / S) for fault in night.level.faults]
+
+
+def generated_case(number):
+    """Return a level's text, a moment, the moves made by then and a move to consider."""
+    text, moves = generated_text(number)
+    rng = Random(number)
+    now_s = rng.randint(2, 8)
+    made = [move for move in moves if int(move[0]) <= now_s]
+    verbs = "freeze, reconcile, " if "primary-backup" in text else "freeze, "
+    return (
+        text.replace("allow: [", f"allow: [{verbs}"),
+        now_s,
+        made,
+        rng.choice(("freeze n2", "shed a 50", "route b n3")),
+    )
+
+
+@pytest.mark.parametrize("number", GENERATED)
+def test_on_a_generated_announced_night_it_equals_the_headless_run(number):
+    text, now_s, made, move = generated_case(number)
+    answer = outlook(load_text(text + EXACT), now_s, move, made=made)
+    assert spent(answer) == headless(load_text(text), [*made, f"{now_s}s {move}", *clean_up(answer)])
+    assert not answer.is_estimate
+
+
+@pytest.mark.parametrize("number", GENERATED)
+def test_on_a_generated_night_nothing_unannounced_changes_it(number):
+    text, now_s, made, move = generated_case(number)
+    level = load_text(text)
+    other = load_text(text.replace("clients: 5/s", f"clients: {{0s: 5/s, {now_s}001ms: 40/s}}"))
+    faults = [replace(hall("{at: 9s, crash: n2}").faults[0], at=now_s * S + 1)]
+    for fault in level.faults:
+        if fault.at <= now_s * S:
+            is_active = fault.for_us and fault.at + fault.for_us > now_s * S
+            faults.append(replace(fault, for_us=now_s * S + 1 - fault.at) if is_active else fault)
+    other = replace(other, faults=tuple(faults))
+    assert outlook(other, now_s, move, made=made) == outlook(level, now_s, move, made=made)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "offer", "seed", "made", "now_s", "move", "assumed"),
+    [
+        ("overbooked", "crdt", "FARE", [], 18, "freeze n3", ["35.5s thaw n3"]),
+        ("rain-or-shine", "crdt", "TAMA5", [], 28, "repair n1", []),
+        ("home-crowd", "escrow", "", [], 3, "rebalance n1 n3 180", []),
+        (
+            "two-box-offices",
+            "",
+            "",
+            ["5s promote n2"],
+            17,
+            "freeze n1",
+            ["38.5s reconcile all replay", "38.5s thaw n1"],
+        ),
+    ],
+)
+def test_on_a_shipped_level_it_equals_the_headless_run(name, offer, seed, made, now_s, move, assumed):
+    level = find_level(name)
+    answer = outlook(level, now_s, move, made=made, offer=offer, seed=seed)
+    assert clean_up(answer) == assumed
+    assert spent(answer) == headless(level, [*made, f"{now_s}s {move}", *assumed], offer, seed)
+
+
+def test_a_range_counts_as_its_middle_on_every_night():
+    level = hall("{at: 4s..8s, for: 2s..6s, cut: door | web}", "forecast: [{faults: range, crowds: exact}]")
+    nights = [draw_night(level, seed) for seed in ("A1", "B2", "C3", "D4")]
+    assert len({night.faults[0].at for night in nights}) > 1
+    for night in nights:
+        assert spans(known_night(night, S)) == [(6, 10)]
+        assert known_night(night, S).is_estimate
+
+
+def test_a_fault_that_is_overdue_is_still_expected_in_the_future():
+    level = hall("{at: 4s..12s, for: 2s, cut: door | web}", "forecast: [{faults: range}]")
+    late = next(night for n in range(10) if (night := draw_night(level, f"A{n}")).faults[0].at > 10 * S)
+    assert spans(known_night(late, 10 * S))[0][0] == 11
+
+
+def test_a_fault_lasts_until_its_end_is_told_or_has_been_seen():
+    level = hall('{at: 2s, for: 10s, cut: door | web, say: "Cut until 0:12."}', "")
+    assert spans(known_night(level, S)) == []
+    assert spans(known_night(level, 3 * S)) == [(2, None)]
+    assert spans(known_night(level, 4 * S)) == [(2, 12)]
+    assert spans(known_night(level, S, seen_us=20 * S)) == [(2, 12)]
+
+
+def test_a_crowd_in_a_range_counts_as_its_middle():
+    level = find_level("closing-night")
+    north = known_night(level, 30 * S).level.cluster.regions[0]
+    assert [(step.at // S, step.milli // 1000) for step in north.clients] == [(0, 14), (24, 1), (48, 9), (68, 4)]
+
+
+def test_an_unannounced_crowd_makes_an_estimate_even_if_it_will_not_change():
+    assert known_night(hall(more="forecast: [{faults: exact}]"), S).is_estimate
+    assert not known_night(hall(), S).is_estimate
+
+
+@pytest.mark.parametrize(
+    ("move", "undo"), [("freeze n1", "thaw n1"), ("drain n2", "undrain n2"), ("shed web 50", "shed web 0")]
+)
+def test_a_free_undo_is_assumed_until_the_heal_and_not_at_it(move, undo):
+    made = [f"3s {move}"]
+    assert clean_up(outlook(hall(), 11.999, made=made)) == [f"12.5s {undo}"]
+    forgotten = outlook(hall(), 12, made=made)
+    assert clean_up(forgotten) == []
+    assert spent(forgotten) == headless(hall(), made)
+
+
+def test_the_clean_up_waits_for_the_last_of_overlapping_cuts():
+    level = hall(CUT + ", {at: 10s, for: 5s, cut: n3 | *}")
+    assert clean_up(outlook(level, 3, "freeze n1")) == ["15.5s thaw n1"]
+
+
+@pytest.mark.parametrize(
+    ("options", "verbs"),
+    [
+        ({"budget": 2}, []),
+        ({"budget": 3}, ["reconcile"]),
+        ({"budget": 4, "seats": 100}, ["reconcile", "refund"]),
+        ({"budget": 3, "seats": 85}, ["refund"]),
+        ({"budget": 4, "seats": 100, "refund": 5}, ["reconcile"]),
+        ({"budget": 4, "seats": 50}, ["refund"]),
+    ],
+)
+def test_recovery_is_assumed_as_far_as_it_is_affordable_and_pays(options, verbs):
+    level = hall(**options)
+    answer = outlook(level, 3, "promote n2")
+    assert [move.verb for _, move in answer.clean_up] == verbs
+    assert spent(answer) == headless(level, ["3s promote n2", *clean_up(answer)])
+    assert (spent(answer)[1] < headless(level, ["3s promote n2"])[1]) == bool(verbs)
+
+
+def test_it_tells_whether_a_move_fails_or_leaves_two_leaders():
+    assert outlook(hall(), 3, "promote n2").splits
+    assert not outlook(hall(), 15, "promote n2").splits
+    assert not outlook(hall(), 3, "promote n2").failure
+    assert "n2" in outlook(hall("{at: 4s, crash: n2}"), 3, "promote n2").failure
+
+
+def test_short_turns_and_an_abandoned_run_change_nothing():
+    worker = OutlookWorker()
+    assert worker.take_turn(1, query(hall(), 3, "freeze n1"), 0) is Progress.UNFINISHED
+    wanted = query(hall(), 3, "promote n2")
+    turns = 0
+    while (answer := worker.take_turn(2, wanted, 0)) is Progress.UNFINISHED:
+        turns += 1
+    assert turns >= 20
+    assert answer == outlook(hall(), 3, "promote n2")
