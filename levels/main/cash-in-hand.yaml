@@ -5,10 +5,11 @@ title: Cash in Hand
 act: 2
 number: 22
 teaches: >
-  A replay corrects the books, but it can't bring back cash. What can't be undone must be limited during the partition.
+  Reconciling corrects the books, but it can't bring back cash. What can't be undone must be limited during the
+  partition.
 story: >
-  A relief fund holds $25,000, and pays $50 to whoever asks. The water is rising around the valley's cable. A replay can
-  enter the valley's payments in the books afterwards. It can't take back cash that the fund never had.
+  A relief fund holds $25,000, and pays $50 to whoever asks. The water is rising around the valley's cable. Reconcile
+  can enter the valley's payments in the books afterwards. It can't take back cash that the fund never had.
 
 cluster:
   regions:
@@ -96,8 +97,8 @@ hints:
 debrief:
   frontier: on
   aha: >
-    A replay repairs data, not what people did with it. Cash that has left the building stays out, so the only defence
-    is a limit while the partition lasts, and that limit must hold even if the repair runs late.
+    Reconciling corrects data, not what people did with it. Cash that has left the building stays out, so the only
+    defence is a limit while the partition lasts, and that limit must hold even if the repair runs late.
   nouns:
     places: {valley: the valley, city: the city}
     people: {withdraw: a farmer, balance: a volunteer}

@@ -119,8 +119,8 @@ plays:
 lesson: {choice: on, without: [promote, route]}
 
 hints:
-  - A promotion and its replay cost three points of attention, and a route costs one. Is the gate that you would help even busy?
-  - One replay at the end can recover the sales of all three cuts. A route that you leave in place may lead into the next cut.
+  - To promote and reconcile costs three points of attention, and to route costs one. Is the gate that you would help even busy?
+  - Reconcile once at the end to redo the lost sales of all three cuts. A route that you leave in place may lead into the next cut.
   - "Pick primary-backup. In the first cut, `promote n2` if the south is busy. In the second, route the crowd to the primary. In the third, bring the south home and `promote n3`. Then `reconcile all replay` if seats are free, and refund the sales that still wait."
 
 debrief:

@@ -118,7 +118,7 @@ plays:
 lesson: {choice: on}
 
 hints:
-  - Does every cut leave two replicas together with the crowd? If not, is there time to move seats before the first one?
+  - Does every cut leave two replicas together with the crowd? If not, is there time to rebalance seats before the first one?
   - Raft wants its leader out of the next cut. Escrow wants no seat left at the stage. A CRDT wants both gates to know the count before they part.
   - "If the crowd always has a majority, pick raft, and transfer ahead of the cuts. If a cut starts at 0:00, pick crdt, `repair n1` before and after the last cut, and refund the excess. Otherwise pick escrow, and rebalance before each cut."
 

@@ -8,7 +8,7 @@ teaches: >
   You can't answer every partition. Each failover also decides who suffers in the next one, so plan them together.
 story: >
   A talent show counts likes, and you can't answer every cut. A promotion that completes during a cut keeps both sides
-  open, and the new primary stays. One replay at the end recovers all that the old primaries counted.
+  open, and the new primary stays. Reconcile once at the end to redo the old primaries' lost likes.
 
 cluster:
   regions:
@@ -115,7 +115,7 @@ lesson: {choice: on, without: [promote, route], foresight: The cuts are in the f
 
 hints:
   - A cut that you sit out costs its length times the crowd on the side without the primary. Which side will that be by then?
-  - Customers can cross a cut between the replicas, and a route stays until you end it. A promotion that completes before a cut leaves nothing to replay. What could that point of attention buy?
+  - Customers can cross a cut between the replicas, and a route stays until you end it. A promotion that completes before a cut leaves nothing to reconcile. What could that point of attention buy?
   - "Pick primary-backup. Route across the cuts between replicas. If one side of a cut is quiet, promote on the busy side three seconds before it. If both are busy, promote two seconds before, and `reconcile all replay` at the end."
 
 debrief:

@@ -5,10 +5,11 @@ title: Two Box Offices
 act: 2
 number: 6
 teaches: >
-  Both sides of a partition can keep working, if one side's writes are replayed afterwards and there is still room for them.
+  Both sides of a partition can keep working, if you reconcile one side's writes afterwards and there is still room for
+  them.
 story: >
   A theatre sells 400 seats. The door has the primary, and is about to lose its line. Promote a backup and the web can
-  sell too, but afterwards the old primary's sales are thrown away. You can replay them while seats are free.
+  sell too, but afterwards the old primary's sales are thrown away. Reconcile redoes them while seats are free.
 
 cluster:
   regions:
@@ -32,7 +33,7 @@ faults:
     page: 1s
     say: The door is cut off until 0:38. The web can't sell anything until it has a leader or a primary of its own.
 pages:
-  - {at: 12s, say: "Each side can sell about 7 seats a second. A sale that finds no free seat at the replay is lost."}
+  - {at: 12s, say: "Each side can sell about 7 seats a second. A sale that finds no free seat when you reconcile is lost."}
 forecast:
   - {from: page 1, faults: exact}
   - {from: page 2, crowds: exact}
@@ -85,15 +86,15 @@ plays:
 lesson: {choice: on, without: [promote]}
 
 hints:
-  - The replay needs one free seat on the new primary for each sale that the door made alone. How many will the web leave?
-  - The web will sell about 230 seats before 0:38. Stop the door before it takes what is left, and open it again afterwards.
+  - To reconcile, you need one free seat on the new primary for each sale that the door made alone. How many will the web leave?
+  - The web will sell about 230 seats before 0:38. Freeze the door before it takes what is left, and thaw it afterwards.
   - "Pick primary-backup and `promote n2`. When n1 shows about 250 seats left, `freeze n1`. At the heal, `reconcile all replay` and `thaw n1`."
 
 debrief:
   frontier: on
   aha: >
-    A partition has three steps: notice it, limit what is done while it lasts, and recover. Replay makes it safe to keep
-    both sides open, but only for as many sales as the surviving side leaves room for.
+    A partition has three steps: notice it, limit what is done while it lasts, and recover. Reconciling makes it safe to
+    keep both sides open, but only for as many sales as the surviving side leaves room for.
   nouns:
     places: {door: the door, web: the web}
     people: {reserve: a theatregoer, list: a passer-by}

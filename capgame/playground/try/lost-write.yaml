@@ -14,7 +14,7 @@ workload: {kind: register, reads: 70%}
 deadline: 400ms
 duration: 90s
 faults:
-  - {at: 3s, for: 10s, cut: n1 | *, say: "n1 is cut off, and doesn't know it.", say-end: "n1 drops x=2. Only an operator could still replay it."}
+  - {at: 3s, for: 10s, cut: n1 | *, say: "n1 is cut off, and doesn't know it.", say-end: "n1 drops x=2. Only an operator could redo it, with reconcile."}
 requests:
   - {at: 1s, to: n1, op: write, key: x, value: 1}
   - {at: 3.5s, to: n1, op: write, key: x, value: 2, say: "n1 says ok alone. With failover=auto, a backup then takes over."}
