@@ -8,7 +8,7 @@ teaches: >
   Some mistakes are cheaper to compensate than to prevent. Measure the damage after the heal, and pay for no more than you must.
 story: >
   The airline, one last time. You sit in America, and when the cable goes you can neither see Europe nor command it.
-  Afterwards you can refund tickets, until boarding starts at 0:48. A few passengers cancel by themselves.
+  Afterwards you can refund tickets, until 0:48. About three passengers a second cancel by themselves until 1:00.
 
 cluster:
   regions:
@@ -32,7 +32,7 @@ faults:
     for: 29s
     cut: us | eu
     page: 1s
-    say: Europe is out of sight until 0:32. It usually fills 250 seats in that time, give or take 50. America fills 9 a second.
+    say: Europe, unseen until 0:32, will fill 200 to 300 seats. America fills 9 a second. About 3 a second cancel until 1:00.
 pages:
   - {at: 39s, say: "Refunds close at 0:48. About three passengers a second will go on cancelling until the flight leaves at 1:00."}
 forecast:
