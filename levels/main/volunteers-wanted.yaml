@@ -32,7 +32,7 @@ faults:
     for: 29s
     cut: us | eu
     page: 1s
-    say: Europe, unseen until 0:32, will fill 200 to 300 seats. America fills 9 a second. About 3 a second cancel until 1:00.
+    say: Europe, unseen until 0:32, usually fills 200–300 seats; America, 9 a second. Then about 3 passengers a second cancel until 1:00.
 pages:
   - {at: 39s, say: "Refunds close at 0:48. About three passengers a second will go on cancelling until the flight leaves at 1:00."}
 forecast:

@@ -190,4 +190,4 @@ def test_the_debrief_blames_a_missing_replay_only_for_writes_that_one_would_rest
     replayed = play("tune-away-fork", FORK, "14s tune old-primary steps-down", "20s reconcile all replay", **changes)
     count = replayed.result.ledger.replayed
     assert 1 < count < run.result.ledger.lost
-    assert diagnose(run.config.level, run.result).text.startswith(f"{count} writes were never replayed")
+    assert diagnose(run.config.level, run.result).text.startswith(f"{count} writes were never reconciled")

@@ -97,7 +97,7 @@ def test_winner_of_sold_out_sees_seat_301_sold_and_then_their_own_refusal():
         step.heading.replace("If you had chosen crdt", "Your run, with raft") for step in theirs[1:3]
     ]
     assert yours[-1].animation.end.exchanges["n3"].outcome is ExchangeOutcome.REFUSED
-    assert f"0 wrong answers, {result.uptime.offered - result.uptime.in_time} requests" in yours[-1].sentence
+    assert f"0 wrong answers, {result.uptime.offered - result.uptime.in_time} failed requests" in yours[-1].sentence
 
 
 def test_drum_kit_leaves_one_replica_and_returns_to_both():

@@ -45,7 +45,7 @@ def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
     paid = [op for op in run.service.judge.offered if op.node == "n1" and op.in_time and 1e6 < op.at < 9e6]
     assert run.result.counts["overdraft"] * 5 > len(paid) * 2
     assert run.result.ledger.lost == pytest.approx(len(paid), abs=2)
-    assert diagnosis.text == f"{run.result.ledger.lost} payments were never replayed."
+    assert diagnosis.text == f"{run.result.ledger.lost} payments were never reconciled."
     assert lesson_view(level, run.result).with_rule == tr("diagnosis.lesson-not-replayed")
 
 

@@ -224,7 +224,7 @@ def test_the_ledgers_line_has_its_last_count_unless_the_table_has_it(price, endi
 @pytest.mark.parametrize("fault", ["link: n2 <-> n3, loss: 1%", "slow: n3, factor: 2", "crash: n3", "cut: n3 | n1 n2"])
 def test_an_unrelated_fault_does_not_hide_a_missed_replay(fault):
     level = case("diagnosis-background-fault", "link: n2 <-> n3, loss: 1%", fault)
-    assert "never replayed" in diagnose(level, run_level(level, moves=["2s promote n2"]).result).text
+    assert "never reconciled" in diagnose(level, run_level(level, moves=["2s promote n2"]).result).text
 
 
 @pytest.mark.parametrize(

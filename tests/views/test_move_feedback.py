@@ -51,7 +51,7 @@ def watch(level, start_s, end_s, **run):
         ("overbooked", ["N3 IS FROZEN"]),
         ("two-out-of-three", ["✓ ASIA"]),
         ("keep-the-receipt", ["✓ SHOP"]),
-        ("two-box-offices", ["✓ WEB", "N1 IS FROZEN", "REPLAYED", "THAWED"]),
+        ("two-box-offices", ["✓ WEB", "N1 IS FROZEN", "RECONCILED", "THAWED"]),
         ("home-crowd", ["N3'S SHARE"]),
         ("volunteers-wanted", ["N1 IS FROZEN", "THAWED", "REFUNDED"]),
         ("opening-night", ["✓ WALLET: EU"]),
