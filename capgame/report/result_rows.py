@@ -26,10 +26,11 @@ def report_table(captured: CapturedRun) -> ResultTable:
 
 
 def table_html(table: ResultTable) -> Markup:
+    correctness_limit = " · ".join(filter(None, (table.correctness_limit[0], table.contracts)))
     columns = (
         (tr("result.weakest") if table.product else "", table.product),
-        (tr("common.uptime"), table.uptime_limit[0]),
-        (tr("common.truth"), " · ".join(filter(None, (table.correctness_limit[0], table.contracts)))),
+        (table.uptime_name.harm, f"{table.uptime_name.promise} {table.uptime_limit[0]}"),
+        (table.correctness_name.harm, f"{table.correctness_name.promise} {correctness_limit}"),
         ("", tr("pages.came-to")),
     )
     head = "".join(f'<th scope="col"><b>{escape_html(name)}</b> {escape_html(note)}</th>' for name, note in columns)

@@ -14,7 +14,7 @@ from decimal import Decimal
 from capgame.i18n import tr
 from capgame.views.debrief.rows import Reading, ResultRow, ResultTable
 from capgame.views.rival import rival_label
-from capgame.views.wording.correctness import limit_wordings
+from capgame.views.wording.correctness import format_limit
 from capgame.week.lifecycle import NightCost, NightResult, raise_par, wrong_answers_allowed
 from capgame.week.rival import WeekStanding
 
@@ -25,10 +25,12 @@ def par_table(night: NightResult, runbook: Sequence[tuple[str, NightCost]], riva
     if rival and night.day < len(rival.nights):
         runs.append(_row(rival_label(rival.who), rival.nights[night.day].cost, night))
     limit_varies = par_limits(night, 0) != par_limits(night, _most_unserved(night))
-    wrong = tr("week.wrong-answers")
+    wrong_limit: tuple[str, ...] = (format_limit(Decimal(par_limits(night, 0)[1])),)
+    if limit_varies:
+        wrong_limit = tr("week.row.limit-varies"), tr("week.row.limit-varies-short")
     return ResultTable(
-        limit_wordings(Decimal(_most_unserved(night)), [tr("week.head.unserved")]),
-        (tr("week.row.limit-varies"), tr("week.row.limit-varies-short"), wrong) if limit_varies else (wrong,),
+        (format_limit(Decimal(_most_unserved(night))),),
+        wrong_limit,
         tuple(runs),
         tuple(_row(name, cost, night) for name, cost in runbook),
         heading=tr("week.row.runbook"),

@@ -155,6 +155,8 @@ def test_report_counts_overdrafts_instead_of_a_share_of_answers(tmp_path, suffix
     assert run(["report", replay, "--out", str(report)]) == 0
     text = report.read_text(encoding="utf-8")
     assert "at most 103 overdrafts" in text
-    figures = ["51 of 103 overdrafts"] if suffix == "md" else ["max 103 overdrafts", "<span>51</span>"]
+    figures = (
+        ["51 of 103 overdrafts"] if suffix == "md" else ["OVERDRAFTS</b> (correctness) max 103", "<span>51</span>"]
+    )
     assert all(figure in text for figure in figures)
     assert "% correct" not in text

@@ -135,7 +135,7 @@ async def test_trade_off_reports_a_missing_worker_and_keys_still_work(tmp_path):
 @pytest.mark.parametrize("width", [80, 120, 124, 200])
 async def test_a_contract_leaves_the_limit_on_other_wrong_answers_in_view(tmp_path, width):
     async with briefed(tmp_path, find_level("the-like-button"), size=(width, 24)) as player:
-        assert re.search(r"no lost writes; max \d+ wrong answers", player.text)
+        assert re.search(r"no lost writes; others: max \d+", player.text)
 
 
 @pytest.mark.parametrize("size", [(80, 24), (200, 55)], ids=["one line each", "full map"])

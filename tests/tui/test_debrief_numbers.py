@@ -96,7 +96,7 @@ def test_title_shows_the_run_its_stars_and_its_score(case: Case, size: tuple[int
 
 def test_the_large_digits_are_the_score(case: Case) -> None:
     lines = case.screen(120, 40).splitlines()
-    rows = lines[next(index for index, line in enumerate(lines) if tr("common.uptime") in line) :][:3]
+    rows = lines[next(index for index, line in enumerate(lines) if tr("common.of-uptime") in line) :][:3]
     digits = [DIGITS3X3_BOLD[3 * DIGITS.index(digit) :] for digit in str(case.document["score"])]
     for row, line in enumerate(rows):
         assert line.lstrip().startswith("".join(digit[row].ljust(3) for digit in digits).strip())
@@ -105,14 +105,11 @@ def test_the_large_digits_are_the_score(case: Case) -> None:
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)])
 def test_each_budget_shows_its_points_and_what_is_used(case: Case, size: tuple[int, int]) -> None:
     text, uptime = case.screen(size[0], 60), case.document["uptime"]  # they follow the summary and the lesson
-    for half in ("uptime", "truth"):
-        assert (
-            int(found(rf"{tr(f'common.{half}')} (\d+) {tr('screens.points')}", text)[1])
-            == case.document[half]["points"]
-        )
-    shown = found(r"([\d,.]+)(?: of |/)([\d,.]+) [a-z -]+  ([\d,.]+)(?: of |/)([\d,.]+) [a-z]", text)
-    assert shown.groups()[:2] == (amount(uptime["spent"]), amount(int(uptime["budget"])))
-    assert_harm(case, shown[3], shown[4])
+    reading = r" ([\d,.]+)/([\d,.]+), scores (\d+)"
+    shown = found(f"{reading}.*{reading}", text)
+    assert shown.groups()[:3] == (amount(uptime["spent"]), amount(int(uptime["budget"])), str(uptime["points"]))
+    assert_harm(case, shown[4], shown[5])
+    assert int(shown[6]) == case.document["truth"]["points"]
 
 
 def assert_harm(case: Case, *shown: str) -> None:

@@ -43,6 +43,11 @@ def choice(name, offer="", night="", **experience):
     return chooser_view(level, {"": offer} if offer else {}, LevelExperience(**experience), night).products[0]
 
 
+def bounds(limit):
+    ends = limit.removeprefix("max ").replace(",", "").split("–")
+    return int(ends[0]), int(ends[-1])
+
+
 def page(level, size, picks=None):
     return briefing_text(level, size=size, offer=(picks or {}).get("", ""))
 
@@ -109,8 +114,9 @@ def test_a_locked_offer_is_hidden_unless_it_was_asked_for():
 def test_the_limits_are_those_of_the_night_that_is_played(night):
     requests = len(run_level(find_level("overbooked"), seed=night, traced=False).service.judge.offered)
     limits = choice("overbooked", night=night).limits
-    assert limits.uptime[0] == f"max {requests * 40 // 100} failed requests"  # 60% must be served
-    assert limits.correctness[0] == f"max {requests * 6 // 100} oversold seats"  # 18%, at a price of 3
+    assert limits.uptime == f"max {requests * 40 // 100}"  # 60% must be served
+    assert limits.correctness[0] == f"max {requests * 6 // 100}"  # 18%, at a price of 3
+    assert (limits.uptime_name.harm, limits.correctness_name.harm) == ("FAILED REQUESTS", "OVERSOLD SEATS")
 
 
 @pytest.mark.slow
@@ -121,8 +127,8 @@ def test_every_strategy_of_every_level_can_be_drawn_with_the_budgets_of_its_run(
             view = chooser_view(level, offer_names_by_product(offer), LevelExperience(), "MANGO")
         with closing(Session(configure_run(level, offer=offer.name, seed="MANGO"))) as session:
             for product, service in zip(view.products, session.services, strict=True):
-                limit = product.limits.uptime[-1]
-                assert "~" in limit or limit == f"max {int(service.judge.meters.tally.uptime.size):,}", level.id
+                low, high = bounds(product.limits.uptime)
+                assert low <= int(service.judge.meters.tally.uptime.size) <= high, level.id
 
 
 def test_a_contract_is_named_before_any_allowance():
@@ -131,11 +137,27 @@ def test_a_contract_is_named_before_any_allowance():
 
 def test_the_limits_and_the_map_do_not_reveal_a_hidden_cause():
     level = find_level("read-the-room")
+    # With its causes in another order, the same night draws another one.
+    rotated = [replace(level, causes=level.causes[n:] + level.causes[:n]) for n in range(len(level.causes))]
+    assert len({cause_for_seed(variant, "KIWI").name for variant in rotated}) > 2
+    assert len({choice(variant, "crdt", "KIWI").limits for variant in rotated}) == 1
     nights = {cause_for_seed(level, night).name: night for night in map(str, range(40))}
-    assert len(nights) > 2
-    shown = [choice(level, "crdt", night) for night in nights.values()]
-    assert all((other.limits, other.start) == (shown[0].limits, shown[0].start) for other in shown)
-    assert "~" in shown[0].limits.uptime[0]
+    first, *others = (choice(level, "crdt", night).start for night in nights.values())
+    assert all(other == first for other in others)
+
+
+def test_a_limit_that_depends_on_the_cause_is_a_range_around_tonights():
+    assert bounds(choice("closing-night", night="BORI6").limits.uptime) == (240, 310)  # the shift has 305
+
+
+def test_the_replicas_show_the_whole_stock_before_a_strategy_is_selected():
+    assert [copy.values[0] for copy in choice("overbooked").start.cluster.copies] == ["340 seats left"] * 3
+
+
+def test_prices_of_moves_are_left_to_the_details():
+    level = find_level("two-box-offices")
+    assert chooser_view(level, {}, LevelExperience()).attention == ""
+    assert verbatim("promote ◆◆") in briefing_text(level, "d", size=(80, 24), whole=True)
 
 
 def test_prices_are_shown_only_where_two_harms_must_be_weighed():
@@ -199,8 +221,8 @@ def test_every_system_on_a_card_is_in_the_docs():
     ("name", "offer", "expected"),
     [
         ("mind-the-gap", "primary-backup", "promote (takes 2s)"),
-        ("opening-bell", "quorum", "reads, fence (takes 1s), tune (sets R); 2 attention in all: fence costs"),
-        ("overbooked", "crdt", "you may make 1 move, thaw is free"),
+        ("opening-bell", "quorum", "reads, fence (takes 1s), tune (sets R)"),
+        ("overbooked", "crdt", "you may make 1 move"),
     ],
 )
 def test_moves_are_listed_with_their_delay_and_their_knobs(name, offer, expected):

@@ -39,7 +39,7 @@ def test_a_briefing_that_announces_faults_does_not_call_them_unknown():
 def test_a_share_that_is_weighted_by_price_is_not_shown_as_a_share_of_answers():
     level = find_level("two-rooms")
     (product,) = chooser_view(level, {}, LevelExperience()).products
-    assert product.limits.correctness[0].endswith(" penalty points")
+    assert product.limits.correctness_name.harm == "PENALTY POINTS"
     assert "%" not in product.limits.correctness[0]
     assert quote("chooser.penalty-limit") in details_text(level)
 

@@ -6,14 +6,15 @@ from decimal import Decimal
 
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import tr, tr_term
-from capgame.render.budget import Gauge, draw_budgets
-from capgame.render.canvas import Canvas, Rect, Span
+from capgame.render.canvas import Canvas, Span
 from capgame.render.debrief.figures import stars_text
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.indicators import format_percent
+from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.values.units import format_share
 from capgame.views.debrief.view import DebriefView, FinalBudgetView
 from capgame.views.wording.correctness import displayed_budget, usage_wordings
+from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 
 def standing_text(report: DebriefView) -> StyledText:
@@ -25,16 +26,17 @@ def standing_text(report: DebriefView) -> StyledText:
 
 
 def draw_final_budgets(canvas: Canvas, report: DebriefView) -> int:
-    def gauge(budget: FinalBudgetView, texts: tuple[str, ...]) -> Gauge:
-        points = Span(f"{budget.points} {tr('screens.points')}", canvas.palette.text)
-        return Gauge(budget.name, budget.left_ppm, texts, figure=points)
+    def meter(name: MeterName, budget: FinalBudgetView, used: Decimal, allowed: Decimal) -> Meter:
+        count = usage_wordings(used, allowed)[-1]
+        return Meter(name, budget.left_ppm, (tr("result.scores", usage=count, points=budget.points), count))
 
-    spent, size, harm = Decimal(str(report.uptime.spent)), Decimal(str(report.uptime.budget)), report.harm
-    missed = sum(count for status, count in report.counts if status is not ResponseStatus.IN_TIME)
-    unit = tr("display.unit-missed" if missed == spent else "display.unit-weighted")
-    uptime = gauge(report.uptime, usage_wordings(spent, displayed_budget(spent, size), unit))
-    correctness = gauge(report.truth, usage_wordings(harm.used, harm.allowed, harm.unit_name))
-    return draw_budgets(canvas, Rect(0, 0, canvas.width, 2), uptime, correctness)
+    spent = Decimal(str(report.uptime.spent))
+    limit = displayed_budget(spent, Decimal(str(report.uptime.budget)))
+    failed = sum(count for status, count in report.counts if status is not ResponseStatus.IN_TIME)
+    unit = "" if failed == spent else tr("display.unit-weighted")
+    uptime = meter(uptime_name(unit), report.uptime, spent, limit)
+    correctness = meter(correctness_name(report.harm), report.truth, report.harm.used, report.harm.allowed)
+    return draw_meter_pair(canvas, uptime, correctness)
 
 
 def ending_text(report: DebriefView) -> StyledText:

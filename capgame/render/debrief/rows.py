@@ -1,7 +1,7 @@
 """A result's rows of meters, as every mode and the HTML report draw them.
 
-                         UPTIME              CORRECTNESS
-                         max 386 failed      max 58 oversold seats
+                         FAILED REQUESTS     OVERSOLD SEATS
+                         (uptime) max 386    (correctness) max 58
 You: crdt                ███········┃   97   ██████·····┃    31    ★★☆ 758
 └ without your move      ···········┃    0   ███████████┃██ 123   lost 375
 best known, by strategy:
@@ -19,6 +19,7 @@ from capgame.render.indicators import cap_label_text
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.strategies.cap import CapLabel
 from capgame.views.debrief.rows import ResultRow, ResultTable
+from capgame.views.wording.meter_names import MeterName
 
 _HEAD_ROWS = 2
 _MARKER_WIDTH = _GAP = 2
@@ -30,6 +31,19 @@ class _Columns(NamedTuple):
     meters: tuple[int, int]  # where each begins
     bar_width: int
     figure_widths: tuple[int, int]
+
+
+class _Heading(NamedTuple):
+    name: MeterName
+    limits: tuple[str, ...]
+    contracts: str
+    colour: str
+    left: int
+    right: int
+
+    @property
+    def fits_one_row(self) -> bool:
+        return text_width(f"{self.name.harm} {self.name.promise} {self.contracts}") <= self.right - self.left
 
 
 def rows_height(table: ResultTable) -> int:
@@ -70,17 +84,33 @@ def _draw_head(canvas: Canvas, table: ResultTable, columns: _Columns) -> None:
     if table.product:
         canvas.put(_MARKER_WIDTH, 0, tr("result.weakest"), palette.muted)
         canvas.put(_MARKER_WIDTH, 1, clip(table.product, left - _MARKER_WIDTH - 1), palette.text, bold=True)
-    canvas.put(left, 0, tr("common.uptime"), palette.unanswered, bold=True)
-    canvas.put(left, 1, first_that_fits(right - left - _GAP, *table.uptime_limit), palette.data)
-    x = canvas.put(right, 0, tr("common.truth"), palette.wrong, bold=True) + 1
-    ends = (
-        canvas.put(x, 0, first_that_fits(canvas.width - x, table.contracts), palette.data),
-        canvas.put(right, 1, first_that_fits(canvas.width - right, *table.correctness_limit), palette.data),
+    uptime = _Heading(table.uptime_name, table.uptime_limit, "", palette.unanswered, left, right - 1)
+    correctness = _Heading(
+        table.correctness_name, table.correctness_limit, table.contracts, palette.wrong, right, canvas.width
     )
+    is_narrow = not (uptime.fits_one_row and correctness.fits_one_row)
+    _draw_heading(canvas, uptime, is_narrow=is_narrow)
+    ends = _draw_heading(canvas, correctness, is_narrow=is_narrow)
     for y in (1, 0):
         if ends[y] + text_width(table.verdict_heading) < canvas.width:
             canvas.put_right(canvas.width - 1, y, Span(table.verdict_heading, palette.muted))
             break
+
+
+def _draw_heading(canvas: Canvas, heading: _Heading, *, is_narrow: bool) -> tuple[int, int]:
+    """Draw a meter's name above its limit, and return where both rows end. If narrow, the promise moves down."""
+    palette = canvas.palette
+    width = heading.right - heading.left
+    name_end = canvas.put(heading.left, 0, clip(heading.name.harm, width), heading.colour, bold=True)
+    limit_x = heading.left
+    if is_narrow:
+        promise = first_that_fits(width - text_width(heading.limits[-1]), f"{heading.name.promise} ")
+        limit_x = canvas.put(limit_x, 1, promise, palette.muted)
+    else:
+        name_end = canvas.put(name_end + 1, 0, heading.name.promise, palette.muted)
+    contracts = first_that_fits(heading.right - name_end - 1, heading.contracts)
+    limit = first_that_fits(heading.right - limit_x, *heading.limits)
+    return canvas.put(name_end + 1, 0, contracts, palette.data), canvas.put(limit_x, 1, limit, palette.data)
 
 
 def _draw_row(canvas: Canvas, y: int, row: ResultRow, columns: _Columns) -> None:

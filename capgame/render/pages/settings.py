@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from decimal import Decimal
 
 from capgame.i18n import tr
-from capgame.render.budget import BUDGET_COLOURS, Gauge, draw_budget
-from capgame.render.canvas import Canvas, Rect, Span, spans_width
+from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.flow import COLUMN, RULE, StyledText, unbroken
 from capgame.render.map.cluster_map import draw_map
+from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.render.state import RenderState
-from capgame.render.text import pad, text_width
+from capgame.render.text import pad
 from capgame.views.shift.view import (
     AttentionView,
     BudgetUsage,
@@ -24,7 +23,7 @@ from capgame.views.shift.view import (
     RegionView,
     ShiftView,
 )
-from capgame.views.wording.correctness import usage_wordings
+from capgame.views.wording.meter_names import correctness_name, uptime_name
 
 _TITLE_WIDTH, _VALUE_WIDTH, _KEY_WIDTH = 18, 17, 6  # columns
 
@@ -96,14 +95,9 @@ def draw_theme_preview(canvas: Canvas, state: RenderState) -> None:
     canvas.paste(0, 0, part)
     palette = canvas.palette
     y = height - _SAMPLE_BAR_ROWS + 1
-    for row, (name, used) in enumerate(((tr("common.uptime"), 26), (tr("common.truth"), 12))):
-        gauge = Gauge(
-            pad(name, text_width(tr("common.truth"))),
-            880_000 - 10_000 * used,
-            usage_wordings(Decimal(used), Decimal(100)),
-            120_000,
-        )
-        draw_budget(canvas, Rect(1, y + row, width - 1, 1), gauge, BUDGET_COLOURS[row])
+    uptime = Meter(uptime_name(), 620_000, ("26/100",), at_risk_ppm=120_000)
+    correctness = Meter(correctness_name(), 760_000, ("12/100",), at_risk_ppm=120_000)
+    draw_meter_pair(canvas, uptime, correctness, y=y)
     samples = [
         Span(" " + tr("settings.sample-trouble") + " ", palette.background, True, palette.fault),
         Span(" "),

@@ -10,11 +10,11 @@ from textual.app import ComposeResult
 
 from capgame.i18n import join_names, tr
 from capgame.render.briefing.start_map import draw_start_map
-from capgame.render.budget import COUNTS_WIDTH, Gauge, draw_budgets
-from capgame.render.canvas import Canvas, Rect, Span
+from capgame.render.canvas import Canvas, Span
 from capgame.render.flow import StyledText
+from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.render.state import RenderState
-from capgame.render.text import text_width, wrap, wrap_whole_sentences
+from capgame.render.text import wrap, wrap_whole_sentences
 from capgame.render.timeline.forecast import draw_forecast, draw_forecast_lanes, forecast_height
 from capgame.tui.briefing.strategy_row import StrategyRow
 from capgame.tui.widgets.drawing import Draw, Drawing
@@ -27,7 +27,6 @@ from capgame.views.briefing.limits import LimitsView
 
 STORY_LINES_MAX = 3  # the details have the rest
 STORY_WIDTH_MAX = 120
-ONE_ROW_TEXT_SHARE = 0.3  # of the width; a longer contract beside its meter would push the limit out
 CROWD_ROWS_MAX = 2  # more would crowd out the map, and are left to the details
 
 
@@ -80,10 +79,9 @@ def _timeline(view: ChooserView, brief: BriefingView) -> Draw | None:
 
 
 def _draw_meters(canvas: Canvas, limits: LimitsView) -> int:
-    names = (tr("common.uptime"), limits.uptime), (tr("common.truth"), limits.correctness)
-    gauges = (Gauge(name, WHOLE_PPM, texts, text_width=COUNTS_WIDTH) for name, texts in names)
-    rows = 2 if limits.has_contracts and text_width(limits.correctness[0]) > ONE_ROW_TEXT_SHARE * canvas.width else 1
-    return draw_budgets(canvas, Rect(1, 0, canvas.width - 2, rows), *gauges)
+    uptime = Meter(limits.uptime_name, WHOLE_PPM, (limits.uptime,))
+    correctness = Meter(limits.correctness_name, WHOLE_PPM, limits.correctness)
+    return draw_meter_pair(canvas, uptime, correctness, margin=1)
 
 
 def _draw_story(canvas: Canvas, story: str) -> int:
@@ -104,7 +102,12 @@ def _note_rows(view: ChooserView, limits: LimitsView) -> Sequence[tuple[StyledTe
     if limits.prices:
         rows.append((Span(tr("chooser.prices"), "wrong", bold=True), limits.prices))
     if view.moves:
-        available = join_names([move.label for move in view.moves if move.available], "")
-        moves = tr("screens.semicolon").join((available, view.attention)) if available else tr("chooser.no-moves")
-        rows.append((Span(tr("chooser.moves"), "you", bold=True), moves))
+        rows.append((Span(tr("chooser.moves"), "you", bold=True), _list_moves(view)))
     return rows
+
+
+def _list_moves(view: ChooserView) -> str:
+    available = join_names([move.label for move in view.moves if move.available], "")
+    if not available:
+        return tr("chooser.no-moves")
+    return tr("screens.semicolon").join(filter(None, (available, view.attention)))

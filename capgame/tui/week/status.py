@@ -7,12 +7,13 @@ from textual.app import ComposeResult
 from capgame import week as weeks
 from capgame.game.scoring.budgets import ErrorBudget
 from capgame.i18n import tr
-from capgame.render.budget import Gauge, draw_budgets
-from capgame.render.canvas import Rect, Span
+from capgame.render.canvas import Span
 from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
+from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text
 from capgame.views.wording.correctness import displayed_budget, usage_wordings
+from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 from capgame.week import Week, WeekRecord, day_name
 
 
@@ -25,8 +26,9 @@ def compose_status(week: Week, record: WeekRecord) -> ComposeResult:
 
 def compose_budgets(week: Week) -> ComposeResult:
     tally = week.session.tally
-    gauges = _gauge(tr("common.uptime"), tally.uptime), _gauge(tr("common.truth"), tally.truth)
-    yield Drawing(lambda canvas: draw_budgets(canvas, Rect(0, 0, canvas.width, 1), *gauges))
+    uptime = _meter(uptime_name(), tally.uptime)
+    correctness = _meter(correctness_name(), tally.truth)
+    yield Drawing(lambda canvas: draw_meter_pair(canvas, uptime, correctness))
 
 
 def mark_span(mark: str) -> Span:
@@ -44,8 +46,8 @@ def calendar_text(week: Week) -> str:
     )
 
 
-def _gauge(name: str, budget: ErrorBudget) -> Gauge:
-    return Gauge(name, budget.left_ppm, usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size)))
+def _meter(name: MeterName, budget: ErrorBudget) -> Meter:
+    return Meter(name, budget.left_ppm, usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size)))
 
 
 def _day(week: Week, record: WeekRecord, day: int) -> StyledText:

@@ -16,7 +16,6 @@ from capgame.levels.forecast import BEFORE_SHIFT, as_announced
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.levels.reference_plays import winning_offers
-from capgame.levels.sections.display import ScreenDetail
 from capgame.levels.sections.offers import Offer
 from capgame.moves import VERBS, MoveKind
 from capgame.nemesis.faults import start_ranges
@@ -98,7 +97,7 @@ class ChooserView:
     products: tuple[ProductChoice, ...]
     hints: tuple[str, ...]  # the level's hints, then one that lists the offers with no known win
     moves: tuple[AllowedMove, ...] = ()
-    attention: str = ""  # how many of the moves the player can afford
+    attention: str = ""  # how many of the moves the player can afford; empty if their prices differ
     knob_count: int = 0  # the most that any offer has
     forecast: ForecastView | None = None
 
@@ -213,21 +212,14 @@ def _move_note(level: Level, verb: str, knobs: Sequence[str]) -> str:
 
 
 def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
-    rules = level.moves
-    message_id = (
-        "chooser.attention-for-moves" if rules.refill_us >= level.duration_us else "chooser.attention-at-a-time"
-    )
-    costs = {verb: VERBS[verb].cost for verb in verbs}
-    undoing = [undo.name for verb in verbs if (undo := VERBS[verb].undone_by) and not undo.cost]
-    free = [tr("chooser.free", verbs=join_names(undoing), count=len(undoing))] if undoing else []
-    shows_attention = level.show is None or ScreenDetail.ATTENTION in level.show.details
-    if not shows_attention and len(set(costs.values())) == 1 and (cost := costs[verbs[0]]):
-        return join_names([tr(message_id, count=rules.budget // cost), *free], "")
-    message_id = "chooser.attention-in-all" if rules.refill_us >= level.duration_us else "chooser.attention-refills"
-    prices = [tr("chooser.costs", verb=verb, cost=cost) for verb, cost in costs.items() if cost != 1]
-    if 1 in costs.values():
-        prices.append(tr("chooser.others-cost-one" if prices else "chooser.each-costs-one"))
-    return tr(message_id, points=rules.budget, prices=join_names([*prices, *free], ""))
+    """Say how many moves the player may make, if all cost the same. Prices are left to the details."""
+    costs = [VERBS[verb].cost for verb in verbs]
+    if len(set(costs)) != 1 or not costs[0]:
+        return ""
+    count = level.moves.budget // costs[0]
+    if level.moves.refill_us >= level.duration_us:
+        return tr("chooser.attention-for-moves", count=count)
+    return tr("chooser.attention-at-a-time", count=count)
 
 
 def _has_no_known_win(level: Level, product: str, name: str) -> bool:

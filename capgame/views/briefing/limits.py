@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
-from decimal import Decimal
+from decimal import ROUND_CEILING, ROUND_FLOOR, Context, Decimal
 
 from capgame.game.config import configure_run
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
 from capgame.levels.forecast import as_announced
 from capgame.levels.level import Level
-from capgame.levels.nights import as_written
+from capgame.levels.nights import with_all_causes
 from capgame.runtime.identity_cache import cached_by_identity
-from capgame.views.briefing.contract import contract_view, rates_by_cause, round_down_to_two_digits
 from capgame.views.briefing.stand_in import with_stand_in
 from capgame.views.shift.budget_usage import uptime_units
 from capgame.views.wording.anomalies import anomaly_name
@@ -21,44 +21,58 @@ from capgame.views.wording.correctness import (
     ANY_KIND,
     expected_prices,
     format_cost,
-    limit_wordings,
+    format_limit,
     measure_correctness,
 )
+from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 
 @dataclass(frozen=True, slots=True)
 class LimitsView:
-    """Each limit has its wordings, longest first."""
-
-    uptime: tuple[str, ...]
-    correctness: tuple[str, ...]
+    uptime_name: MeterName
+    correctness_name: MeterName
+    uptime: str
+    correctness: tuple[str, ...]  # wordings, longest first
     prices: str  # empty unless the player must weigh two harms
-    has_contracts: bool
 
 
 def limits_view(level: Level, night: str, product: int) -> LimitsView:
-    """The limits are exact, unless they would reveal how busy a night with a hidden cause is."""
-    part, known = configure_run(level).parts[product], as_announced(level, night)
-    first_rates, *other_rates = rates_by_cause(known)
-    if is_exact := all(rates == first_rates for rates in other_rates):
-        uptime, correctness = _budgets(level, night)[product]
-    else:
-        quietest = contract_view(replace(as_written(part.level), causes=known.causes), part.share_ppm)
-        uptime, correctness = Decimal(quietest.unanswered), quietest.correctness_budget
-    usage = measure_correctness(part.level, (), correctness)
-    allowed = usage.allowed if is_exact else Decimal(round_down_to_two_digits(usage.allowed))
-    counts = limit_wordings(allowed, usage.unit_names, is_exact=is_exact)
+    """Return the limits. One that depends on a hidden cause is a range over all the possible causes."""
+    part = configure_run(level).parts[product]
+    budgets = [by_product[product] for by_product in _possible_budgets(level, night)]
+    usages = [measure_correctness(part.level, (), correctness) for _, correctness in budgets]
+    limit = _describe_limit([usage.allowed for usage in usages])
+    wordings: tuple[str, ...] = (limit,)
     if contracts := join_names([tr_term(name.replace("-", " ")) for name in part.level.score.contracts]):
-        counts = (*(tr("display.both", first=contracts, second=text) for text in counts[:1]), contracts)
+        wordings = tr("chooser.beside-contracts", contracts=contracts, limit=limit), contracts
     return LimitsView(
-        limit_wordings(uptime // 1, uptime_units(part.level, has_late=False), is_exact=is_exact),
-        counts,
-        "" if usage.unit else _list_prices(part.level),
-        bool(contracts),
+        uptime_name(uptime_units(part.level, has_late=False)[0]),
+        correctness_name(usages[0]),
+        _describe_limit([uptime // 1 for uptime, _ in budgets]),
+        wordings,
+        "" if usages[0].unit else _list_prices(part.level),
     )
 
 
+def _describe_limit(possible: Sequence[Decimal]) -> str:
+    """Return `max 305`, or a range that is rounded outwards, such as `max 240–330`."""
+    if min(possible) == max(possible):
+        return format_limit(possible[0])
+    low = Context(prec=2, rounding=ROUND_FLOOR).plus(min(possible))
+    high = Context(prec=2, rounding=ROUND_CEILING).plus(max(possible))
+    return tr("chooser.max", limit=f"{format_cost(low)}–{format_cost(high)}")
+
+
 @cached_by_identity
+def _possible_budgets(level: Level, night: str) -> list[list[tuple[Decimal, Decimal]]]:
+    """Return the night's budgets for each crowd that the forecast leaves possible."""
+    known = as_announced(level, night)
+    cause_by_crowd = {cause.clients: cause for cause in known.causes}
+    if len(cause_by_crowd) <= 1:
+        return [_budgets(level, night)]
+    return [_budgets(replace(with_all_causes(level), causes=(cause,)), night) for cause in cause_by_crowd.values()]
+
+
 def _budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:
     """Return each product's budgets. They depend on the night's requests, and not on the strategy."""
     with closing(Session(with_stand_in(configure_run(level, seed=night)), traced=False)) as session:

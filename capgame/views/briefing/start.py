@@ -29,13 +29,28 @@ class StartView:
 
 
 def start_view(level: Level, offer: str, knobs: Mapping[str, str], product: int, *, is_picked: bool) -> StartView:
-    """Unless the offer `is_picked` and built in, the replicas have no roles and no data."""
+    """Unless the offer `is_picked` and built in, the replicas have their starting data but no roles."""
     config, is_decisive = configure_run(level, offer=offer, knobs=knobs), _latency_decides(level)
-    has_roles = is_picked and all(part.strategy.id in BUILTIN_STRATEGIES for part in config.parts)
+    has_roles = is_picked and _is_built_in(config)
     cluster = _cluster_view(
         level, offer if has_roles else "", tuple(knobs.items()) if has_roles else (), product, current_language()
     )
+    if not has_roles and (plain := _offer_with_whole_copies(level, product)):
+        cluster = replace(cluster, copies=_cluster_view(level, plain, (), product, current_language()).copies)
     return StartView(cluster, _latencies(config.parts[product]) if is_picked and is_decisive else (), is_decisive)
+
+
+def _is_built_in(config: RunConfig) -> bool:
+    return all(part.strategy.id in BUILTIN_STRATEGIES for part in config.parts)
+
+
+def _offer_with_whole_copies(level: Level, product: int) -> str:
+    """Return a built-in offer that doesn't split the stock into shares, or an empty string."""
+    for offer in level.offers:
+        config = configure_run(level, offer=offer.name)
+        if _is_built_in(config) and config.parts[product].strategy.id != "escrow":
+            return offer.name
+    return ""
 
 
 @cached_by_identity

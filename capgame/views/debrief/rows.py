@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from math import floor
 
@@ -16,7 +16,8 @@ from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss
 from capgame.views.debrief.view import OfferView
 from capgame.views.shift.budget_usage import uptime_units
-from capgame.views.wording.correctness import displayed_budget, format_total, limit_wordings
+from capgame.views.wording.correctness import displayed_budget, format_limit, format_total
+from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +60,8 @@ class ResultTable:
     verdict_heading: str = ""
     contracts: str = ""
     product: str = ""  # that the meters are about
+    uptime_name: MeterName = field(default_factory=uptime_name)
+    correctness_name: MeterName = field(default_factory=correctness_name)
 
     @property
     def rows(self) -> tuple[ResultRow, ...]:
@@ -94,14 +97,16 @@ def table_of_plays(
     uptime = yours.judged.uptime
     allowed = displayed_budget(Decimal(str(uptime.spent)), Decimal(str(uptime.budget)))
     return ResultTable(
-        limit_wordings(allowed, uptime_units(level, has_late=bool(uptime.late))),
-        limit_wordings(yours.harm.allowed, yours.harm.unit_names),
+        (format_limit(allowed),),
+        (format_limit(yours.harm.allowed),),
         tuple(runs),
         tuple(others),
         heading=tr("result.best-known"),
         verdict_heading=tr("whatif.score"),
         contracts=join_names([tr_term(name.replace("-", " ")) for name in level.score.contracts], ""),
         product=yours.product,
+        uptime_name=uptime_name(uptime_units(level, has_late=bool(uptime.late))[0]),
+        correctness_name=correctness_name(yours.harm),
     )
 
 

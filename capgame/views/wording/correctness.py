@@ -173,10 +173,8 @@ def usage_wordings(amount: Decimal, limit: Decimal, *units: str) -> tuple[str, .
     return *full, *short, tr("screens.used-of-allowed", used=used, allowed=allowed), f"{used}/{allowed}"
 
 
-def limit_wordings(limit: Decimal, units: Iterable[str], *, is_exact: bool = True) -> tuple[str, ...]:
-    """Return either budget's limit, longest first: from `max 60 stale reads` to `max 60`."""
-    message_id = "chooser.max" if is_exact else "chooser.max-about"
-    return tuple(tr(message_id, limit=format_total(limit), unit=unit).strip() for unit in (*units, ""))
+def format_limit(limit: Decimal) -> str:
+    return tr("chooser.max", limit=format_total(limit))
 
 
 def format_total(amount: Decimal) -> str:
