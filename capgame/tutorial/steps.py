@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -13,7 +13,6 @@ from capgame.tutorial.animation import (
     animate,
     format_price,
     frame_at,
-    judged_answer_label,
     outcome_of,
 )
 from capgame.tutorial.recording import (
@@ -36,6 +35,7 @@ class TutorialAction(NamedTuple):
     key: str
     label: str
     offer: str = ""  # the offer that this action selects, if any
+    setback: TutorialStep | None = None  # shown instead of the next step, if the action fails the step's task
 
 
 class RunMeters(NamedTuple):
@@ -47,28 +47,14 @@ class RunMeters(NamedTuple):
     wrong: int
 
 
-class ComparisonCell(NamedTuple):
-    text: str
-    outcome: ExchangeOutcome
-
-
-@dataclass(frozen=True, slots=True)
-class ComparisonTable:
-    """Both runs side by side: a heading for each, and rows of a label and a cell for each."""
-
-    headings: tuple[str, ...]
-    rows: tuple[tuple[str, tuple[ComparisonCell, ...]], ...]
-
-
 @dataclass(frozen=True, slots=True)
 class TutorialStep:
-    """The animation plays first; then the sentence and the actions appear. A comparison or meters replace it."""
+    """The animation plays first; then the sentence and the actions appear. Meters then replace it."""
 
     animation: Animation
     sentence: str
     actions: tuple[TutorialAction, ...]
     heading: str = ""
-    comparison: ComparisonTable | None = None
     meters: tuple[RunMeters, ...] = ()
 
 
@@ -79,20 +65,29 @@ class Tutorial:
         self._level = load_bytes(level_text.encode(), LEVEL_NAME, shipped=True)
         self._runs = {offer: record_run(self._level, offer) for offer in CHOICE_KEYS}
         self._first_choice = REFUSE_OFFER
+        self._failed_key = ""  # of the action that has just failed this step's task
         self.index = 0
         self.steps: tuple[TutorialStep, ...] = ()
         self.rebuild()
 
     @property
     def step(self) -> TutorialStep:
-        return self.steps[self.index]
+        step = self.steps[self.index]
+        for action in step.actions:
+            if action.setback and action.key == self._failed_key:
+                return replace(action.setback, actions=step.actions)
+        return step
 
     def rebuild(self) -> None:
         """Rebuild the steps after the player's choice or the language has changed."""
-        self.steps = (*self._experiment_steps(), *self._terminology_steps())
+        self.steps = (*self._experiment_steps(), *self._task_steps(), self._theorem_step())
 
     def advance(self, action: TutorialAction) -> bool:
-        """Go on to the next step. Return False if there is none."""
+        """Go on to the next step, unless the action fails a task. Return False at the tutorial's end."""
+        if action.setback:
+            self._failed_key = action.key
+            return True
+        self._failed_key = ""
         if action.offer:
             self._first_choice = action.offer
             self.rebuild()
@@ -102,6 +97,7 @@ class Tutorial:
         return True
 
     def back(self) -> None:
+        self._failed_key = ""
         self.index = max(0, self.index - 1)
 
     def _experiment_steps(self) -> list[TutorialStep]:
@@ -157,35 +153,42 @@ class Tutorial:
             TutorialStep(
                 healed,
                 _heal_sentence(run.states[heal_us - 1].prices, healed.end, far_write),
-                (TutorialAction(ENTER, tr("tutorial.do-name")),),
+                (TutorialAction(ENTER, tr("tutorial.do-rewind")),),
             ),
         ]
 
-    def _terminology_steps(self) -> list[TutorialStep]:
-        """Return the steps that define C, A and P, each next to the moment that demonstrated it."""
-        answered, refused = self._runs[ANSWER_OFFER], self._runs[REFUSE_OFFER]
-        cut_us = self._level.faults[0].at
-        read_us = self._level.requests[-1].at - 1
-        cut = animate(answered, cut_us, self._level.requests[-2].at).end  # shows the lost replication message
-        following = (TutorialAction(ENTER, tr("tutorial.do-next")),)
-
-        def step(name: str, frame: PairFrame, comparison: ComparisonTable | None = None) -> TutorialStep:
-            sentence, heading = tr(f"tutorial.{name}-sentence"), tr(f"tutorial.{name}-heading")
-            return TutorialStep(_still_animation(frame), sentence, following, heading, comparison)
-
+    def _task_steps(self) -> list[TutorialStep]:
+        """Return two tasks at London's read: to keep C, and then to keep A. The recorded runs decide what succeeds."""
+        waiting = _still_animation(frame_at(self._runs[ANSWER_OFFER], self._level.requests[-2].at))
         return [
-            step("c", _with_cap_verdicts(frame_at(answered, read_us))),
-            step("a", _with_cap_verdicts(frame_at(refused, read_us))),
-            step("p", cut),
-            step("theorem", cut, _compare_runs(self._runs, named=False)),
-            step("cp-ap", cut, _compare_runs(self._runs, named=True)),
-            step("two", _with_cap_verdicts(frame_at(answered, cut_us - 1))),
-            replace(
-                step("meters", cut),
-                meters=tuple(_run_meters(offer, run) for offer, run in self._runs.items()),
-                actions=(TutorialAction(ENTER, tr("tutorial.do-play")),),
-            ),
+            self._task_step("c", waiting, lambda run: run.consistent),
+            self._task_step("a", self._judged_read(REFUSE_OFFER), lambda run: run.available),
         ]
+
+    def _task_step(self, name: str, animation: Animation, succeeds: Callable[[TutorialRun], bool]) -> TutorialStep:
+        heading = tr(f"tutorial.{name}-heading")
+        actions = []
+        for offer, key in CHOICE_KEYS.items():
+            setback = None
+            if not succeeds(self._runs[offer]):
+                setback = TutorialStep(self._judged_read(offer), tr(f"tutorial.{name}-broken"), (), heading)
+            actions.append(TutorialAction(key, tr(f"tutorial.do-{offer}"), setback=setback))
+        return TutorialStep(animation, tr(f"tutorial.{name}-sentence"), tuple(actions), heading)
+
+    def _judged_read(self, offer: str) -> Animation:
+        """Animate London's read in the partition, and end on what it means for C and A."""
+        far_read, far_write = self._level.requests[-2:]
+        animation = animate(self._runs[offer], far_read.at + 1, far_write.at)
+        return Animation(animation.frames, _with_cap_verdicts(animation.end))
+
+    def _theorem_step(self) -> TutorialStep:
+        return TutorialStep(
+            self._judged_read(ANSWER_OFFER),
+            tr("tutorial.theorem-sentence"),
+            (TutorialAction(ENTER, tr("tutorial.do-play")),),
+            tr("tutorial.theorem-heading"),
+            tuple(_run_meters(offer, run) for offer, run in self._runs.items()),
+        )
 
 
 def _still_animation(frame: PairFrame) -> Animation:
@@ -239,36 +242,14 @@ def _with_cap_verdicts(frame: PairFrame) -> PairFrame:
     return replace(frame, exchanges={**frame.exchanges, **reads})
 
 
-def _compare_runs(runs: Mapping[str, TutorialRun], *, named: bool) -> ComparisonTable:
-    def answers(index: int) -> tuple[ComparisonCell, ...]:
-        reports = (run.reports[index] for run in runs.values())
-        return tuple(ComparisonCell(judged_answer_label(report), outcome_of(report)) for report in reports)
-
-    def flag(kept: bool, otherwise: ExchangeOutcome) -> ComparisonCell:
-        return (
-            ComparisonCell(tr("tutorial.yes"), ExchangeOutcome.CORRECT)
-            if kept
-            else ComparisonCell(tr("tutorial.no"), otherwise)
-        )
-
-    headings = tuple(_column_heading(offer, run, named=named) for offer, run in runs.items())
-    rows = (
-        (tr("tutorial.row-read"), answers(-2)),
-        (tr("tutorial.row-write"), answers(-1)),
-        (tr("tutorial.row-consistent"), tuple(flag(run.consistent, ExchangeOutcome.WRONG) for run in runs.values())),
-        (tr("tutorial.row-available"), tuple(flag(run.available, ExchangeOutcome.REFUSED) for run in runs.values())),
-    )
-    return ComparisonTable(headings, rows)
-
-
 def _run_meters(offer: str, run: TutorialRun) -> RunMeters:
     outcomes = [outcome_of(report) for report in run.reports]
     failed, wrong = outcomes.count(ExchangeOutcome.REFUSED), outcomes.count(ExchangeOutcome.WRONG)
-    return RunMeters(_column_heading(offer, run, named=True), len(outcomes), failed, wrong)
+    return RunMeters(_column_heading(offer, run), len(outcomes), failed, wrong)
 
 
-def _column_heading(offer: str, run: TutorialRun, *, named: bool) -> str:
+def _column_heading(offer: str, run: TutorialRun) -> str:
     behaviour = tr(f"tutorial.column-{offer}")
-    if not named or run.consistent == run.available:
+    if run.consistent == run.available:
         return behaviour
     return tr("tutorial.column-named", name="CP" if run.consistent else "AP", behaviour=behaviour)

@@ -39,7 +39,6 @@ def test_the_player_sees_both_choices_in_the_order_chosen():
     assert [step.sentence for step in answering[6:8]] == [refusing[7].sentence, refusing[6].sentence]
     assert "$12 in New York and $8 in London" in answering[8].sentence
     assert "$8, won" in answering[9].sentence
-    assert answering[14].comparison.headings == ("CP: London refuses", "AP: London answers")
 
 
 def test_the_terms_are_named_only_after_the_experiment():
@@ -52,14 +51,14 @@ def test_the_terms_are_named_only_after_the_experiment():
 def test_the_last_step_puts_both_runs_on_the_meters():
     step = choose(0)[-1]
     assert [(run.heading[:2], run.failed, run.wrong) for run in step.meters] == [("CP", 2, 0), ("AP", 0, 1)]
-    refusing, answering = (row.split() for row in page(step, step.animation.end).splitlines() if "UPTIME" in row)
-    assert [(row[1][0], row[3][0]) for row in (refusing, answering)] == [("█", "·"), ("·", "█")]
+    refusing, answering = (row.split() for row in page(step, step.animation.end).splitlines() if "┃" in row)
+    assert [(row[0][0], row[2][0]) for row in (refusing, answering)] == [("█", "·"), ("·", "█")]
 
 
 def test_another_run_gives_other_sentences():
     reads_locally = choose(0, LEVEL_TEXT.replace("primary: n1}", "primary: n1, reads: nearest}"))
     assert "said $10" in reads_locally[6].sentence
-    assert reads_locally[14].comparison.headings[0] == "London refuses"  # neither consistent nor available
+    assert reads_locally[-1].meters[0].heading == "London refuses"  # neither consistent nor available
     other_prices = choose(1, LEVEL_TEXT.replace("value: 12", "value: 35"))
     assert "already $35" in other_prices[6].sentence
     cut_later = choose(1, LEVEL_TEXT.replace("at: 4s, for: 9s", "at: 9s, for: 4s"))
@@ -91,7 +90,7 @@ def test_every_step_fits(size, language, ink):
         for step in (*choose(0), *choose(1)[6:8]):
             text = page(step, step.animation.end, size, ink)
             squeezed = "".join(text.split())
-            exchanges = () if step.comparison or step.meters else step.animation.end.exchanges.values()
+            exchanges = () if step.meters else step.animation.end.exchanges.values()
             wanted = [step.heading, step.sentence, *(action.label for action in step.actions)]
             wanted += [
                 words for exchange in exchanges for words in (exchange.question, exchange.answer, exchange.verdict)
@@ -108,10 +107,10 @@ async def test_the_first_launch_leads_through_the_tutorial_to_the_first_level(tm
         await player.frames(4, real_us=1_000_000)
         assert "sent a copy" in player.text
         await player.press("r", "c", "w", "r", "enter", "enter", "enter")
-        assert "6/17" in player.text  # enter does not choose
+        assert "6/13" in player.text  # enter does not choose
         await player.press("2", "left", "1", "enter")
         assert "refused" in player.text
-        await player.press("2", "w", "h", *["enter"] * 9)
+        await player.press("2", "w", "h", "enter", "enter", "2", "1", "2", "enter", "enter")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         assert player.app.campaign.level.id == next(
             level.id for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN
@@ -169,9 +168,21 @@ def test_only_preferences_leave_it_a_first_launch(tmp_path):
     assert not is_first_launch(progress)
 
 
-def test_each_meter_is_headed_by_the_property_that_it_measures():
+def test_each_meter_is_named_for_what_fills_it():
     step = choose(0)[-1]
-    rows = page(step, step.animation.end).splitlines()
-    for heading, meter in (("Availability (A)", "UPTIME"), ("Consistency (C)", "CORRECTNESS")):
-        column = next(row.index(meter) for row in rows if meter in row)
-        assert [row.index(heading) for row in rows if heading in row] == [column]
+    text = " ".join(page(step, step.animation.end).split())
+    assert text.count("FAILED REQUESTS (uptime) WRONG ANSWERS (correctness)") == 2
+
+
+@pytest.mark.parametrize(("index", "wrong", "right", "letter"), [(10, 1, 0, "C"), (11, 0, 1, "A")])
+def test_a_failed_task_shows_what_broke_and_can_be_tried_again(index, wrong, right, letter):
+    tutorial = Tutorial()
+    tutorial.index = index
+    assert tutorial.advance(tutorial.step.actions[wrong])
+    assert tutorial.index == index
+    assert f"breaks {letter}" in tutorial.step.sentence
+    assert tutorial.step.animation.end.exchanges["n2"].verdict == f"this breaks {letter}"
+    tutorial.advance(tutorial.step.actions[right])
+    assert tutorial.step is tutorial.steps[index + 1]
+    tutorial.back()
+    assert tutorial.step is tutorial.steps[index]
