@@ -23,7 +23,7 @@ from capgame.views.wording.correctness import (
     displayed_budget,
     format_cost,
     format_total,
-    limit_wordings,
+    format_limit,
     measure_correctness,
     usage_wordings,
 )
@@ -44,7 +44,7 @@ def uptime_units(level: Level) -> tuple[str, ...]:
 
 
 def uptime_label(level: Level, budget: ErrorBudget) -> MeterLabel:
-    limits = limit_wordings(displayed_budget(budget.spent, budget.size), ())
+    limits = (format_limit(displayed_budget(budget.spent, budget.size)),)
     singular = tr("outlook.one-weighted" if _has_weights(level) else "outlook.one-failed")
     return MeterLabel(format_total(budget.spent), uptime_units(level), singular, limits, limits)
 
@@ -58,7 +58,7 @@ def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> 
     else:
         usage = CorrectnessUsage(budget.spent / unit.price, budget.size // unit.price, unit, ())
         at_risk = Decimal(ceil(at_risk / unit.price))
-    (limit,) = limit_wordings(usage.allowed, ())
+    limit = format_limit(usage.allowed)
     status = _correctness_status(tally, projected, limit, at_risk)
     singular = anomaly_name(unit.kind, 1) if unit else tr("outlook.one-point")
     units = (anomaly_name(unit.kind, 2),) if unit else usage.unit_names
