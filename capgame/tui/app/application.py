@@ -367,7 +367,9 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     async def on_shift_over(self, message: ShiftOver) -> None:
         with contain_errors(Extra.ANALYSIS):
             await self._navigation.shift_over(message, offers_servers=self.platform.offers_servers)
-            if not (message.left or message.ran_plan):
+            if message.left or message.ran_plan:
+                self.input.ignore_held_enter(self.clock.reaction_time_s)
+            else:
                 self.ignore_late_keys()
             return
         self.action_home()  # the result is recorded before its debrief is built

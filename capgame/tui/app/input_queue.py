@@ -8,6 +8,7 @@ before it has had its whole effect, including any change of screen.
 from __future__ import annotations
 
 import asyncio
+import math
 from collections import deque
 from collections.abc import Awaitable, Callable
 from itertools import takewhile
@@ -33,6 +34,8 @@ class InputQueue:
         self._waiting: deque[tuple[events.Event, type]] = deque()  # with the kind of screen that the player saw
         self._task: asyncio.Task[None] | None = None
         self._keys_ignored_until_s = 0.0
+        self._quiet_s = 0.0
+        self._last_enter_s = -math.inf
 
     @property
     def is_busy(self) -> bool:
@@ -54,8 +57,17 @@ class InputQueue:
         self._start()
 
     def ignore_keys(self, duration_s: float) -> None:
-        """Drop the keys that are waiting or arrive within `duration_s`, except those with ctrl."""
+        """Drop the keys that are waiting or arrive within `duration_s`, except those with ctrl.
+
+        Each dropped Enter or character starts that time again, so a held key or a half-typed move is dropped whole.
+        """
+        self._quiet_s = duration_s
         self._keys_ignored_until_s = event_clock_s() + duration_s
+
+    def ignore_held_enter(self, duration_s: float) -> None:
+        """Like `ignore_keys`, but count from the latest Enter. A terminal doesn't report that a key is still down."""
+        self._quiet_s = duration_s
+        self._keys_ignored_until_s = self._last_enter_s + duration_s
 
     @property
     def _is_blocked(self) -> bool:
@@ -88,10 +100,18 @@ class InputQueue:
     async def _deliver_unless_late(self, event: events.Event, seen: type) -> None:
         if isinstance(event, events.Key):
             is_late = event.time < self._keys_ignored_until_s and not event.key.startswith("ctrl+")
+            self._record_key(event, is_late=is_late)
         else:  # the pointer was aimed at something on the previous screen
             is_late = isinstance(event, events.MouseEvent) and seen is not type(self._app.screen)
         if not is_late:
             await self._deliver(event)
+
+    def _record_key(self, event: events.Key, *, is_late: bool) -> None:
+        is_enter = event.key == "enter"
+        if is_enter:
+            self._last_enter_s = event.time
+        if is_late and (is_enter or event.is_printable):
+            self._keys_ignored_until_s = max(self._keys_ignored_until_s, event.time + self._quiet_s)
 
     async def _wait_settled(self) -> None:
         """Follow an event as it bubbles up to the app, and then the messages, work and screens that it has caused."""

@@ -5,6 +5,7 @@ The pages draw on other runs of the same night. Until the worker has played thos
 
 from __future__ import annotations
 
+from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.widgets import OptionList
@@ -13,7 +14,7 @@ from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
-from capgame.render.actions import DETAILS, GO_ON, HINT, SHARE, WATCH, WHAT_IF
+from capgame.render.actions import DETAILS, GO_ON, HINT, RUN_PLAN, SHARE, SKIP, WATCH, WHAT_IF
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.debrief.figures import gain_text, title_text
 from capgame.render.debrief.result import verdict_text
@@ -120,6 +121,7 @@ class DebriefScreen(WidgetScreen):
         self._row = 0  # the player's own run stands for no selection
         self._hints_shown, self._asked_for_lesson = 0, False
         self._page: ResultPage | DetailsPage | None = None
+        self._absorbs_enter = played is not None and played.skipped_with_enter
         self._what_if: WhatIfScreen | None = None
         self.shows_details = in_playground  # the playground has no promises and no offers to compare
 
@@ -153,6 +155,23 @@ class DebriefScreen(WidgetScreen):
 
     def on_mount(self) -> None:
         self._load()
+
+    async def on_key(self, event: events.Key) -> None:
+        """Drop a key that skips through a shift, because it is easily pressed once too often."""
+        key = self.resolve_key(event.key)
+        if key in (SKIP.key, RUN_PLAN.key) and not self.shows_details:
+            event.stop().prevent_default()
+            return
+        is_extra_enter = self._absorbs_enter and key == "enter"
+        self._absorbs_enter = False
+        if is_extra_enter:
+            event.stop().prevent_default()
+            self.show_key_notice(tr("terminal.extra-enter"))
+        else:
+            await super().on_key(event)
+
+    def on_mouse_down(self) -> None:
+        self._absorbs_enter = False  # a click on Enter's hint is meant for this screen
 
     def retranslate(self) -> None:
         """Rebuild the analysis in the new language. The checkers' messages keep their original language."""

@@ -65,6 +65,7 @@ class ShiftAttempt:
 
     plan = MovePlan()
     seen_us = 0  # how far an earlier attempt has shown the night
+    skipped_with_enter = False  # Enter sent the clock to the result, and nothing has stopped it since
     _plan_edits: tuple[tuple[Moment, MovePlan], ...] = ()  # when each was made, and the plan before it
 
     def __init__(
@@ -180,6 +181,7 @@ class ShiftAttempt:
         return True
 
     def set_running(self, running: bool) -> None:
+        self.skipped_with_enter = False
         was_running = self.live.running
         if running:
             self._discard_suspended()

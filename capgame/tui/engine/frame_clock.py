@@ -35,7 +35,9 @@ class FrameClock:
     After a late frame the next one comes sooner. Textual's timer would wait for its next beat and halve the frame rate.
     """
 
-    reaction_time_s = 0.6  # how long a player goes on pressing keys for a screen that has closed by itself
+    # How long a player goes on pressing keys for a screen that has closed by itself. It also spans the delay before
+    # a held key repeats, which is 0.66 s on X11.
+    reaction_time_s = 0.7
 
     def __init__(self, fps: int) -> None:
         self.fps = fps

@@ -29,13 +29,15 @@ class PlayedRun(NamedTuple):
     race: Race  # its samples over time, and those of the run that it is compared with
     shown: int
     projections: tuple[RunProjection, ...]
+    skipped_with_enter: bool = False
 
     @classmethod
     def from_attempt(cls, game: GameContext, attempt: ShiftAttempt, live_view: LiveView) -> PlayedRun:
         session = attempt.live.session
         # A watched run has auto-pause turned off, but a run resumed from it needs it on.
         rewind = RewindHistory(session.config, AutoPause(game.options)) if attempt.watched else attempt.rewind
-        return cls(attempt.past, rewind, live_view.race, session.shown, game.projector.all_projections(session))
+        projections = game.projector.all_projections(session)
+        return cls(attempt.past, rewind, live_view.race, session.shown, projections, attempt.skipped_with_enter)
 
     @classmethod
     def of_script(cls, past: RewindableRun, options: PlayerOptions, result: RunResult | None = None) -> PlayedRun:

@@ -78,6 +78,7 @@ class PlaybackControls:
             await self.toggle_pause()
         elif self._state.offers_help and cannot_be_won(self._live_view.view) and not live.has_unread_message:
             self._skip_to(None)
+            self._attempt.skipped_with_enter = True
         return ""
 
     async def toggle_pause(self) -> str:
