@@ -18,6 +18,7 @@ class Action(NamedTuple):
 STEP = Action("→", tr_lazy("keys.step"))
 SKIP = Action("j", tr_lazy("display.skip"))
 RUN_PLAN = Action("k", tr_lazy("planner.key-run"))
+RETRY = Action("ctrl+r", tr_lazy("keys.again"))
 CLEAR_PLAN = Action("0", tr_lazy("planner.key-clear"))
 WATCH = Action("v", tr_lazy("keys.watch"))
 GO_ON = Action(ENTER, tr_lazy("keys.go-on"))  # a hint may say where it leads instead

@@ -14,7 +14,7 @@ from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
-from capgame.render.actions import DETAILS, GO_ON, HINT, RUN_PLAN, SHARE, SKIP, WATCH, WHAT_IF
+from capgame.render.actions import DETAILS, GO_ON, HINT, RETRY, RUN_PLAN, SHARE, SKIP, WATCH, WHAT_IF
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.debrief.figures import gain_text, title_text
 from capgame.render.debrief.result import verdict_text
@@ -39,7 +39,9 @@ from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.verdict import needs_another_choice
 from capgame.views.debrief.view import DebriefView
 
-LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "choose_again", "details", "hint", "look_back", "share", "what_if"})
+LEVEL_ONLY_ACTIONS = frozenset(
+    {"again", "brief", "choose_again", "details", "hint", "look_back", "retry", "same_night", "share", "what_if"}
+)
 SIDE_LEVEL_KEYS = "x", "z"  # any further side levels are offered once these are won
 
 
@@ -53,16 +55,17 @@ class DebriefScreen(WidgetScreen):
         bind(GO_ON, "continue", "debrief.go_on"),
         Binding(
             "s",
-            "again(0, True)",
-            tr_lazy("tradeoff.retry-this-night"),
-            tooltip=tr_lazy("keys.the-same-night-again"),
+            "same_night",
+            tr_lazy("game.same-night"),
+            tooltip=tr_lazy("keyhelp.same-night"),
             id="debrief.same_night",
         ),
+        bind(RETRY, "retry", "debrief.retry", aliases="s", tooltip=tr_lazy("keys.again-from-0-00")),
         Binding("a", "again", tr_lazy("tradeoff.another-night"), id="debrief.again"),
         bind(WHAT_IF, "what_if", "debrief.what_if", aliases="i", tooltip=tr_lazy("whatif.help")),
         bind(WATCH, "watch", "debrief.watch", tooltip=tr_lazy("keyhelp.watch-play")),
         bind(WATCH, "case", "debrief.case", aliases="o", tooltip=tr_lazy("case.key")),
-        Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
+        Binding("left,backspace", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
         Binding("p", "choose_again", tr_lazy("tradeoff.choose-again"), id="debrief.plan"),
         Binding("n", "brief(True)", tr_lazy("keys.next-level-anyway"), id="debrief.next"),
         *(
@@ -242,17 +245,24 @@ class DebriefScreen(WidgetScreen):
             return "down", "case", "hint", "servers", "back", "help"
         if self._selected_play is not None:
             return "go_on", "what_if", "watch", "help"
-        return "go_on", self._second_step, "what_if", "servers" if self._backend else "case", "details", "help"
+        enter_retries = self._returns_to_move and not self._hides_cause
+        first_step = "retry" if enter_retries else "go_on"
+        return first_step, self._second_step, "what_if", "servers" if self._backend else "case", "details", "help"
 
     @property
     def _second_step(self) -> str:
         if self._result.won and self._result.stars == 3:
-            return "same_night" if self._result.moves and not self._findings.trade_off.distinction else "share"
-        if self._is_spoiled:
-            return "again"
-        if self._returns_to_choice:  # Enter leads there
-            return "same_night"
-        return "plan" if self._returns_to_move or needs_another_choice(self._findings.trade_off) else "same_night"
+            same_night = "same_night" if self._hides_cause else "retry"
+            return same_night if self._result.moves and not self._findings.trade_off.distinction else "share"
+        if self._is_spoiled or self._returns_to_choice:  # Enter leads back to the page or the choice
+            return "retry"
+        return "plan" if self._returns_to_move or needs_another_choice(self._findings.trade_off) else "retry"
+
+    @property
+    def _hides_cause(self) -> bool:
+        """Whether the night's cause is for the player to find."""
+        level = self._findings.level
+        return bool(level.causes) and not level.forecast
 
     @property
     def _is_spoiled(self) -> bool:
@@ -280,7 +290,7 @@ class DebriefScreen(WidgetScreen):
         if self._returns_to_choice:
             return tr("tradeoff.choose-again")
         if self._returns_to_move:
-            return tr("tradeoff.back-to-page" if self._is_spoiled else "tradeoff.retry-this-night")
+            return tr("tradeoff.back-to-page" if self._is_spoiled else "game.same-night")
         if not self._result.won:
             return tr("keys.play-it" if self._findings.watched else "tradeoff.another-night")
         return str(self._onward.label)
@@ -303,6 +313,8 @@ class DebriefScreen(WidgetScreen):
         if action == "watch":  # otherwise its key shows a case
             return self._selected_play is not None
         if action == "hint" and not self._hints_left and (self._findings.is_revealed or not self.report.is_finished):
+            return False
+        if action == "same_night" and not self._hides_cause:  # its key is then an alias of the retry
             return False
         if action == "side_level":
             return parameters[0] in range(len(self._side_levels))
@@ -345,6 +357,13 @@ class DebriefScreen(WidgetScreen):
 
     def action_side_level(self, index: int) -> None:
         self.post_message(OpenBriefing(level_key(self._side_levels[index])))
+
+    def action_retry(self) -> None:
+        """Retry as during the shift: on the same night, or on another if the cause is for the player to find."""
+        self.action_again(same_night=not self._hides_cause)
+
+    def action_same_night(self) -> None:
+        self.action_again(same_night=True)
 
     def action_again(self, offer: int = 0, same_night: bool = False) -> None:
         """Retry on a new night or the same one. Choosing an `offer` by number always keeps the night."""

@@ -16,7 +16,7 @@ from capgame.errors import BadInput, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
-from capgame.render.actions import DETAILS
+from capgame.render.actions import DETAILS, RETRY
 from capgame.rewind.snapshots import TimedMoves
 from capgame.runtime import shell
 from capgame.tui.debrief.parts import overview
@@ -54,7 +54,7 @@ class RealDebriefScreen(WidgetScreen):
     """
 
     BINDINGS = [
-        Binding("enter,ctrl+r", "again", tr_lazy("keys.again"), key_display="↵", id="servers.again"),
+        bind(RETRY, "again", "servers.again", aliases="enter"),
         Binding("h", "show_lesson", tr_lazy("tradeoff.show-lesson"), id="servers.lesson"),
         Binding("p", "plan", tr_lazy("keys.plan"), id="servers.plan"),
         Binding("s,ctrl+s", "save_history", tr_lazy("servers.key-save"), id="servers.save"),
