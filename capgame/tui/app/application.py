@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import signal
 import traceback
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
@@ -56,6 +57,7 @@ from capgame.tui.terminal.ambiguous_width import AmbiguousWidthDetector, configu
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.terminal.crashes import CrashRecord, replay_command, save_crash_report, save_run_crash
 from capgame.tui.terminal.keyboard_layouts import normalize_key
+from capgame.tui.terminal.signals import suspend_job
 from capgame.tui.terminal.size import forget_stale_size
 from capgame.tui.terminal.startup_locale import startup_environment
 from capgame.tui.widgets.appearance import (
@@ -103,6 +105,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             id="app.palette",
         ),
         Binding("ctrl+q", "interrupt", tr_lazy("keys.quit"), show=False, priority=True, id="app.quit"),
+        Binding("ctrl+z", "suspend_process", tr_lazy("keys.suspend"), show=False, priority=True, id="app.suspend"),
         Binding("ctrl+c", "copy_selection", tr_lazy("keys.copy-selection"), show=False, priority=True, id="app.copy"),
         Binding(
             "ctrl+c",
@@ -452,8 +455,23 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         else:
             await self.action_quit()
 
+    def action_suspend_process(self) -> None:
+        with self.suspend():
+            suspend_job()
+        self.clock.forget_elapsed()
+
+    @property
+    def _can_suspend(self) -> bool:
+        driver = active_driver(self)
+        has_terminal = self.platform.desktop and driver is not None and driver.can_suspend
+        if not has_terminal or not hasattr(signal, "SIGTSTP"):
+            return False
+        return all(screen.CAN_SUSPEND for screen in self.screen_stack if isinstance(screen, GameScreen))
+
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
         """Leave ctrl+c and ctrl+q to a screen that binds them itself; the editor copies with ctrl+c."""
+        if action == "suspend_process":
+            return self._can_suspend
         if action == "copy_selection":
             if self.screen.selections or self._selected_in_field:
                 return True

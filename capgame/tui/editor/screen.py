@@ -89,6 +89,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
     """
 
     AUTO_FOCUS = "#text"
+    CAN_SUSPEND = False  # ctrl+z undoes
     BINDINGS = [
         Binding("ctrl+s", "file('save')", tr_lazy("keys.save"), id="author.save"),
         Binding("f5", "play", tr_lazy("keys.play-from-here"), id="author.play"),

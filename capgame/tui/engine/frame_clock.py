@@ -18,7 +18,7 @@ FrameCallback = Callable[[int], Awaitable[None]]
 
 WORK_SLICE_S = 0.005  # background work between checks for input
 MIN_FRAME_GAP_S = 0.010  # leaves time for keys on a machine that cannot keep up
-MAX_FRAME_US = 250_000  # so that a shift does not jump ahead after the terminal was suspended
+MAX_FRAME_US = 250_000  # so that a shift does not jump ahead after the process has stalled
 
 
 async def use_idle_time(screen: MessagePump, work: Callable[[float], bool], until: float) -> None:
@@ -43,6 +43,7 @@ class FrameClock:
         self.fps = fps
         self._ticking: asyncio.Task[None] | None = None
         self._pump: MessagePump | None = None
+        self._last_frame_s = 0.0
 
     def start(self, pump: MessagePump, on_frame: FrameCallback) -> None:
         """Call `on_frame(microseconds)` for every frame from now on."""
@@ -50,15 +51,20 @@ class FrameClock:
         self._pump = pump
         self._ticking = asyncio.create_task(self._tick(pump, on_frame), name="frames")
 
+    def forget_elapsed(self) -> None:
+        """Leave the time since the previous frame out of the next one."""
+        self._last_frame_s = time.perf_counter()
+
     async def _tick(self, pump: MessagePump, on_frame: FrameCallback) -> None:
-        last = due = time.perf_counter()
+        self._last_frame_s = due = time.perf_counter()
         try:
             while pump.is_running:
                 now, frame_s = time.perf_counter(), 1 / self.fps
                 due = max(due + frame_s, now - frame_s)  # catch up on at most one missed frame
                 await asyncio.sleep(max(MIN_FRAME_GAP_S, due - now))
                 now = time.perf_counter()
-                elapsed_s, last = now - last, now
+                elapsed_s = now - self._last_frame_s
+                self._last_frame_s = now
                 await on_frame(min(MAX_FRAME_US, round(elapsed_s * 1_000_000)))
         except Exception as error:
             crash_app(pump.app, error)

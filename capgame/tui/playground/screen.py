@@ -97,6 +97,7 @@ class PlaygroundScreen(ShiftScreen):
         "again": tr_lazy("keys.again-from-0-00"),
         "back": tr_lazy("keys.home-nothing-is-lost"),
     }
+    CAN_SUSPEND = False  # ctrl+z undoes
     BINDINGS = [
         *REQUEST_BINDINGS,
         MESSAGE_BINDING,

@@ -84,6 +84,7 @@ class PuzzleScreen(WidgetScreen):
 
     ALLOW_SELECT = False  # a drag moves a fault
     MOUSE_HELP = tr_lazy("keys.drag-a-fault-or-its-end")
+    CAN_SUSPEND = False  # ctrl+z undoes
     BINDINGS = [
         *(
             Binding(

@@ -41,6 +41,7 @@ class RealShiftScreen(ShiftScreen):
         "back": tr_lazy("servers.help-leave"),
         "clock('pause')": tr_lazy("game.start-clock"),
     }
+    CAN_SUSPEND = False  # the servers and their clock would run on
     BINDINGS = [Binding("l", "log", tr_lazy("servers.key-log"), tooltip=tr_lazy("servers.help-log"), id="servers.log")]
 
     def __init__(self, run: ServerRun, again: ScreenFactory, *, running: bool = False) -> None:

@@ -53,6 +53,19 @@ def schedule_exit(code: int) -> None:
     Thread(target=_force_exit_after_grace, args=(Event(), code), daemon=True).start()
 
 
+def suspend_job() -> None:
+    """Stop the process group as a terminal's ctrl+z does, and return when it continues. POSIX only.
+
+    Textual sends SIGSTOP to this process alone. That hangs under a launcher such as `uv run`, which the shell is
+    waiting for, and where no shell can continue the game. There the kernel discards an unhandled SIGTSTP.
+    """
+    previous_handler = signal.signal(signal.SIGTSTP, signal.SIG_DFL)
+    try:
+        os.killpg(os.getpgrp(), signal.SIGTSTP)
+    finally:
+        signal.signal(signal.SIGTSTP, previous_handler)
+
+
 def _force_exit_after_grace(finished: Event, code: int) -> None:
     if not finished.wait(EXIT_GRACE_S):
         os._exit(code)

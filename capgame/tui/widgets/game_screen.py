@@ -77,6 +77,7 @@ class GameScreen(Screen[None], inherit_bindings=False):
     ALLOW_SELECT = False
     REWORDED: ClassVar[Mapping[str, str]] = {}  # help for inherited actions that do something else here; empty to omit
     WIDE_HINTS: frozenset[str] = frozenset()  # the ids of bindings whose hints a narrow screen leaves to the help
+    CAN_SUSPEND = True  # whether ctrl+z suspends the game while this screen is open, even under another
     MOUSE_HELP = ""  # what the help says about the mouse
     _explained_until_s = 0.0  # an input method sends a whole phrase at once
     _was_clicked = False
