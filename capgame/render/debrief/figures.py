@@ -19,7 +19,8 @@ MIN_ROWS_FOR_LEGEND = 10
 
 
 def stars_text(stars: int, *, hollow: bool = False) -> StyledText:
-    return [Span(("✧" if hollow else "★") * stars, "text", True), Span("☆" * (3 - stars), "dim")]
+    earned = Span("✧" * stars, "ok", True) if hollow else Span("★" * stars, "text", True)
+    return [earned, Span("☆" * (3 - stars), "dim")]
 
 
 def title_text(report: DebriefView, *, with_offer: bool = False) -> StyledText:

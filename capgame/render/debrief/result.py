@@ -18,7 +18,10 @@ def verdict_text(report: DebriefView, remark: str = "") -> StyledText:
     """Return ` WON  ★★☆ 758  Your move turned a loss into a win.`"""
     colour = _OUTCOME_COLOURS.get(report.outcome, "muted")
     tag = Span(f" {outcome_label(report.outcome).upper()} ", "background", True, colour)
-    score = [" ", stars_text(report.stars, hollow=report.rewound), Span(f" {report.score}", bold=True)]
+    stars = stars_text(report.stars, hollow=report.rewound)
+    if report.rewound and report.stars:  # in many fonts ✧ looks like the ☆ of a star that was missed
+        stars = [stars, " ", Span(tr("verdict.hollow-count", stars=report.stars), "ok")]
+    score = [" ", stars, Span(f" {report.score}", bold=True)]
     return [tag, score if report.is_finished else "", [COLUMN, remark] if remark else ""]
 
 

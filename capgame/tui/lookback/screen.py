@@ -21,6 +21,7 @@ from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.copies.merge import MergeAnimation
 from capgame.render.footer import draw_key_hints
 from capgame.render.shift.screen import draw_shift
+from capgame.render.state import CommandLineState
 from capgame.rewind.past import Moment, MomentKind, moments_of_kind
 from capgame.tui.engine.frame_clock import use_idle_time
 from capgame.tui.engine.past_views import PastViews
@@ -52,8 +53,8 @@ class Takeover(NamedTuple):
 class LookBackScreen(DrawingScreen, inherit_bindings=False):
     """Browses a run's moments. After it closes, `takeover` says where to resume, or is None.
 
-    `get_ready(moment, deadline)` prepares a session for resuming and returns whether work remains. `whole` is the view
-    of the run's last moment, if already known.
+    `prepare(moment, deadline)` prepares a session for resuming and returns whether work remains. `final_view` is the
+    view of the run's last moment, which only a shift that is still open gives.
     """
 
     WIDE_HINTS = frozenset({"past.move"})
@@ -89,6 +90,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         super().__init__()
         self._past_views, self._prepare = past_views, prepare
         self._final_view, self.view = final_view, final_view
+        self._is_shift_open = final_view is not None
         self.moment = begin  # the requested moment; `view` may lag behind
         self.takeover: Takeover | None = None
         self._played_at: float | None = None  # real time of the last playback step; None when stopped
@@ -178,8 +180,18 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
             self.render_state(self.footer_keys()),
             paused=not playing, pause_reason=status, latest_view=self._final_view, playhead=self.moment.at,
             headline=self._expanded or _headline(self.view), offers_more=True, merge=merge,
+            command=self._resume_warning(self.view),
         )  # fmt: skip
         return draw_shift(size, self.view, render_state)
+
+    def _resume_warning(self, view: ShiftView) -> CommandLineState:
+        """Return a note if resuming here makes the stars hollow. What is at risk stays beside it, if both fit."""
+        is_present = self._is_shift_open and self.moment.at >= self._past_views.past.until
+        if is_present or view.is_playground or not self._can_resume:
+            return CommandLineState()
+        warning = tr("verdict.hollow-on-resume")
+        note = f"{view.at_risk} · {warning}" if view.at_risk else warning
+        return CommandLineState(note=note, short_note=warning)
 
     def action_more(self) -> None:
         """Stop the playback and show the whole headline."""

@@ -158,6 +158,8 @@ class PlaybackControls:
         now = self._attempt.live.session.now
         if now < abandoned.until:
             self._live_view.race = self._live_view.race.branch(abandoned, now)
+            if self._state.offers_help:  # the playground has no stars
+                note = tr("verdict.hollow-after-rewind", rewind=note)
         self._state.banner, self._state.stepping = None, False
         self._only_watching = False  # until the next frame has looked again
         self._set_speed()

@@ -154,7 +154,8 @@ def key_cap(key: str, meta: ClickTarget | None = None) -> Span:
 
 def stars(count: int, hollow: int = 0) -> StyledText:
     """Return three stars, `count` of them earned. Of those, `hollow` were won by rewinding."""
-    return [Span("★" * (count - hollow) + "✧" * hollow, "text", bold=True), Span("☆" * (3 - count), "dim")]
+    solid = Span("★" * (count - hollow), "text", bold=True)
+    return [solid, Span("✧" * hollow, "ok", bold=True), Span("☆" * (3 - count), "dim")]
 
 
 def _styled(text: StyledText, colour: str, *, bold: bool = False) -> StyledText:
