@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from capgame.views.briefing.details import BriefingView
 
 NAME_WIDTH_MAX = 12
-_OPEN_END_COLUMNS = 11  # room for the label of a fault whose end is not announced
+_OPEN_END_MARGIN = len("╱  ???")  # around the label of a fault whose end is not announced
 
 
 def forecast_height(forecast: ForecastView | None) -> int:
@@ -74,12 +74,17 @@ def coming_bar(axis: TimeAxis, fault: ComingFault, first_x: int) -> FaultBar:
     """Return the part of an announced fault from column `first_x` on, which may be empty."""
     earliest = axis.column(fault.begins.low)
     start = max(earliest, first_x)
+    labels = fault.labels
     if fault.ends is None:
-        stop, certain = min(axis.right, start + _OPEN_END_COLUMNS), range(earliest, earliest + 1)
+        tag = labels[-1]
+        until = tr("forecast.until", fault=tag)  # or the question marks seem to doubt the fault, and not its end
+        labels = until, tag, tag
+        stop = min(axis.right, start + text_width(until) + _OPEN_END_MARGIN)
+        certain = range(earliest, earliest + 1)
     else:
         least, stop = (bar_columns(axis, fault.begins.low, at).stop for at in (fault.ends.low, fault.ends.high))
         certain = range(axis.column(fault.begins.high), least) if fault.certain else range(0)
-    return FaultBar(fault.labels, range(start, stop), is_coming=True, certain=certain)
+    return FaultBar(labels, range(start, stop), is_coming=True, certain=certain)
 
 
 def forecast_times(forecast: ForecastView, now: int) -> list[int]:
