@@ -70,6 +70,7 @@ class CopyPicture(NamedTuple):
     large: str = ""  # a single key's number
     name: str = ""  # that key's, if the player chose it
     foreign_key: str = ""  # the key that the player chose, if it belongs on other nodes
+    serves_stale: bool = False  # reads get this outdated copy, and the level allows that
 
     def number(self, mark: Mark) -> int:
         return next((count.number for count in self.counts if count.mark is mark), 0)

@@ -6,6 +6,8 @@ outline.
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from capgame.i18n import tr, tr_term
 from capgame.levels.sections.display import ScreenDetail
 from capgame.nemesis.kinds import FaultKind
@@ -29,6 +31,7 @@ from capgame.render.map.store_rows import draw_store_rows, lay_out_logs
 from capgame.render.state import RenderState, TargetHint
 from capgame.render.text import clip_middle, first_that_fits, text_width
 from capgame.values.units import SECOND_US
+from capgame.views.copy_picture import CopyPicture
 from capgame.views.shift.view import NodeState, NodeView, ReplicaStatus, ResyncProgress, ShiftView
 
 ROLE_GLYPHS = {
@@ -126,7 +129,7 @@ def _draw_chip(
     if is_value_beside_name(below, picture, view) and not node.quorum:
         status = _draw_value_beside_name(canvas, Rect(x, inside.y, room, 1), node, view, has_picture=below.height > 0)
     else:
-        status = _status_spans(canvas, node, room, with_role=True)
+        status = _status_spans(canvas, node, picture, room, with_role=True)
     canvas.put_right(inside.right - 1, inside.y, *status, term)
     if below.height and node.state != "down":
         draw_data_rows(canvas, below, node, view, options)
@@ -165,7 +168,7 @@ def _draw_value_beside_name(
     is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
     reserved = (0 if has_picture else least) + is_well * spans_width(details)
     with_role = view.is_experiment and node.name in view.stores and room >= _ROLE_WIDTH + _VALUE_WIDTH
-    status = _status_spans(canvas, node, room - reserved, with_role=with_role)
+    status = _status_spans(canvas, node, picture, room - reserved, with_role=with_role)
     status += spans_that_fit(details, room - spans_width(status))
     if picture and view.is_experiment and not has_picture:
         spare = room - spans_width(status) - text_width(picture.values[0]) - 2
@@ -201,7 +204,23 @@ def _draw_name(canvas: Canvas, inside: Rect, node: NodeView, background: str) ->
     )  # fmt: skip
 
 
-def _status_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: bool) -> list[Span]:
+def _status_spans(
+    canvas: Canvas, node: NodeView, picture: CopyPicture | None, max_width: int, *, with_role: bool
+) -> list[Span]:
+    """Return the status. Allowed stale reads come first, because nothing else on the screen explains them."""
+    stale = ""
+    if picture is not None and picture.serves_stale and not node.status.is_incorrect:
+        stale = first_that_fits(max_width, tr("copies.stale-allowed"), tr("copies.stale-allowed-short"))
+    if not stale:
+        return _condition_spans(canvas, node, max_width, with_role=with_role)
+    label = Span(stale, canvas.palette.text)
+    other_flags = tuple(flag for flag in node.flags if flag != "stale")
+    room = max_width - text_width(stale) - 1
+    condition = _condition_spans(canvas, replace(node, flags=other_flags), room, with_role=False)
+    return [*condition, Span(" "), label] if condition else [label]
+
+
+def _condition_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: bool) -> list[Span]:
     """Return the node's condition and how it serves its customers or, if both don't fit, the more important one."""
     palette, word = canvas.palette, _status_word(node)
     is_role = word == node.role and not node.place

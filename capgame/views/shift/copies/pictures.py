@@ -11,6 +11,7 @@ from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.locks import lock_pictures
 from capgame.views.shift.copies.registers import key_pictures, with_named_value, write_pictures
 from capgame.views.shift.copies.sight import Sight
+from capgame.views.shift.copies.stale_reads import replicas_with_allowed_stale_reads
 from capgame.views.shift.view import NodeView
 from capgame.views.wording.values import format_value
 from capgame.workloads.copies.reader import PictureKind
@@ -28,7 +29,9 @@ def copy_pictures(sight: Sight) -> tuple[CopyPicture, ...]:
     is_crowded = count is None or (count > MAX_KEY_CELLS and workload.reader.picture is PictureKind.KEYS)
     build = write_pictures if is_crowded and sight.has_traffic else _BUILDERS[workload.reader.picture]
     key = sight.named_key
-    return tuple(with_named_value(sight, picture, key) if key else picture for picture in build(sight))
+    pictures = (with_named_value(sight, picture, key) if key else picture for picture in build(sight))
+    stale = replicas_with_allowed_stale_reads(sight)
+    return tuple(picture._replace(serves_stale=True) if picture.node in stale else picture for picture in pictures)
 
 
 def reported_pictures(nodes: Sequence[NodeView]) -> tuple[CopyPicture, ...]:

@@ -85,6 +85,11 @@ class Sight:
             dict.fromkeys((*(stored_keys(self.service) if self.has_traffic else followed), *self.tracker.indexes))
         )
 
+    @property
+    def last_fault_us(self) -> int:
+        """When the latest fault that was never hidden began; 0 if there is none."""
+        return max((active.began for active in self._session.nemesis.begun if not active.fault.unseen_us), default=0)
+
     @cached_property
     def named_key(self) -> str:
         """The register whose value each replica spells out, if the player is sending requests."""
