@@ -24,7 +24,7 @@ strategies: [raft, primary-backup, chain]
 workload: {kind: register}
 duration: 60s
 faults: [{at: 3s, %s}]
-moves: {budget: 5, allow: [route, reads, promote, restart]}
+moves: {budget: 5, allow: [route, reads, promote, restart, mend]}
 score: {uptime: 10%%, correctness: 10%%}
 """
 
@@ -86,6 +86,25 @@ def test_a_move_gets_credit_only_for_requests_that_fail_without_it(offer, fault)
                 assert not all(op.in_time for op in same), (lasts, at, move)
                 credited += 1
     assert credited or "cut: us" in fault
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("offer", "fault", "move", "is_credited"),
+    [
+        ("primary-backup", "crash: n3", "restart n3", True),
+        ("primary-backup", "crash: n1", "restart n1", True),
+        ("primary-backup", "pause: n1", "restart n1", True),
+        ("raft", "crash: n2 n3", "restart n3", True),
+        ("primary-backup", "cut: n1 | n3", "mend n1 n3", True),
+        ("primary-backup", "crash: n3", "restart n2", False),
+        ("primary-backup", "for: 6s, crash: n3", "restart n3", False),  # it ends just as the restart does
+        ("raft", "crash: n1", "restart n1", True),
+    ],
+)
+def test_a_move_that_ends_an_outage_gets_the_credit(offer, fault, move, is_credited):
+    _, headlines = watch(load_text(LEVEL % fault), 9, 21, offer=offer, moves=[f"6s {move}"])
+    assert any("✓" in headline.tag + headline.note for headline in headlines) == is_credited
 
 
 def test_feedback_does_not_tell_whether_a_hidden_fault_has_ended():

@@ -19,6 +19,7 @@ from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.i18n import ReasonCode, as_reason, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
+from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import Condition, Leader, MoveMade, NodeImpaired, Refunded, Replayed, ServedInARow, ShareHeld
 from capgame.views.shift.aftermath import can_hide_faults, visible_ledger
@@ -92,18 +93,32 @@ def _served_groups(session: Session, state: ObservedState, records: Sequence[Mov
 
 def _deserves_credit(session: Session, service: Service, record: MoveRecord, relief: Relief) -> bool:
     move, first = record.move, relief.served[0]
-    if can_hide_faults(session) or not _bears_on(move, service, relief):
+    faults = session.nemesis.begun
+    lifted = [active for active in faults if _is_lifted_by(active, record)]  # that can help any node's customers
+    if can_hide_faults(session) or not (lifted or _bears_on(move, service, relief)):
         return False
     # A move may fail requests itself while it is under way, and ending that is no help.
     if any(_was_served(service, first, at) for at in (record.at, record.due)):
         return False
-    changes = [active.ended for active in session.nemesis.begun if active.ended is not None]
-    changes += [
-        takeover.at
-        for takeover in service.cluster.takeovers[1:]
-        if not (move.verb in _LEADER_MOVES and takeover.node in move.args and takeover.at >= record.due)
-    ]
+    changes = [active.ended for active in faults if active.ended is not None and active not in lifted]
+    changes += [active.fault.at + active.fault.for_us for active in lifted if active.fault.for_us is not None]
+    for takeover in service.cluster.takeovers[1:]:
+        is_appointed = move.verb in _LEADER_MOVES and takeover.node in move.args
+        may_cause = is_appointed or bool(lifted)  # a restored majority elects whom it likes
+        if not (may_cause and takeover.at >= record.due):
+            changes.append(takeover.at)
     return not any(record.at - GROUP_WINDOW_US <= at <= (first.ended or first.at) for at in changes)
+
+
+def _is_lifted_by(active: ActiveFault, record: MoveRecord) -> bool:
+    """Return whether the move ended the fault, or freed one of its machines."""
+    move = record.move
+    had_ended = active.ended is not None and active.ended < record.due
+    if active.began > record.due or had_ended:
+        return False
+    if move.verb == MoveKind.MEND:
+        return active.ended == record.due
+    return move.row.boots and move.args[0] in active.stopped_nodes
 
 
 def _was_served(service: Service, request: Operation, at: int) -> bool:
