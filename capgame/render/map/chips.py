@@ -208,16 +208,19 @@ def _status_spans(
     canvas: Canvas, node: NodeView, picture: CopyPicture | None, max_width: int, *, with_role: bool
 ) -> list[Span]:
     """Return the status. Allowed stale reads come first, because nothing else on the screen explains them."""
-    stale = ""
+    wordings: list[str] = []
     if picture is not None and picture.serves_stale and not node.status.is_incorrect:
-        stale = first_that_fits(max_width, tr("copies.stale-allowed"), tr("copies.stale-allowed-short"))
-    if not stale:
+        wordings = [tr("copies.stale-allowed"), tr("copies.stale-allowed-short")]
+    labels = [Span(text, canvas.palette.text) for text in wordings if text_width(text) <= max_width]
+    if not labels:
         return _condition_spans(canvas, node, max_width, with_role=with_role)
-    label = Span(stale, canvas.palette.text)
-    other_flags = tuple(flag for flag in node.flags if flag != "stale")
-    room = max_width - text_width(stale) - 1
-    condition = _condition_spans(canvas, replace(node, flags=other_flags), room, with_role=False)
-    return [*condition, Span(" "), label] if condition else [label]
+    unflagged = replace(node, flags=tuple(flag for flag in node.flags if flag != "stale"))
+    separator = Span(" · ", canvas.palette.muted)
+    for label in labels:
+        room = max_width - spans_width([separator, label])
+        if condition := _condition_spans(canvas, unflagged, room, with_role=False):
+            return [*condition, separator, label]
+    return labels[:1]
 
 
 def _condition_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: bool) -> list[Span]:
