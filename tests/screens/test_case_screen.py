@@ -55,7 +55,7 @@ async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_p
         await player.end_with(idle_result("sold-out", strategy="raft"))
         hints = " ".join(player.text.splitlines()[-2:])
         assert f"↵ {tr('keys.next-level')}  w {tr('whatif.key')}  v {WATCH.name}" in hints
-        assert tr("tradeoff.retry-this-night") not in hints
+        assert tr("keys.again") not in hints
         assert tr("tradeoff.another-night") not in hints
         await player.press("s")
         await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))

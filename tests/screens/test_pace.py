@@ -210,3 +210,7 @@ async def test_enter_leads_to_the_debrief_only_once_the_shift_cannot_be_won(tmp_
         await player.frames(8, FRAME_US)
         await player.until(lambda: isinstance(player.app.screen, DebriefScreen))
         assert (player.app.screen.report.outcome, player.app.screen.report.left_at) == ("lost", None)
+        await player.press("enter")  # once too often
+        assert isinstance(player.app.screen, DebriefScreen)
+        await player.press("enter")
+        assert not isinstance(player.app.screen, DebriefScreen)

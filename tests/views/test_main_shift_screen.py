@@ -169,3 +169,8 @@ def test_customers_behind_a_wall_are_marked_if_they_can_be_routed(level, routabl
     with capgame.start(level, strategy="raft") as game:
         game.advance("13s")
         assert [name for name, group in game.observe().groups.items() if group.routable] == routable
+
+
+def test_the_timeline_says_that_only_the_end_of_a_cut_is_unknown():
+    text = screen(build_shift_view(run("closing-night", "primary-backup", "BORI6", 1)))
+    assert f" {tr('forecast.until', fault=tr('forecast.replicas'))} ???" in text
