@@ -78,6 +78,7 @@ class PlaybackControls:
             await self.toggle_pause()
         elif self._state.offers_help and cannot_be_won(self._live_view.view) and not live.has_unread_message:
             self._skip_to(None)
+            self._attempt.skipped_with_enter = True
         return ""
 
     async def toggle_pause(self) -> str:
@@ -157,6 +158,8 @@ class PlaybackControls:
         now = self._attempt.live.session.now
         if now < abandoned.until:
             self._live_view.race = self._live_view.race.branch(abandoned, now)
+            if self._state.offers_help:  # the playground has no stars
+                note = tr("verdict.hollow-after-rewind", rewind=note)
         self._state.banner, self._state.stepping = None, False
         self._only_watching = False  # until the next frame has looked again
         self._set_speed()
