@@ -41,6 +41,11 @@ def varies_by_night(level: Level) -> bool:
     return any(part is not None for part in random_parts) or bool(window and (window.opens or window.closes))
 
 
+def hides_cause(level: Level) -> bool:
+    """Return whether the night's cause is for the player to find, so that a retry gets another night."""
+    return bool(level.causes) and not level.forecast
+
+
 def as_written(level: Level) -> Level:
     """Undo `draw_night`: restore all causes, and set each random value to the start of its range."""
     level = _time_refunds(with_all_causes(level), lambda when, _: when.span.low)

@@ -48,7 +48,7 @@ def _draw_reading(canvas: Canvas, area: Rect, meter: Meter, colour: str) -> None
         return
     text = first_that_fits(room, *meter.texts) or clip(meter.texts[-1], room)
     bar_width = min(area.width // 2, area.width - text_width(text) - 1)
-    draw_bar(canvas, area.x, area.y + 1, bar_width, Gauge("", meter.left_ppm, (), meter.at_risk_ppm), colour)
+    draw_bar(canvas, area.x, area.y + 1, bar_width, Gauge(meter.left_ppm, meter.at_risk_ppm), colour)
     is_overspent = meter.left_ppm + meter.at_risk_ppm < 0
     text_colour = colour if is_overspent else canvas.palette.text
     canvas.put(area.x + bar_width + 1, area.y + 1, text, text_colour, bold=is_overspent)

@@ -59,6 +59,6 @@ def test_runs_are_not_called_tied_before_either_has_lost_a_point(score: int, tie
 @pytest.mark.parametrize(("rival_ppm", "is_filled"), [(700_000, True), (500_000, False)])
 def test_the_marker_is_filled_only_inside_the_used_part_of_the_bar(rival_ppm: int, is_filled: bool) -> None:
     canvas, colour = Canvas(12, 1, look().palette), look().palette.wrong
-    draw_bar(canvas, 0, 0, 12, Gauge("UPTIME", 600_000, (), rival_ppm=rival_ppm), colour)
+    draw_bar(canvas, 0, 0, 12, Gauge(600_000, rival_ppm=rival_ppm), colour)
     marker = next(run for run in canvas.line_runs(0) if run.text == "│")
     assert (marker.bg == colour) == is_filled

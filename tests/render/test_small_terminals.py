@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 
 from capgame.i18n import tr
-from capgame.render.budget import Gauge, draw_budget
-from capgame.render.canvas import Canvas, Rect
+from capgame.render.budget import Gauge, draw_bar
+from capgame.render.canvas import Canvas
 from capgame.render.footer import draw_key_hints
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.shift.top_bar import draw_top_bar
@@ -52,9 +52,9 @@ def test_both_budgets_share_a_row_with_the_countdown_and_the_delay(width):
 )
 def test_harm_fills_the_meter_towards_its_limit(used, at_risk, bar):
     canvas = Canvas(20, 1, DARK_PALETTE)
-    gauge = Gauge("U", (100 - used - at_risk) * 10_000, ("n",), at_risk * 10_000)
-    draw_budget(canvas, Rect(0, 0, 20, 1), gauge, "wrong", bar_width=15)
-    assert canvas.text().startswith(f"U {bar} n")
+    gauge = Gauge((100 - used - at_risk) * 10_000, at_risk * 10_000)
+    draw_bar(canvas, 0, 0, 15, gauge, DARK_PALETTE.wrong)
+    assert canvas.text().rstrip() == bar.rstrip()
 
 
 def test_correctness_label_and_figures_fit_the_compact_top_bar():

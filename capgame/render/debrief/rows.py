@@ -124,7 +124,7 @@ def _draw_row(canvas: Canvas, y: int, row: ResultRow, columns: _Columns) -> None
         readings, columns.meters, columns.figure_widths, BUDGET_COLOURS, strict=False
     ):
         colour, is_over = getattr(palette, colour_name), reading.left_ppm < 0
-        draw_bar(canvas, x, y, columns.bar_width, Gauge("", reading.left_ppm, ()), colour)
+        draw_bar(canvas, x, y, columns.bar_width, Gauge(reading.left_ppm), colour)
         canvas.put_right(
             x + columns.bar_width + width, y, Span(reading.figure, colour if is_over else palette.text, is_over)
         )

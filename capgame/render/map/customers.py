@@ -149,7 +149,8 @@ def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple:
 def _count_spans(canvas: Canvas, group: GroupView, max_width: int, *, simple: bool) -> list[Span]:
     """Return the outcome counts with their names, or [] if nothing fits.
 
-    If space is short, refused and unanswered requests become "failed", and then the least important counts are dropped.
+    If space is short, late, refused and unanswered requests become "failed", and then the least
+    important counts are dropped.
     """
     palette = canvas.palette
     counts = outcome_counts(group)
@@ -159,16 +160,15 @@ def _count_spans(canvas: Canvas, group: GroupView, max_width: int, *, simple: bo
         return [Span("" if simple else first_that_fits(max_width, tr("screens.nobody-asks"), "–"), palette.muted)]
     colours = (palette.ok, palette.unanswered, palette.unanswered, palette.unanswered, palette.muted, palette.wrong)
     ok, late, refused, unanswered, old, wrong = map(_Count, counts, map(tr_term, _OUTCOME_TERMS), colours)
-    failed = _Count(group.not_answered, tr("display.unit-unanswered-brief"), palette.unanswered)
-    missed = _Count(group.not_answered + group.late, tr("display.unit-missed-brief"), palette.unanswered)
+    failed = _Count(group.not_answered + group.late, tr("display.unit-unanswered-brief"), palette.unanswered)
     everything = (ok, late, refused, unanswered, old, wrong)
     candidates = (
         (everything, "  "),
         (everything, " "),
-        ((ok, late, failed, old, wrong), " "),
-        ((late, failed, old, wrong), " "),
-        ((missed, wrong), " "),
-        ((wrong if wrong.number else missed,), " "),
+        ((ok, failed, old, wrong), " "),
+        ((failed, old, wrong), " "),
+        ((failed, wrong), " "),
+        ((wrong if wrong.number else failed,), " "),
     )
     layouts = (_join_counts(canvas, shown, gap) for shown, gap in candidates)
     return next((spans for spans in layouts if spans_width(spans) <= max_width), [])

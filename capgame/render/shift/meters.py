@@ -127,7 +127,7 @@ def _draw_spent_row(canvas: Canvas, y: int, columns: tuple[Column, ...], view: S
         spent_ppm = _spent_left_ppm(budget)
         left_ppm = min(spent_ppm, budget.left_ppm)
         flashes = budget is view.truth and bool(state.wrong_mark_progress)
-        gauge = Gauge("", left_ppm, (), spent_ppm - left_ppm, rival_ppm=rival_ppm, flashes=flashes)
+        gauge = Gauge(left_ppm, spent_ppm - left_ppm, rival_ppm=rival_ppm, flashes=flashes)
         draw_bar(canvas, column.x, y, column.bar_width, gauge, column.colour)
         colour = column.colour if left_ppm < 0 else canvas.palette.text
         canvas.put(column.text_x, y, _fit(budget.usage.label.status, column.text_width), colour, bold=left_ppm < 0)
@@ -151,7 +151,7 @@ def _draw_outlook_row(canvas: Canvas, y: int, columns: tuple[Column, ...], row: 
 def _draw_outlook_bar(canvas: Canvas, y: int, column: Column, left_ppm: int) -> None:
     spent_ppm = _spent_left_ppm(column.budget)
     left_ppm = min(spent_ppm, left_ppm)
-    gauge = Gauge("", left_ppm, (), spent_ppm - left_ppm, hatch=OUTLOOK_GLYPH)
+    gauge = Gauge(left_ppm, spent_ppm - left_ppm, hatch=OUTLOOK_GLYPH)
     draw_bar(canvas, column.x, y, column.bar_width, gauge, column.colour)
 
 

@@ -69,8 +69,7 @@ def _draw_faults(canvas: Canvas, axis: TimeAxis, report: DebriefView) -> None:
 
 def _draw_legend(canvas: Canvas, y: int, report: DebriefView) -> None:
     """Name the colours that the bars have, at whichever end of the row the moves leave free."""
-    missed = "result.missed" if any(second.late for second in report.seconds) else "result.failed"
-    samples = {"result.served": (1, 0, 0), missed: (0, 1, 0), "result.wrong": (0, 0, 1)}
+    samples = {"result.served": (1, 0, 0), "result.failed": (0, 1, 0), "result.wrong": (0, 0, 1)}
     totals = zip(samples.items(), sum_outcomes(report.seconds), strict=True)
     entries = [(f" {tr(name)}  ", counts) for (name, counts), total in totals if total]
     width = sum(1 + text_width(label) for label, _ in entries)

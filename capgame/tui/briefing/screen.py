@@ -13,7 +13,8 @@ from capgame.errors import BadInput, sanitize
 from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.forecast import reveals_night
-from capgame.render.actions import DETAILS, HINT, SHARE, WATCH
+from capgame.levels.nights import hides_cause
+from capgame.render.actions import DETAILS, HINT, RETRY, SHARE, WATCH
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, join_styled
 from capgame.tui.briefing.choice import ChoicePage
@@ -77,7 +78,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         Binding("shift+tab", "page(-1)", tr_lazy("chooser.previous-page"), show=False, id="plan.page_back"),
         bind(HINT, "hint", "plan.hint", aliases="i"),
         Binding("b", "best_plan", tr_lazy("planner.key-best"), tooltip=tr_lazy("planner.help-best"), id="plan.best"),
-        Binding("s", "same_night", tr_lazy("keys.the-same-night-again"), id="plan.same"),
+        Binding(f"s,{RETRY.key}", "same_night", tr_lazy("keys.the-same-night-again"), id="plan.same"),
         bind(WATCH, "watch", "plan.watch", aliases="w", tooltip=tr_lazy("keyhelp.watch")),
         bind(SHARE, "share", "plan.share", tooltip=tr_lazy("keyhelp.share-best"), show=False),
         Binding("pageup", "scroll_pages(-1)", tr_lazy("keys.page-up"), show=False, id="plan.page_up"),
@@ -174,7 +175,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
             case "hint" if self.plan.chooser.hints:
                 return HINT
             case "same_night" if offers_extras and self.plan.briefing.last_night:
-                return "s", tr("game.same-night")
+                return ("s", tr("game.same-night")) if hides_cause(self._campaign.level) else RETRY
             case "watch" if offers_extras:
                 return WATCH
             case "scroll_pages(1)" if self.body.show_vertical_scrollbar and not on_choice:

@@ -14,6 +14,7 @@ from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
+from capgame.levels.nights import hides_cause
 from capgame.render.actions import DETAILS, GO_ON, HINT, RETRY, RUN_PLAN, SHARE, SKIP, WATCH, WHAT_IF
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.debrief.figures import gain_text, title_text
@@ -260,9 +261,7 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _hides_cause(self) -> bool:
-        """Whether the night's cause is for the player to find."""
-        level = self._findings.level
-        return bool(level.causes) and not level.forecast
+        return hides_cause(self._findings.level)
 
     @property
     def _is_spoiled(self) -> bool:

@@ -4,19 +4,18 @@ from __future__ import annotations
 
 from capgame.game.session import Session
 from capgame.i18n import tr_lazy
-from capgame.render.actions import CLEAR_PLAN, INSPECT, RUN_PLAN, SKIP, STEP
+from capgame.render.actions import CLEAR_PLAN, INSPECT, RETRY, RUN_PLAN, SKIP, STEP
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.views.shift.decisions import is_only_watching, may_skip, timing_matters
 from capgame.views.shift.plan import PlanView
 from capgame.views.shift.view import ShiftView
 
-AGAIN_KEY = ("ctrl+r", tr_lazy("keys.again"))
 DEBRIEF_KEY = ("↵", tr_lazy("whatif.to-debrief"))
 LOOK_BACK_KEY = ("←", tr_lazy("keys.go-back"))
 TRAILING_KEYS = (HELP_KEY, ("esc", tr_lazy("keys.leave")))
 IDLE_KEYS = (("space", tr_lazy("keys.pause")), ("-+", tr_lazy("keys.speed")), INSPECT, *TRAILING_KEYS)
-LOST_KEYS = (DEBRIEF_KEY, LOOK_BACK_KEY, AGAIN_KEY, *TRAILING_KEYS)
+LOST_KEYS = (DEBRIEF_KEY, LOOK_BACK_KEY, RETRY, *TRAILING_KEYS)
 PICKING_KEYS = (
     ("↵", tr_lazy("keys.confirm")),
     ("tab", tr_lazy("keys.next")),

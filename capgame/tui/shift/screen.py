@@ -24,9 +24,10 @@ from textual.message import Message
 from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
+from capgame.levels.nights import hides_cause
 from capgame.moves import VERBS
 from capgame.moves.plan import MovePlan
-from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, RUN_PLAN, SKIP, STEP
+from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, RETRY, RUN_PLAN, SKIP, STEP
 from capgame.render.canvas import ClickTarget
 from capgame.render.timeline.axis import marker_time
 from capgame.rewind.past import Moment
@@ -168,7 +169,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         bind(RUN_PLAN, "clock('run_plan')", "shift.run_plan", tooltip=tr_lazy("planner.help-run")),
         bind(CLEAR_PLAN, "clear_plan", "shift.clear_plan", tooltip=tr_lazy("planner.help-clear")),
         *MARKER_BINDINGS,
-        Binding("ctrl+r", "again", tr_lazy("keys.again-from-0-00"), id="shift.again"),
+        Binding(RETRY.key, "again", tr_lazy("keys.again-from-0-00"), id="shift.again"),
         bind(HINT, "hint", "shift.hint"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="shift.help"),
         Binding("escape", "back", tr_lazy("keys.leave"), id="shift.back"),
@@ -510,7 +511,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     def restart(self) -> None:
         """Try the night again with the same plan, or another night if its cause is for the player to find."""
         level = self.config.level
-        self._end(StartShift(self._offer, seed="" if level.causes and not level.forecast else self.config.seed))
+        self._end(StartShift(self._offer, seed="" if hides_cause(level) else self.config.seed))
 
     def action_details(self) -> None:
         """Switch between showing every detail and only those that the level lists."""

@@ -22,8 +22,8 @@ from capgame.views.wording.correctness import (
     describe_prices,
     displayed_budget,
     format_cost,
-    format_total,
     format_limit,
+    format_total,
     measure_correctness,
     usage_wordings,
 )
