@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import time
 from math import inf
+from unittest.mock import patch
 
 from capgame.game.outlook.run import OutlookQuery
 from capgame.game.session import Session
@@ -48,6 +49,18 @@ def outlook_of(session, move=None, seen_us=0):
     """Return the outlook at the session's present moment, with a move or its text. The session is left as it is."""
     move = as_move(move) if isinstance(move, str) else move
     return OutlookWorker().take_turn(0, OutlookQuery.of(session, move, seen_us), inf)
+
+
+def change(session, move):
+    """Return how many more requests fail with the move, and how much more is charged."""
+    (idle,), (tried,) = outlook_of(session).products, outlook_of(session, move).products
+    return tried.failed - idle.failed, tried.charged - idle.charged
+
+
+def preview_without_outlook(session, text):
+    """Return the preview as in a run that can't be played twice, such as a week's."""
+    with patch.object(KnownState, "allows_outlook", False):
+        return instant_preview(session, text)
 
 
 def tried_preview(session, text):

@@ -2,7 +2,7 @@
 
 import pytest
 from players import playing
-from previews import instant_preview, tried_preview
+from previews import instant_preview, outlook_of, tried_preview
 
 import capgame
 from capgame.game.config import configure_run
@@ -177,9 +177,9 @@ def test_skipping_stops_at_a_silent_cut_that_a_later_page_has_nothing_to_do_with
 
 
 @pytest.mark.parametrize(("announcement", "expected"), [("{faults: range}", True), ("{crowds: exact}", False)])
-def test_a_preview_includes_a_coming_cut_only_if_it_is_announced(announcement, expected):
-    sentence = tried_preview(session_at(level_with(announcement), 9), "promote n2").sentence
-    assert (tr("preview.two-primaries", nodes="n1 and n2") in sentence) == ("By 0:22" in sentence) == expected
+def test_an_outlook_includes_a_coming_cut_only_if_it_is_announced(announcement, expected):
+    outlook = outlook_of(session_at(level_with(announcement), 9))
+    assert bool(outlook.products[0].failed) == expected
 
 
 @pytest.mark.slow

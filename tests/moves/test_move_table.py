@@ -54,6 +54,10 @@ def check_messages(verb: Verb) -> Iterator[str]:
     texts = (verb.help, *verb.questions, *filter(None, [verb.needs]))
     yield from (f"`tr_lazy` for the text {text!r}" for text in texts if not hasattr(text, "_id"))
     ids = [*(text._id for text in texts if hasattr(text, "_id")), f"display.move-{verb.name}"]
+    if verb.undone_by:
+        ids.append(f"display.move-{verb.name}-or-undo")
+    if verb.undoes or verb.free_reset or verb.recovers:
+        ids.append(f"outlook.means-{verb.name}")
     for id_ in [*ids, f"terms.{verb.sets}"] if verb.sets else ids:
         name = id_.partition(".")[0]
         if id_ not in catalogue(name):
@@ -144,7 +148,7 @@ def test_every_missing_part_of_an_incomplete_move_is_listed() -> None:
     missing = "\n".join(missing_parts(row))
     expected = (
         "MoveKind takes_us tr_lazy i18n/display.po zh_CN/display.po terms.marked HANDLERS Machine needs operate "
-        "PREVIEWERS RISKS remedies level.schema.json PROTOCOL_MOVES"
+        "PREVIEWERS RISKS level.schema.json PROTOCOL_MOVES"
     )
     assert [word for word in expected.split() if word not in missing] == []
 

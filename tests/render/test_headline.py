@@ -13,7 +13,7 @@ from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.tui.shift.headlines import _opening_headline, _paused_headline, add_move_suggestions, loss_alert
+from capgame.tui.shift.headlines import _opening_headline, _paused_headline, loss_alert
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
@@ -73,7 +73,7 @@ def test_headlines_of_shipped_levels_take_two_lines_and_do_not_move_the_map(name
             run = SimpleNamespace(session=paged, pause_reason=AutoPause(PlayerOptions()).check_page(paged))
             for size in ((80, 24), (120, 40)):
                 assert_fits(opening, _opening_headline(opening, size[0], (), coach=False, waits=True), size)
-                page = add_move_suggestions(_paused_headline(view, run, brief=False), view, run, size[0])
+                page = _paused_headline(view, run, brief=False)
                 for headline in (None, page, loss_alert(view)):
                     assert_fits(view, headline, size)
 

@@ -1,12 +1,17 @@
-"""The attention counter of the move bar."""
+"""The move bar: its attention counter, and what each move does."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+from every_verb import run_until
 from quotes import QuotableText, quote
 
+from capgame.levels.catalogue import find_level, level_names
 from capgame.render.shift.move_bar import draw_move_bar
+from capgame.render.shift.screen import draw_shift
+from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import AttentionView
 from tests.render.shift_views import first_cut, look
 
@@ -18,3 +23,10 @@ def test_attention_counter_is_hidden_without_a_budget() -> None:
         draw_move_bar(canvas, replace(first_cut(), verbs=(), attention=AttentionView(most, most, None)), look())
         shown.append(quote("screens.attention-head") in QuotableText(canvas.text()))
     assert shown == [True, False]
+
+
+@pytest.mark.parametrize("name", level_names())
+def test_the_smallest_screen_says_what_each_move_does(name):
+    view = build_shift_view(run_until(find_level(name), 0))
+    bar = "\n".join(draw_shift((80, 24), view, look()).text().split("\n")[-5:])
+    assert [verb.verb for verb in view.verbs if verb.verb not in bar or verb.brief not in bar] == []

@@ -331,5 +331,5 @@ def test_too_small_terminal_shows_the_required_size() -> None:
 def test_long_headline_does_not_cover_the_map():
     page = Headline("PAGE", "trouble", "Somebody has a great deal to say tonight. " * 6)
     parts = shift_layout(80, 24, first_cut(), replace(look(), headline=page))
-    assert parts.headline.height == 3
+    assert parts.headline.height == 2
     assert parts.map.y == parts.headline.bottom

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.i18n import tr
 from capgame.render.budget import Gauge, draw_bar
 from capgame.render.canvas import Canvas
 from capgame.render.footer import draw_key_hints
@@ -30,12 +29,12 @@ def test_key_hints_are_packed_tighter_before_one_is_dropped():
 
 
 @pytest.mark.parametrize("width", range(80, 180, 7))
-def test_both_budgets_share_a_row_with_the_countdown_and_the_delay(width):
+def test_both_meters_have_their_harm_their_limit_and_the_delay(width):
     view = first_cut()
-    canvas = Canvas(width, 2, DARK_PALETTE)
+    canvas = Canvas(width, 3, DARK_PALETTE)
     draw_top_bar(canvas, replace(view, truth=replace(view.truth, as_of=19_000_000)), RenderState())
-    gone, as_of = tr("screens.gone-in", seconds=4), tr("screens.as-of", as_of="0:19")
-    assert re.search(rf"UPTIME █+·+┃ +34.+80.* {gone} +CORRECTNESS ·+┃ +0.+13.* {as_of}", canvas.text())
+    assert re.search(r"as of 0:19 +34 FAILED REQUESTS \(uptime\) +0 WRONG ANSWERS \(correctness\)", canvas.text())
+    assert re.search(r"█+·+┃ +max 80 +·+┃ +max 13", canvas.text())
 
 
 @pytest.mark.parametrize(
@@ -55,11 +54,3 @@ def test_harm_fills_the_meter_towards_its_limit(used, at_risk, bar):
     gauge = Gauge((100 - used - at_risk) * 10_000, at_risk * 10_000)
     draw_bar(canvas, 0, 0, 15, gauge, DARK_PALETTE.wrong)
     assert canvas.text().rstrip() == bar.rstrip()
-
-
-def test_correctness_label_and_figures_fit_the_compact_top_bar():
-    view = first_cut()
-    budget = replace(view.truth, left_ppm=-400_000, at_risk_ppm=900_000, as_of=19_000_000)
-    canvas = Canvas(80, 3, DARK_PALETTE)
-    draw_top_bar(canvas, replace(view, truth=budget), RenderState())
-    assert re.search(r"as of 0:19 .*WRONG ANSWERS \(correctness\)", canvas.text())

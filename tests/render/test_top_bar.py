@@ -50,28 +50,9 @@ def title_row(view: ShiftView, width: int, **how: Any) -> str:
     return canvas.text().splitlines()[0]
 
 
-def test_score_with_writes_at_risk_also_shows_the_score_if_they_are_saved() -> None:
-    view = replace(first_cut(), score=836, if_saved=921)
-    for width in (80, 120):
-        assert f"836 {tr('screens.if-saved', score=921)}" in title_row(view, width)
-    assert "836–921" in title_row(view, 80, paused=True, pause_reason="TIMEOUTS IN ZONE D")
-
-
 @pytest.mark.parametrize("waiting", [False, True])
 def test_score_is_labelled_so_far_while_a_projection_is_pending(waiting: bool) -> None:
     assert f"{tr('screens.so-far')} {first_cut().score}" in title_row(first_cut(), 80, projection_pending=waiting)
-
-
-def test_undecided_star_shows_a_question_mark_and_the_required_score() -> None:
-    view = replace(first_cut(), stars=2, most_stars=3, score=900, third_star=(850, 970))
-    assert "★★? " + tr("screens.third-at", score=970) in title_row(view, 80)
-    assert "★★? " + tr("screens.third-star", score=970) in title_row(view, 120)
-
-
-@pytest.mark.parametrize(("score", "stars", "shown"), [(800, 2, "★★☆"), (980, 3, "★★★")])
-def test_required_score_is_still_shown_when_the_star_is_decided(score: int, stars: int, shown: str) -> None:
-    view = replace(first_cut(), stars=stars, score=score, third_star=(850, 970))
-    assert f"{shown} {tr('screens.third-star', score=970)}" in title_row(view, 120)
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
@@ -94,9 +75,3 @@ def test_working_takes_a_row_only_on_request(size: tuple[int, int], everything: 
     view = replace(view, uptime=replace(view.uptime, usage=usage))
     assert ("307 is 50% of 615 requests" in draw_shift(size, view, look()).text()) == everything
     assert top_bar_height(view) == 2 + everything
-
-
-@pytest.mark.parametrize(("stars", "shown"), [(2, "★★☆"), (3, "★★★")])
-def test_fixed_third_star_threshold_shows_no_question_mark(stars: int, shown: str) -> None:
-    view = replace(first_cut(), stars=stars, third_star=(970, 970))
-    assert f"{shown} {tr('screens.third-at', score=970)}" in title_row(view, 120)

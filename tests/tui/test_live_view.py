@@ -178,7 +178,7 @@ def test_winnable_shift_shows_what_is_left_and_suggests_resuming():
 
 def test_another_products_budget_that_is_only_at_risk_is_not_called_gone():
     other = ProductView("bank", "raft", 1, -1, 0, shown=False)
-    seen = replace(seen_with({8: (500, ())}), savable=False)
+    seen = replace(seen_with({8: (500, ())}), savable=False, broken="A promise is broken.")
     assert describe_loss(replace(seen, products=(other,))) == tr("game.contract-broken")
     spent = other._replace(spent=(False, True))
     assert describe_loss(replace(seen, products=(spent,))) == tr(

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 from every_verb import run_until
-from previews import instant_preview, tried_preview
+from previews import change, instant_preview, preview_without_outlook, tried_preview
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -54,7 +54,7 @@ def test_the_preview_of_a_replay_counts_only_the_sales_that_find_a_seat():
     before, kept = (set(run.cluster.machines["n2"].node.copy_of("e0")) for run in (session, after))
     missing = {op.value for op in updates(session, "reserve")} - before
     assert 0 < len(missing & kept) < len(missing)
-    assert preview.sentence.startswith(f"This move recovers {len(missing & kept)} ")
+    assert change(session, "reconcile all replay")[1] == -3 * len(missing & kept)
     assert f"redo {len(missing)} reservations." in preview.sentence
     assert not preview.harmful
 
@@ -62,8 +62,7 @@ def test_the_preview_of_a_replay_counts_only_the_sales_that_find_a_seat():
 @pytest.mark.slow
 def test_a_promotion_is_not_called_final_where_its_losses_can_be_replayed():
     sentence = tried_preview(at("two-box-offices", 5), "promote n2").sentence
-    assert "By 0:07 the old primary" in sentence  # the move takes 2 s
-    assert "unless you replay them" in sentence
+    assert "unless you reconcile" in sentence
     assert "for good" not in sentence
 
 
@@ -82,12 +81,12 @@ def test_the_overbooking_shrinks_with_cancellations_and_refunds():
 def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
     session = at("volunteers-wanted", 33, offer="crdt")
     excess = int(build_shift_view(session).aftermath.split()[2])
-    assert instant_preview(session, "refund 30").sentence == (
+    assert preview_without_outlook(session, "refund 30").sentence == (
         f"30 refunds × 2 = 60. {excess - 30} tickets would still have no seat. Each that has none at the end costs 6."
     )
-    assert instant_preview(session, f"refund {excess + 1}").sentence.endswith("would have 1 free seat.")
+    assert preview_without_outlook(session, f"refund {excess + 1}").sentence.endswith("would have 1 free seat.")
     session.submit("refund 20")
-    assert instant_preview(session, f"refund {excess - 17}").sentence.endswith("would have 3 free seats.")
+    assert preview_without_outlook(session, f"refund {excess - 17}").sentence.endswith("would have 3 free seats.")
     assert instant_preview(at("volunteers-wanted", 49, offer="crdt"), "refund 30").is_noop
 
 
@@ -97,7 +96,7 @@ def test_the_preview_of_a_refund_counts_no_seats_before_the_replicas_have_caught
     level = find_level("volunteers-wanted")
     level = replace(level, moves=replace(level.moves, refund_window=None))
     session = at("", (cut.at + cut.for_us) / 1_000_000 + 0.01, offer="crdt", level=level)
-    assert instant_preview(session, "refund 30").sentence == "30 refunds × 2 = 60."
+    assert preview_without_outlook(session, "refund 30").sentence == "30 refunds × 2 = 60."
 
 
 @pytest.mark.slow
@@ -187,7 +186,7 @@ def test_previews_count_the_waiting_sales_that_a_refund_leaves():
     session = at("", 12.5, "2s promote n2", level=case_level("second-replay", clients=("10/s", "{0s: 10/s, 12s: 0/s}")))
     seated = len(session.cluster.machines["n2"].node.copy_of("e0"))
     waiting = len(updates(session, "reserve")) - seated
-    left = f"{waiting - 5} sales would still wait, and a replay could seat {80 - seated}."
-    assert instant_preview(session, "refund 5").sentence.endswith(left)
+    left = f"{waiting - 5} sales would still wait, and reconcile could seat {80 - seated}."
+    assert preview_without_outlook(session, "refund 5").sentence.endswith(left)
     session.submit("refund 5")
     assert f"redo {waiting - 5} " in instant_preview(session, "reconcile all replay").sentence

@@ -132,7 +132,7 @@ def test_promotion_warning_in_fog_reports_log_progress_and_stranded_clients(full
     foggy = load_text(source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}\n  lag: {n5: 4s}"))
     session = run_until(foggy, 7_500_000)
     warning = QuotableText(instant_preview(session, "promote n5", confirming=True).sentence)
-    assert quote(id_, node="n5") in warning
+    assert quote(id_) in warning
     assert quote("evidence.stay-behind", groups="US", old="n1") in warning
     session = run_until(foggy, 7_500_000, moves=["7400ms route us n5"])  # it has not taken effect yet
     warning = QuotableText(instant_preview(session, "promote n5", confirming=True).sentence)

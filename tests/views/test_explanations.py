@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from every_verb import run_until
-from previews import instant_preview, tried_preview
+from previews import change, instant_preview
 from quotes import QuotableText, quote
 
 from capgame.game.headless import run_level
@@ -215,12 +215,9 @@ score: {uptime: 50%}
 
 
 @pytest.mark.slow
-def test_a_route_that_makes_last_write_wins_lose_more_is_warned_of():
+def test_a_route_that_makes_last_write_wins_lose_more_shows_that():
     session = run_until(load_text(LIKES), 2 * S)
-    worse, better = (tried_preview(session, text) for text in ("route a n3", "route b n1"))
-    assert worse.harmful
-    assert quote("preview.overwrites-more") in QuotableText(worse.sentence)
-    assert quote("preview.overwrites-more") not in QuotableText(better.sentence)
+    assert change(session, "route a n3")[1] > 0 >= change(session, "route b n1")[1]
 
 
 @pytest.mark.slow

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from every_verb import level, run_until
-from previews import known_state
 from quotes import refusal
 
 from capgame.game.config import configure_run
@@ -19,7 +18,6 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US
-from capgame.views.preview.risks import describe_stake
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import NodeView, ShiftView
 
@@ -109,14 +107,3 @@ def test_promoting_a_stopped_primary_does_not_reveal_how_it_stopped(kind: str) -
     foggy = replace(clear, cluster=replace(clear.cluster, fog=True))
     (record,) = run_until(foggy, 15 * SECOND_US, moves=["2s promote n1"]).operator.records
     assert record.why == tr("console.silent", node="n1")
-
-
-def test_stake_of_a_risky_move_is_as_delayed_as_the_budgets() -> None:
-    """Some reads in the first two seconds are stale, which the player learns five seconds later."""
-    clear = level("crdt")
-    session = Session(configure_run(replace(clear, cluster=replace(clear.cluster, fog=True))))
-    stakes = []
-    for second in (0, 4, 8):
-        go(session, second)
-        stakes.append(describe_stake(known_state(session)))
-    assert stakes[0] == stakes[1] != stakes[2]

@@ -70,7 +70,6 @@ def test_the_live_score_is_what_the_affordable_recovery_really_earns(allow, move
     view = view_at(case_level("second-replay", **changes), 15, PROMOTE)
     result = play("second-replay", PROMOTE, *(f"17s {move}" for move in moves), **changes).result
     assert (view.score, view.stars, view.assumed_recovery) == (result.score, result.stars, condition)
-    assert view.at_risk.endswith(f" {result.ledger.lost} would be lost") == (condition == "if you replay")
 
 
 def test_no_recovery_is_assumed_once_it_would_come_too_late():

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from previews import instant_preview, tried_preview
+from previews import instant_preview, preview_without_outlook
 
 import capgame
 from capgame.game.config import configure_run
@@ -154,7 +154,7 @@ def test_stale_reads_are_usable_only_where_a_lone_replica_would_refuse_to_read(o
 @pytest.mark.slow
 def test_a_promotion_that_loses_nothing_explains_how_a_lagging_backup_catches_up():
     session = run("mind-the-gap", "primary-backup", "TRAM", 25)
-    assert "behind now, but keeps copying for the 2s" in tried_preview(session, "promote n3").sentence
+    assert "behind now, but keeps copying for the 2s" in preview_without_outlook(session, "promote n3").sentence
     assert "disk full" in screen(build_shift_view(session))
 
 

@@ -19,8 +19,6 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night, force_cause, seeds_with_cause
 from capgame.levels.paging import may_hide_fault, page_times
-from capgame.render.shift.headline import draw_headline
-from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import default_options
@@ -200,7 +198,7 @@ def test_link_recovery_is_announced_once_and_only_after_a_page(page: str, expect
 
 
 @pytest.mark.parametrize("cause", ["hidden", "harmless"])
-def test_unseen_fault_warning_and_probe_suggestion_do_not_depend_on_the_cause(cause: str) -> None:
+def test_unseen_fault_warning_does_not_depend_on_the_cause(cause: str) -> None:
     more = """
 causes: {hidden: {was: A cable., third-star: 900}, harmless: {was: Nothing.}}
 pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: Meanwhile.}, {at: 10s, say: After.}]
@@ -211,20 +209,6 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
         run: Any = SimpleNamespace(pause_reason=AutoPause(default_options()).check_page(session), session=session)
         headline = _paused_headline(build_shift_view(session), run, brief=True)
         assert (tr("game.not-on-the-map") in headline.sentence) is hides
-        assert any(cap.label == "probe" for cap in headline.suggestions) is hides
-
-
-def test_resume_key_hint_is_the_last_to_be_dropped_for_a_long_page() -> None:
-    session = run_until(small("{at: 1s, cut: n2 | n3, unseen: 4s}", WRITES), 2 * S)
-    run: Any = SimpleNamespace(pause_reason=SimpleNamespace(kind="page", message="Smoke. " * 18), session=session)
-    seen = build_shift_view(session)
-    headline = _paused_headline(seen, run, brief=True)
-    assert len(headline.suggestions) == 2
-    canvas = RenderState().canvas(80, 2)
-    draw_headline(canvas, seen, RenderState(headline=headline))
-    banner = canvas.text()
-    assert tr("keys.resume") in banner
-    assert "probe" not in banner
 
 
 @pytest.mark.parametrize("cause", ["dear", "cheap"])

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 from every_verb import WORKLOADS, edition, level, run_until
-from previews import as_move, instant_preview, known_state, outlook_of, tried_preview
+from previews import as_move, change, instant_preview, known_state, tried_preview
 from quotes import QuotableText, quote
 
 from capgame.checkers.contracts import DATA_LOSS_KINDS
@@ -34,12 +34,6 @@ def at(shift, offer, second, *moves, seed=""):
 
 def sentence(preview):
     return QuotableText(preview.sentence)
-
-
-def change(session, move):
-    """Return how many more requests fail with the move, and how much more is charged."""
-    (idle,), (tried,) = outlook_of(session).products, outlook_of(session, move).products
-    return tried.failed - idle.failed, tried.charged - idle.charged
 
 
 def in_fog(*faults):
@@ -83,10 +77,11 @@ def test_no_move_is_tried_while_something_is_hidden():
 
 
 @pytest.mark.slow
-def test_fencing_the_newer_primary_warns_and_shows_that_service_will_stop():
+def test_fencing_the_newer_primary_warns_and_shows_the_outage_once_the_cut_has_ended():
     session = at(find_level("shoot-the-other-node"), "pb-async", 11, seed="DOMO5")
     assert tried_preview(session, "fence n2").harmful
-    assert change(session, "fence n2")[0] > 100
+    healed = at(find_level("shoot-the-other-node"), "pb-async", 27, "11s fence n2", seed="DOMO5")
+    assert change(healed, "unfence n2")[0] < -100
 
 
 @pytest.mark.slow
@@ -112,7 +107,6 @@ def test_unfencing_a_stale_primary_warns_but_adds_no_loss_to_what_the_end_of_the
     lost = sum(result.counts.get(kind, 0) for kind in DATA_LOSS_KINDS)
     left_fenced = run_level(shift, strategy="pb-async", seed="DOMO5", moves=[fence], until_us=34 * S).result
     assert left_fenced.ledger.lost >= lost > 100
-    assert change(session, "unfence n2")[1] <= 0
 
 
 @pytest.mark.slow

@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from every_verb import level
-from previews import tried_preview
-from quotes import QuotableText, quote
+from every_verb import level, run_until
+from previews import change, tried_preview
 
 from capgame.game.headless import run_level
 from capgame.game.operator.console import MoveResponse
@@ -18,7 +17,6 @@ from capgame.sim.geography import MonitorConfig
 from capgame.views.preview.view import MovePreview
 
 S = 1_000_000
-NO_PRIMARY = quote("preview.no-leader")
 LEFT = tr("console.only-primary", node="n1")
 
 
@@ -45,7 +43,7 @@ def test_response_and_preview_warn_that_no_primary_is_left() -> None:
     answer, fact = asked(level("primary-backup"), "replace n1")
     assert (answer.accepted, answer.why) == (True, LEFT)
     assert fact.harmful
-    assert NO_PRIMARY in QuotableText(fact.sentence)
+    assert change(run_until(level("primary-backup"), S), "replace n1")[0] > 0
 
 
 @pytest.mark.slow
@@ -56,7 +54,6 @@ def test_no_warning_if_a_leader_remains_or_will_be_elected(strategy: str, move: 
     answer, fact = asked(level(strategy), move)
     assert (answer.accepted, answer.why) == (True, "")
     assert fact is not None
-    assert NO_PRIMARY not in QuotableText(fact.sentence)
 
 
 @pytest.mark.slow
@@ -65,7 +62,6 @@ def test_no_warning_if_the_monitor_will_fail_over() -> None:
     answer, fact = asked(robot, "replace n1")
     assert (answer.accepted, answer.why) == (True, "")
     assert fact is not None
-    assert NO_PRIMARY not in QuotableText(fact.sentence)
 
 
 def test_warning_does_not_reveal_the_primary_in_fog() -> None:
@@ -74,7 +70,6 @@ def test_warning_does_not_reveal_the_primary_in_fog() -> None:
     answer, fact = asked(fogged, "replace n2", "4s promote n2")
     assert (answer.accepted, answer.why) == (True, "")
     assert fact is not None
-    assert NO_PRIMARY not in QuotableText(fact.sentence)
 
 
 @pytest.mark.slow

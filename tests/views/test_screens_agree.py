@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from every_verb import run_until
-from previews import preview_now
+from previews import instant_preview, preview_now
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -57,4 +57,4 @@ def test_leaderless_replica_count_and_lag_add_up(name, offer, seed, second):
 
 def test_a_backup_of_a_dead_primary_is_not_said_to_have_no_lag():
     session = run_until(find_level("keep-the-receipt"), 8 * SECOND_US, offer="async")
-    assert preview_now(session, Move("promote", ("n2",))).text == tr("preview.tag-freshest")
+    assert instant_preview(session, "promote n2").text == tr("preview.tag-freshest")

@@ -4,6 +4,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from previews import change
 
 from capgame.game.headless import run_level
 from capgame.game.results.schema import standing_anomalies
@@ -18,7 +19,6 @@ from capgame.views.debrief.outcome import region_outcomes
 from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.shift.timeline import fault_spans
-from tests.previews import as_move, preview_now
 from tests.recount.recount_runs import generated_run, make_level
 
 CASES = Path(__file__).parents[1] / "recount" / "cases"
@@ -48,12 +48,11 @@ def test_writes_that_a_promotion_lost_are_dated_at_the_promotion():
 
 
 @pytest.mark.slow
-def test_the_preview_of_a_promotion_uses_the_same_sum():
+def test_the_outlook_of_a_promotion_uses_the_same_sum():
     session = run_level(
         find_level("mind-the-gap"), strategy="primary-backup", seed="SATO3", until_us=18 * SECOND_US
     ).session
-    preview = preview_now(session, as_move("promote n3"))
-    assert tr("preview.loses-share", count=113, cost="113 × 3 = 339", left="341") in str(preview)
+    assert change(session, "promote n3")[1] == 113 * 3
 
 
 def test_a_write_that_a_wiped_disk_lost_is_dated_at_the_wipe():

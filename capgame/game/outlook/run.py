@@ -25,7 +25,8 @@ from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US
 
 STEP_US = SECOND_US  # between two chances to interrupt the run
-HANDOVER_US = SECOND_US // 2  # for a replaced leader to hear of its successor
+# After a move: when a replaced leader has heard of its successor, and when an election is over.
+LEADER_COUNT_DELAYS_US = (SECOND_US // 2, 3 * SECOND_US)
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,12 +111,14 @@ class _Attempt:
         self._session = session
         self._refusal = ""
         self._record: MoveRecord | None = None
+        self._count_times: list[int] = []
         self.splits = False
         if move is None:
             return
         response = session.operator.submit(move)
         if response.accepted:
             self._record = session.operator.records[-1]
+            self._count_times = [min(self._record.due + delay, session.duration) for delay in LEADER_COUNT_DELAYS_US]
         else:
             self._refusal = response.why
 
@@ -126,11 +129,10 @@ class _Attempt:
     def advance(self, until: int) -> Generator[None, None, None]:
         """Advance the session, and count the leaders on the way if the move has taken effect by then."""
         session = self._session
-        if self._record is not None:
-            count_at = min(self._record.due + HANDOVER_US, session.duration)
-            if session.now < count_at <= until:
-                yield from _advance(session, count_at)
-                self.splits = any(map(_has_several_leaders, session.services))
+        for at in self._count_times:
+            if session.now < at <= until:
+                yield from _advance(session, at)
+                self.splits |= any(map(_has_several_leaders, session.services))
         yield from _advance(session, until)
 
 

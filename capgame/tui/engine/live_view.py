@@ -37,7 +37,7 @@ def describe_loss(view: ShiftView) -> str:
     if view.savable:
         return tr("game.budget-at-risk", name=exceeded[0]) if exceeded else tr("game.contract-at-risk")
     gone = [name for name, _, is_spent in budgets if is_spent]
-    if not gone and not view.broken:  # the loss is final, but has yet to be charged
+    if not (gone or view.broken or view.fog):  # the loss is final, but has yet to be charged
         gone = exceeded
     return tr("game.budget-gone", name=gone[0]) if gone else tr("game.contract-broken")
 

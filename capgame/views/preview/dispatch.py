@@ -156,17 +156,16 @@ def _with_target_state(known: KnownState, move: Move, preview: MovePreview) -> M
 
 def _with_outlook(known: KnownState, move: Move, preview: MovePreview, outlook: Outlook, risk: str) -> MovePreview:
     """Say whether the move fails, or leaves several leaders, in place of what it does by definition."""
+    preview = preview._replace(harmful=preview.harmful or bool(risk))
     if outlook.failure:
         sentence = tr("preview.would-fail", why=outlook.failure)
-        return preview._replace(text=tr("preview.tag-fails"), looks_good=False, sentence=sentence, harmful=bool(risk))
+        return preview._replace(text=tr("preview.tag-fails"), looks_good=False, sentence=sentence)
     if outlook.splits and move.row.irreversible and move.row.appoints:
         kind = "primaries" if known.strategy.has_primary() else "clusters"
         preview = preview._replace(
             text=tr(f"preview.tag-two-{kind}"), looks_good=False, sentence=tr(f"preview.two-{kind}")
         )
-    return preview._replace(
-        sentence=join_sentences(preview.sentence, risk), harmful=preview.harmful or bool(risk), unsure=False
-    )
+    return preview._replace(sentence=join_sentences(preview.sentence, risk))
 
 
 PREVIEWERS: dict[str, Callable[[KnownState, MoveArgs], MovePreview | None]] = {
