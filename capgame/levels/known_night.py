@@ -25,6 +25,7 @@ from capgame.nemesis.variation import TimeRange
 class KnownNight:
     level: Level
     is_estimate: bool = False  # rule 2, 3 or 4 had to fill a gap
+    has_open_end: bool = False  # a fault is under way, and nobody has said when it ends
 
 
 def known_night(tonight: Level, now: int, seen_us: int = 0) -> KnownNight:
@@ -32,18 +33,14 @@ def known_night(tonight: Level, now: int, seen_us: int = 0) -> KnownNight:
     knowledge = player_knowledge(tonight, now, seen_us)
     announced = knowledge.faults.at(now)
     faults, has_open_end = _expected_faults(tonight, announced, now)
-    level = replace(
-        with_known_crowds(tonight, now, seen_us),
-        faults=faults,
-        moves=replace(tonight.moves, from_page=False),  # the page that opened the console may have been left out
-    )
+    level = replace(with_known_crowds(tonight, now, seen_us), faults=faults)
     knows_faults = all(map(_is_exact, announced)) and not has_open_end
     knows_crowds = all(
         _is_exact_throughout(knowledge.forecast.crowds.get(region.name, ()), now, tonight.duration_us)
         for region in tonight.cluster.regions
         if region.clients
     )
-    return KnownNight(freeze_night(level), is_estimate=not (knows_faults and knows_crowds))
+    return KnownNight(freeze_night(level), is_estimate=not (knows_faults and knows_crowds), has_open_end=has_open_end)
 
 
 def with_known_crowds(tonight: Level, now: int, seen_us: int = 0) -> Level:
@@ -91,11 +88,19 @@ def _expected_faults(tonight: Level, announced: Sequence[AnnouncedFault], now: i
         elif fault.at <= now:
             has_open_end = True
             faults.append(replace(fault, for_us=None))
-    for entry in unmatched:
-        if entry.certain and entry.variants[0].target and entry.begins.high > now:
-            fault = replace(entry.variants[0], at=_middle(entry.begins, after=now))
-            faults.append(_with_known_end(fault, entry.ends, now, tonight.duration_us))
+    coming = (entry for entry in unmatched if entry.certain and entry.variants[0].target and entry.begins.high > now)
+    faults += [_expected_fault(entry, now, tonight.duration_us) for entry in coming]
     return tuple(faults), has_open_end
+
+
+def _expected_fault(entry: AnnouncedFault, now: int, duration_us: int) -> Fault:
+    """Return a coming fault with the middle of its starts and of its lengths."""
+    fault = replace(entry.variants[0], at=_middle(entry.begins, after=now))
+    if entry.ends is None or not fault.spec.lasts or entry.ends.low >= duration_us:
+        return fault
+    shortest = entry.ends.low - entry.begins.low
+    longest = max(shortest, entry.ends.high - entry.begins.high)  # the end of the shift may have cut the range
+    return replace(fault, for_us=(shortest + longest) // 2)
 
 
 def _is_over(fault: Fault, now: int) -> bool:

@@ -7,6 +7,7 @@ generated ones are dropped so that the page tells one story.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from capgame.levels.level import Level
@@ -70,9 +71,18 @@ def may_hide_fault(level: Level, at: int) -> bool:
 
     The answer ignores this night's cause and the player's probes, so showing it gives nothing away.
     """
-    lasting = (fault for fault in with_all_causes(level).faults if fault.unseen_us and fault.spec.lasts)
-    hidden = ((fault.at, min(filter(None, (fault.unseen_us, fault.for_us)))) for fault in lasting)
-    return any(start - PAGE_DELAY_US <= at < start + for_us for start, for_us in hidden)
+    return any(start - PAGE_DELAY_US <= at < end for start, end in _hidden_periods(level))
+
+
+def hides_faults_until(level: Level) -> int:
+    """Return the time from which no fault is hidden any more, under any cause; 0 if none ever is."""
+    return max((end for _, end in _hidden_periods(level)), default=0)
+
+
+def _hidden_periods(level: Level) -> Iterator[tuple[int, int]]:
+    for fault in with_all_causes(level).faults:
+        if fault.unseen_us and fault.spec.lasts:
+            yield fault.at, fault.at + min(fault.unseen_us, fault.for_us or fault.unseen_us)
 
 
 def console_opens_at(level: Level) -> int:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas, Span
 from capgame.strategies.cap import CapLabel
 
 
@@ -33,9 +32,3 @@ def allocate_cells(counts: tuple[int, ...], width: int) -> list[int]:
 
 def cap_label_text(label: CapLabel, *, long: bool = False) -> str:
     return tr("chooser.neither") if long and label is CapLabel.NEITHER else tr(f"cards.label.{label.value}")
-
-
-def star_spans(canvas: Canvas, stars: int) -> list[Span]:
-    """Return three stars, `stars` of them earned."""
-    won = max(0, min(3, stars))
-    return [Span("★" * won, canvas.palette.text, bold=True), Span("☆" * (3 - won), canvas.palette.dim)]

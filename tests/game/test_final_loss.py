@@ -73,3 +73,9 @@ def test_no_remedy_wins_a_generated_final_loss(seed):
     rng = Random(seed)
     level = hall(rng.randint(50, 110), rng.randint(2, 6), rng.randint(1, 5))
     assert not (is_final(level) and can_win(level))
+
+
+def test_it_is_not_final_while_a_replica_that_has_the_discarded_sales_can_be_promoted():
+    text = hall(seats=500).source.replace(", reconcile, refund]", "]").replace("nodes: n1,", "nodes: n1 n4,")
+    assert is_final(load_text(text))
+    assert not is_final(load_text(text.replace("web}]", "web}, {at: 10s, for: 5s, cut: n4 | *}]")))

@@ -219,3 +219,32 @@ def test_short_turns_and_an_abandoned_run_change_nothing():
         turns += 1
     assert turns >= 20
     assert answer == outlook(hall(), 3, "promote n2")
+
+
+def test_a_wide_range_of_starts_does_not_lengthen_the_fault():
+    level = hall("{at: 4s..12s, for: 1s, cut: door | web}", "forecast: [{faults: range}]")
+    assert spans(known_night(level, S)) == [(8, 9)]
+
+
+def test_a_drain_outlasts_the_end_of_an_unrelated_fault():
+    level = hall("{at: 1s, for: 15s, link: n2 <-> n1, loss: 90%}, {at: 2s, for: 2s, crash: n3}")
+    assert clean_up(outlook(level, 2, "drain n2")) == ["16.5s undrain n2"]
+
+
+def test_the_clean_up_waits_for_a_move_that_is_under_way():
+    level = load_text(hall().source.replace("freeze", "fence"))
+    assert clean_up(outlook(level, 11.9, "fence n1")) == ["13.4s unfence n1"]
+
+
+def test_attention_that_went_into_a_probe_is_gone_in_the_outlook_too():
+    source = hall(CUT + ", {at: 19s, crash: n3, unseen: 1s}", budget=3).source
+    level = load_text(source.replace("freeze", "probe"))
+    assert clean_up(outlook(level, 3, "promote n2"))
+    assert not clean_up(outlook(level, 3, "promote n2", made=["1s probe n1"]))
+
+
+@pytest.mark.slow
+def test_the_assumed_refund_leaves_out_the_tickets_that_will_be_cancelled():
+    level = find_level("volunteers-wanted")
+    answer = outlook(level, 2, offer="crdt", seed="VIBI8", seen_s=60)
+    assert spent(answer)[1] < headless(level, ["32.5s refund 260"], "crdt", "VIBI8")[1] - 100

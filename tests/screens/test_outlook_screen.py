@@ -90,7 +90,7 @@ async def test_the_rows_have_the_figures_of_the_real_runs_and_no_stars(stopped):
         await press(player, "z", "3")
         assert figures(player, "with freeze n3") == [frozen.uptime.spent, 0]
         assert quote("outlook.fewer", size=str(idle.counts["oversold"])) in player.text
-        assert "if at 0:35 you thaw n3" in player.text
+        assert "if after the heal (0:35) you thaw n3" in player.text
         await press(player, "enter")
         assert figures(player, "by the end") == [frozen.uptime.spent, 0]
         await press(player, "space")

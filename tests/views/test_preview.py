@@ -73,6 +73,7 @@ def test_an_outlook_leaves_the_run_unchanged():
 def test_no_move_is_tried_while_something_is_hidden():
     for shift in (in_fog("at: 1s, crash: n1"), level("raft", faults=("at: 1s, crash: n1, unseen: 9s",))):
         assert not wants_outlook(known_state(at(shift, "", 3)), as_move("restart n2"))
+    assert not known_state(at(level("raft", faults=("at: 9s, crash: n1, unseen: 1s",)), "", 3)).allows_outlook
     assert wants_outlook(known_state(at(level("raft", faults=("at: 1s, crash: n1",)), "", 3)), as_move("restart n2"))
 
 
@@ -154,10 +155,11 @@ def test_a_knob_counts_the_requests_that_it_stops_or_restores():
     assert change(at("odd-one-out", "pb-semi", 25), "tune replication async")[0] < 0
 
 
-def test_a_move_that_would_fail_says_only_that():
+def test_a_move_that_would_fail_says_so_and_keeps_its_warning():
     preview = tried_preview(at(level("primary-backup", faults=("at: 1s, crash: n2",)), "", 2), "promote n2")
     assert (preview.text, preview.harmful) == (tr("preview.tag-fails"), True)
-    assert preview.sentence == quote("preview.would-fail")
+    assert sentence(preview).startswith(quote("preview.would-fail"))
+    assert quote("aftermath.risk-missing") in sentence(preview)
 
 
 def test_a_drain_that_leaves_customers_no_node_is_harmful():

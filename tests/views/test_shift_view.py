@@ -182,7 +182,7 @@ def test_a_route_preview_gives_the_latency_and_whether_it_serves() -> None:
     n1, n3, home = (tried_preview(session, f"route eu {name}") for name in ("n1", "n3", "home"))
     pace = tr("plan.detour", time="112 ms", operation=tr_term("read"), usual=84)
     assert (n1.text, n1.looks_good) == ("112 ms", True)
-    assert n1.sentence == tr("preview.detour", pace=pace)
+    assert n1.sentence == "EU will use n1. " + tr("preview.detour", pace=pace)
     assert change(session, "route eu n1")[0] < 0
     assert (n3.is_noop, n3.sentence) == (True, tr("console.asks-already", group="EU", node="n3") + ".")
     assert (home.is_noop, home.sentence) == (True, tr("console.at-home-already", group="EU") + ".")

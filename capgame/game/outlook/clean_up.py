@@ -1,8 +1,8 @@
 """The clean-up that an outlook assumes after a heal that is still to come.
 
-1. Every measure that is free to undo is undone: a freeze, a fence, a drain or shedding.
+1. A freeze or a fence is undone. So is a drain or shedding, once no fault of any kind is left.
 2. Discarded updates are replayed, unless no seat is left for any of them.
-3. After the last heal, the sales that still have no seat are refunded, if that is cheaper than leaving them.
+3. After the last heal, the sales that will find no seat are refunded, if that is cheaper than leaving them.
 
 The moves go through the console, which refuses what the level doesn't allow or the player can't afford.
 """
@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from decimal import Decimal
+from itertools import chain
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
@@ -21,8 +22,9 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.moves import VERBS, Move, MoveKind
-from capgame.moves.verbs import ALL_KEYS
+from capgame.moves.verbs import ALL_KEYS, NodeDuty
 from capgame.nemesis.faults import Fault
+from capgame.values.sequential import CANCEL
 from capgame.values.units import SECOND_US
 
 CLEAN_UP_DELAY_US = SECOND_US // 2  # replicas need a moment to find out what they have missed
@@ -34,7 +36,8 @@ def clean_up_steps(session: Session, since: int) -> Iterator[int]:
     times = [at + CLEAN_UP_DELAY_US for at in heal_times(session.level) if at > since]
     times = [at for at in times if at < session.duration]
     for at in times:
-        yield at
+        yield max(at, session.now)
+        yield _after_pending_moves(session)
         if _should_replay(session):
             session.operator.submit(REPLAY)
         for move in _undoing_moves(session):
@@ -56,8 +59,16 @@ def _delays_clean_up(fault: Fault, at: int) -> bool:
     return is_outage and fault.at <= at < fault.at + fault.for_us
 
 
+def _after_pending_moves(session: Session) -> int:
+    """Return when the moves that are under way have shown their effect; now if there are none."""
+    times = [record.due + CLEAN_UP_DELAY_US for record in session.operator.records if record.pending]
+    return min(max(times, default=session.now), session.duration)
+
+
 def _undoing_moves(session: Session) -> Iterator[Move]:
     for verb in session.legal_moves.verbs:
+        if session.nemesis.active and verb.origin.duty is not NodeDuty.ANSWERS:  # it may answer a slow node or link
+            continue
         if verb.undoes:
             for name, machine in session.cluster.machines.items():
                 if getattr(machine, verb.origin.sets):
@@ -84,15 +95,15 @@ def _is_replay_useful(session: Session, service: Service) -> bool:
     affords_both = session.operator.attention.affords(REPLAY.cost + VERBS[MoveKind.REFUND].cost, session.now)
     if affords_both or MoveKind.REFUND not in session.legal_moves.allow:
         return seated > 0
+    # Only one of the two is affordable, so compare what each saves.
     loss_price = lookup_amount(service.judge.prices, AnomalyKind.LOST_SEAT)
     refund_saves = max(ZERO, loss_price - _refund_price(service))
     return seated * loss_price > len(waiting) * refund_saves
 
 
 def _refund_steps(session: Session) -> Iterator[int]:
-    pending = [record.due + CLEAN_UP_DELAY_US for record in session.operator.records if record.pending]
     refund = VERBS[MoveKind.REFUND]
-    times = session.operator.times_for(refund, max(pending, default=session.now))
+    times = session.operator.times_for(refund, _after_pending_moves(session))
     at = session.operator.attention.affords_at(refund.cost, times.start)
     if at is None or at not in times:
         return
@@ -108,8 +119,14 @@ def _refunds_needed(service: Service) -> int:
         count += sum(sale.is_waiting for sale in sales)
     # Without that price, a ticket beyond the seats was charged when it was sold.
     if AnomalyKind.NO_SEAT in service.judge.prices and _is_worse_than_refund(service, AnomalyKind.NO_SEAT):
-        count += sum(sale.lacks_seat and not sale.is_waiting for sale in sales)
+        excess = sum(sale.lacks_seat and not sale.is_waiting for sale in sales)
+        count += max(0, excess - _coming_cancellations(service))
     return count
+
+
+def _coming_cancellations(service: Service) -> int:
+    arrivals = chain.from_iterable(service.arrivals.values())
+    return sum(arrival.f == CANCEL and arrival.at > service.timeline.now for arrival in arrivals)
 
 
 def _is_worse_than_refund(service: Service, kind: AnomalyKind) -> bool:

@@ -59,7 +59,8 @@ class ProductOutlook:
 class Outlook:
     products: tuple[ProductOutlook, ...]  # in the level's order
     clean_up: tuple[TimedMove, ...] = ()  # the moves that it assumes
-    is_estimate: bool = False
+    is_estimate: bool = False  # these two are those of `KnownNight`
+    has_open_end: bool = False
     failure: str = ""  # why the considered move is refused or fails
     splits: bool = False  # just after that move, several nodes lead and take writes
 
@@ -79,6 +80,7 @@ def outlook_steps(query: OutlookQuery) -> Generator[None, None, Outlook]:
     is_playground = tonight.moves.budget == UNLIMITED_ATTENTION
     night = KnownNight(tonight) if is_playground else known_night(tonight, query.now, query.seen_us)
     with closing(Session(_on_night(query.config, night.level), traced=False)) as session:
+        session.operator.extend(_console_config(query.config))
         records = session.operator.records
         for at, move in query.moves:
             yield from _advance(session, at)
@@ -99,6 +101,7 @@ def outlook_steps(query: OutlookQuery) -> Generator[None, None, Outlook]:
             products=tuple(map(_product_outlook, session.services)),
             clean_up=tuple((record.at, record.move) for record in records[own_count:] if record.done),
             is_estimate=night.is_estimate,
+            has_open_end=night.has_open_end,
             failure=attempt.failure,
             splits=attempt.splits,
         )
@@ -140,6 +143,12 @@ def _advance(session: Session, until: int) -> Generator[None, None, None]:
     for at in (*range(session.now + STEP_US, until, STEP_US), until):
         run_stepped(session.advance(at))
         yield
+
+
+def _console_config(config: RunConfig) -> RunConfig:
+    """Return the rules by which tonight's console accepts moves, such as a probe, without the first page's time."""
+    rules = replace(config.level.moves, from_page=False)
+    return replace(config, level=replace(config.level, moves=rules))
 
 
 def _on_night(config: RunConfig, night: Level) -> RunConfig:

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import chain
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.ledger.entries import UpdateState
@@ -52,11 +53,21 @@ def find_lasting_harm(session: Session, service: Service) -> LastingHarm:
     can_replay = MoveKind.RECONCILE in verbs
     if can_replay and session.nemesis.active:  # which side's updates need the replay is still open
         return LastingHarm()
-    states = [UpdateState.LOST]
-    if not any(verb.wipes for verb in session.legal_moves.verbs):  # a wipe frees seats
-        states.append(UpdateState.WAITING)
-    updates = frozenset(op_id for op_id, state in service.live_ledger().states.items() if state in states)
-    return LastingHarm(updates, can_replay, can_refund=MoveKind.REFUND in verbs)
+    states = service.live_ledger().states
+    updates = {op_id for op_id, state in states.items() if state is UpdateState.LOST}
+    can_wipe = any(verb.wipes for verb in session.legal_moves.verbs)  # a wipe frees seats
+    if not (session.nemesis.active or can_wipe):
+        updates |= _waiting_everywhere(service)
+    return LastingHarm(frozenset(updates), can_replay, can_refund=MoveKind.REFUND in verbs)
+
+
+def _waiting_everywhere(service: Service) -> set[int]:
+    """Return the updates that wait for recovery, except those that a replica could bring back if it were promoted."""
+    waiting = {op_id for op_id, state in service.live_ledger().states.items() if state is UpdateState.WAITING}
+    if not waiting or service.config.strategy.leaderless:
+        return waiting
+    records = service.records()
+    return waiting.intersection(chain.from_iterable(records.missing_from_all(records.replicas).values()))
 
 
 def _requests_can_heal(service: Service) -> bool:

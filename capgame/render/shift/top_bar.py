@@ -134,6 +134,7 @@ def _rival_lead_spans(view: ShiftView, state: RenderState) -> list[Span]:
 def _draw_products_row(canvas: Canvas, y: int, view: ShiftView, state: RenderState) -> None:
     """Draw a tab for each product. One that the meters don't show says what changes or is in trouble."""
     spans: list[Span] = []
+    # The offers go first. `brevity` then counts how many of the longest wordings to pass over.
     for with_offer, brevity in ((True, 0), (False, 0), (False, 1), (False, 2)):
         spans = []
         for index, product in enumerate(view.products):

@@ -229,7 +229,7 @@ def _picking_headline(draft: MoveDraft, input_state: InputState, view: ShiftView
     if draft.ready_move is not None:
         more = tr("game.more-nodes") if draft.may_end and draft.candidates else ""
         headline = _preview_headline(tag, draft.ready_move, input_state, input_state.note or more)
-        alternatives = candidates if len(candidates) <= _MAX_ALTERNATIVES else ()
+        alternatives = candidates if len(candidates) <= _MAX_ALTERNATIVES and len(draft.candidates) > 1 else ()
         return headline._replace(suggestions=(*alternatives, CONFIRM_SUGGESTION))
     question = input_state.note or _argument_prompt(draft, input_state)
     if not draft.args and view.products and not draft.verb.protocol and draft.argument is not MoveArgument.KNOB:

@@ -158,7 +158,8 @@ def _with_outlook(known: KnownState, move: Move, preview: MovePreview, outlook: 
     """Say whether the move fails, or leaves several leaders, in place of what it does by definition."""
     preview = preview._replace(harmful=preview.harmful or bool(risk))
     if outlook.failure:
-        sentence = tr("preview.would-fail", why=outlook.failure)
+        # The night may turn out otherwise, so the warning stays.
+        sentence = join_sentences(tr("preview.would-fail", why=outlook.failure), risk)
         return preview._replace(text=tr("preview.tag-fails"), looks_good=False, sentence=sentence)
     if outlook.splits and move.row.irreversible and move.row.appoints:
         kind = "primaries" if known.strategy.has_primary() else "clusters"

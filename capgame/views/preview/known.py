@@ -7,7 +7,7 @@ from capgame.game.outlook.run import can_replay_run
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.levels.paging import may_hide_fault
+from capgame.levels.paging import hides_faults_until, may_hide_fault
 from capgame.moves import Move, MoveKind
 from capgame.values.sequential import WRITE
 from capgame.views.copy_picture import CopyPicture
@@ -37,7 +37,8 @@ class KnownState:
     def allows_outlook(self) -> bool:
         """Whether the rest of the night can be played without showing what is hidden."""
         session = self.session
-        if self.hides_something or self.out_of_sight or session.discovery.unseen(session.now):
+        # An outlook that vanished at the start of a hidden fault would announce it.
+        if self.hides_something or self.out_of_sight or session.now < hides_faults_until(session.level):
             return False
         return can_replay_run(session) and not session.over and session.now < session.duration
 

@@ -34,9 +34,9 @@ def preview_route(known: KnownState, args: MoveArgs) -> MovePreview:
         if operation := next((f for f in ("read", "write") if f in session.service.level.deadline_us), None):
             latency_us = latency_at_node_us(session, group, target, operation)  # includes the hop to the leader
         detour = describe_detour(session, group, target)
-        sentence = (
-            tr("preview.detour", pace=detour) if detour else tr("preview.routed", group=region_name(group), node=target)
-        )
+        sentence = tr("preview.routed", group=region_name(group), node=target)
+        if detour:
+            sentence = join_sentences(sentence, tr("preview.detour", pace=detour))
     latency = f"{latency_us // MILLISECOND_US} ms"
     return MovePreview(latency, True, sentence, unsure=True, latency=latency)
 

@@ -110,7 +110,12 @@ def _idle_labels(*, has_plan: bool) -> Wordings:
 
 
 def _describe_idling(idle: Outlook, *, has_plan: bool) -> str:
-    condition = tr("outlook.if-no-plan" if has_plan else "outlook.if-no-move")
+    if has_plan:
+        condition = tr("outlook.if-no-plan")
+    elif idle.has_open_end:
+        condition = tr("outlook.if-fault-lasts")
+    else:
+        condition = tr("outlook.if-no-move")
     return punctuate("{} ({})", condition, tr("outlook.estimate")) if idle.is_estimate else condition
 
 
@@ -172,6 +177,10 @@ def _describe_change(meter: _Meter) -> Wordings:
     size = format_total(abs(change))
     if meter.after.breaks_contract:
         return _broken_remarks()
+    if meter.before.breaks_contract and not meter.after.is_over:
+        return tr("display.kept-short"), "✓"
+    if change < 0 and meter.after.is_over:
+        return tr("outlook.fewer-but-over", size=size), tr("outlook.still-over"), "▼"
     if change < 0:
         return tr("outlook.fewer", size=size), f"▼ {size}", "▼"
     if change > 0:
