@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
-import time
 from math import inf
 from unittest.mock import patch
 
@@ -15,8 +13,6 @@ from capgame.tui.shift.input_state import InputState
 from capgame.views.preview.dispatch import preview_move, wants_outlook
 from capgame.views.preview.known import KnownState
 from capgame.views.shift.builder import build_shift_view
-
-TIMEOUT_S = 20.0
 
 
 def as_move(text):
@@ -72,12 +68,3 @@ def input_state(session):
     """Return the state of move input at the session's present moment, without outlooks."""
     known = known_state(session)
     return InputState(session.config, session.legal_moves, lambda verb, args: preview_move(known, Move(verb, args)))
-
-
-async def until_previewed(player, text):
-    """Play frames until an outlook from the keeper process has put `text` on the screen."""
-    end = time.monotonic() + TIMEOUT_S
-    while text not in player.text:
-        assert time.monotonic() < end, player.text
-        await asyncio.sleep(0.02)
-        await player.frames(1)

@@ -1,4 +1,4 @@
-"""The ledger's totals as a bar and its caption: "412 sales: 280 kept, 88 replayed, 44 lost"."""
+"""The ledger's totals as a bar and its caption: "412 sales: 280 kept, 88 reconciled, 44 lost"."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ STATE_MESSAGES = {  # in the bar's order
 class LedgerSegment:
     state: UpdateState
     count: int
-    label: str  # "88 replayed"
+    label: str  # "88 reconciled"
 
 
 @dataclass(frozen=True, slots=True)

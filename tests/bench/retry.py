@@ -43,7 +43,7 @@ async def time_retry(player: Player) -> tuple[float, float]:
     started_at, cpu_before = time.perf_counter(), time.process_time()
     player.app.simulate_key("a")
     await wait_for_screen(player, ShiftScreen)
-    while "UPTIME" not in player.text:
+    while "uptime" not in player.text.lower():
         await asyncio.sleep(0.001)
     return time.perf_counter() - started_at, time.process_time() - cpu_before
 

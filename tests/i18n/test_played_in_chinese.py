@@ -102,7 +102,7 @@ async def test_screens_before_a_shift_fit_80x24_when_translated(language: str, t
             assert tr(f"keys.{does}") in "".join(lines[-2:]), player.text
         await player.press("enter")
         await player.frames(1)
-        assert tr("common.uptime") in player.text
+        assert tr("common.uptime").lower() in player.text
         assert tr("screens.attention-head") in player.text
 
 

@@ -81,7 +81,7 @@ def test_pyproject_reads_the_version_from_the_package() -> None:
 
 
 def test_changelog_begins_with_the_current_version() -> None:
-    versions = re.findall(r"^## (\S+)", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"), re.MULTILINE)
+    versions = re.findall(r"^## (?!Unreleased)(\S+)", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"), re.MULTILINE)
     assert versions[0] == capgame.__version__
 
 

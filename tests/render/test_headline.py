@@ -40,7 +40,7 @@ def assert_fits(view, headline, size):
     rows = without_spaces("".join(draw_shift(size, view, state).text().splitlines()[layout.headline.y :][:2]))
     assert all(without_spaces(line) in rows for line in text.lines)
     is_whole = without_spaces("".join(text.lines)) == without_spaces((headline or view.headline).sentence)
-    assert is_whole != rows.endswith("!" + tr("game.more"))
+    assert is_whole != ("!" + tr("game.more") in rows)
 
 
 def test_the_second_line_uses_the_full_width_and_one_more_cell_drops_the_sentence():

@@ -7,8 +7,9 @@ from dataclasses import replace
 import pytest
 from every_verb import run_until
 from quotes import QuotableText, quote
+from sampling import level_names
 
-from capgame.levels.catalogue import find_level, level_names
+from capgame.levels.catalogue import find_level
 from capgame.render.shift.move_bar import draw_move_bar
 from capgame.render.shift.screen import draw_shift
 from capgame.views.shift.builder import build_shift_view

@@ -23,7 +23,7 @@ def top(view: ShiftView, ahead: int, size: tuple[int, int] = (120, 40)) -> list[
 
 
 def test_rival_is_marked_on_both_budgets_with_the_point_difference() -> None:
-    title, bars, _, _ = top(first_cut(), 40)
+    title, _, bars, _ = top(first_cut(), 40)
     assert tr("screens.ahead-of", points=tr("screens.count-points", count=40), name=tr("console.old-run")) in title
     assert bars.count("│") == 2
     assert (

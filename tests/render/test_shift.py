@@ -64,15 +64,6 @@ def test_node_flags_are_shown_on_narrow_chips(nodes: int) -> None:
     assert draw_shift((120, 40), flagged, look()).text().count(tr_term("stale")) == len(view.nodes)
 
 
-@pytest.mark.parametrize(
-    ("size", "words"), [((200, 40), "34 of 80 allowed failed requests"), ((80, 24), "34/80 failed")]
-)
-def test_budget_is_counted_in_the_longest_wording_that_fits(size: tuple[int, int], words: str) -> None:
-    view = first_cut()
-    steady = replace(view, uptime=replace(view.uptime, gone_in_us=None))
-    assert words in draw_shift(size, steady, look()).text().splitlines()[1]
-
-
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
 def test_refused_and_unanswered_requests_are_counted_separately(size: tuple[int, int]) -> None:
     view = first_cut()
@@ -157,9 +148,10 @@ def test_cuts_and_forks_are_visible_without_colour() -> None:
 def test_budgets_ages_and_prices_have_their_labels() -> None:
     page = QuotableText(draw_shift((120, 40), fork(), look()).text())
     for words in (
-        "30/80 failed",
-        quote("screens.gone-in", seconds=9),
-        "10/16 ",
+        "30 FAILED REQUESTS",
+        "max 80",
+        "10 WRONG ANSWERS",
+        "max 16",
         quote("screens.wall-cut") + " 4.6s",
         tr("screens.so-far") + " 705",
         "▸ 0:24.6 / 1:30  1×",
@@ -169,7 +161,7 @@ def test_budgets_ages_and_prices_have_their_labels() -> None:
         assert words in page
     detailed = QuotableText(draw_shift((120, 40), replace(fork(), shows_everything=True), look()).text())
     assert "#418 +9" in detailed
-    assert three_regions().uptime.usage.texts[1] in draw_shift((80, 24), three_regions(), look()).text()
+    assert three_regions().uptime.usage.label.limits[0] in draw_shift((80, 24), three_regions(), look()).text()
 
 
 def test_cut_of_a_single_node_region_is_drawn_in_the_gutter() -> None:

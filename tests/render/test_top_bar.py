@@ -74,4 +74,4 @@ def test_working_takes_a_row_only_on_request(size: tuple[int, int], everything: 
     usage = view.uptime.usage._replace(working="307 is 50% of 615 requests (promised: 50%)")
     view = replace(view, uptime=replace(view.uptime, usage=usage))
     assert ("307 is 50% of 615 requests" in draw_shift(size, view, look()).text()) == everything
-    assert top_bar_height(view) == 2 + everything
+    assert top_bar_height(view) == 3 + everything

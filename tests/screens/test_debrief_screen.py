@@ -44,9 +44,10 @@ async def test_a_loss_has_its_details_and_hints_one_key_away(tmp_path: Path, los
             in text
         )
         await player.press("escape")
-        assert quote("report.not-served") not in player.text
+        assert not player.app.screen.shows_details
         await player.press("d")
         assert quote("report.not-served") in player.text
+        assert player.app.screen.shows_details
         for number in range(1, 4):
             assert "h " + tr("keys.hint") in player.text
             await player.press("h")

@@ -37,7 +37,7 @@ async def test_it_opens_stopped_on_one_value_without_budgets_or_a_time_limit(tmp
     async with playground(tmp_path, size) as player:
         await player.frames(3, 1_000_000)
         assert (player.shift.view.now, player.text.count("x = "), player.text.count(" write ")) == (0, 3, 4)
-        assert not any(word in player.text for word in ("UPTIME", "1:30", "⌂"))
+        assert not any(word in player.text for word in ("(uptime)", "1:30", "⌂"))
         assert all(word in player.text for word in ("y share", "G  customers", "e  try", "esc home"))
 
 
@@ -102,7 +102,7 @@ async def test_one_key_adds_customers_with_their_meters_and_takes_them_away(tmp_
         await player.press("G")
         await player.frames(3)
         assert player.shift.live.running
-        assert all(word in player.text for word in ("UPTIME", "1:30", "x = 1"))
+        assert all(word in player.text for word in ("(uptime)", "1:30", "x = 1"))
         await act(player, "G")
         assert (player.shift.view.is_experiment, labels(player)) == (True, ["n1: write 1"])
 
@@ -142,7 +142,7 @@ async def test_looking_back_stops_at_requests_and_shows_no_budgets_or_buttons(tm
         await player.until(lambda: "0.000 s" in player.text)
         await player.press("right_square_bracket")
         await player.until(lambda: "n1: write 1 …" in player.text)
-        assert not any(word in player.text for word in ("UPTIME", "⌂", "  read ", "next:"))
+        assert not any(word in player.text for word in ("(uptime)", "⌂", "  read ", "next:"))
         assert all(word in player.text for word in ("looking back", "election timer", "0:30"))
 
 
@@ -265,7 +265,7 @@ async def test_a_forms_help_has_no_moves_and_uptime_is_that_of_the_moment(tmp_pa
         assert "MOVES" not in player.text
         await player.press("escape", "escape", "G")
         await player.frames(30, 100_000)
-        assert 30 < int(player.text.partition("UPTIME")[2].partition("% now")[0]) < 70
+        assert 30 < int(player.text.partition("% served now")[0].split()[-1]) < 70
 
 
 async def test_captions_are_hidden_under_another_strategy(tmp_path):

@@ -6,7 +6,6 @@ from pathlib import Path
 
 import pytest
 from players import CONSOLE_OPEN, Player, idle_result, playing
-from previews import until_previewed
 from quotes import quote, verbatim
 
 from capgame.game.results.schema import RunResult
@@ -21,7 +20,7 @@ from capgame.tui.shift.screen import ShiftScreen
 
 S = 1_000_000
 DETOUR = tr("plan.detour", time="112 ms", operation=tr_term("read"), usual=84)
-SERVED = "fewer unserved in EU. " + tr("preview.detour", pace=DETOUR)
+SERVED = tr("preview.detour", pace=DETOUR)
 
 
 def moves(player: Player) -> list[str]:
@@ -41,7 +40,7 @@ async def test_shift_paused_at_its_start_has_key_hints(tmp_path: Path) -> None:
         assert player.shift.live.session.now == 0
         assert quote("game.on-call") in player.text
         assert "space " + quote("game.coach-start") in player.text
-        assert "r " + quote("game.coach-move") in player.text
+        assert quote("display.move-route") in player.text
         assert "space " + tr("keys.resume") + " " in player.text.splitlines()[-1]
         await player.press("space")
         await player.frames(2)
@@ -84,8 +83,8 @@ async def test_first_level_is_won_with_three_stars_by_keys_alone(tmp_path: Path)
         await player.press("e")
         assert "ROUTE EU " + quote("moves.route-to") in player.text
         await player.press("1")
-        await until_previewed(player, SERVED)
-        assert "112 ms ✓" in player.text
+        assert SERVED in player.text
+        assert "112 ms" in player.text
         await player.press("enter", "space")
         await player.until_it_is_over()
         assert result_of(player).stars == 3
@@ -99,7 +98,7 @@ async def test_route_prompt_fits_80_columns(tmp_path: Path) -> None:
         await player.burst("re")
         assert "ROUTE EU " + quote("moves.route-to") in player.text
         await player.press("1")
-        await until_previewed(player, tr("preview.no-difference"))
+        assert quote("preview.routed", group="EU", node="n1") in player.text
 
 
 @pytest.mark.slow

@@ -35,7 +35,7 @@ def test_the_playgrounds_meter_counts_seats():
     run, canvas = run_level(OVERBOOKED, strategy="crdt"), RenderState().canvas(80, 3)
     with mock.patch.object(ShiftView, "is_playground", True):
         draw_top_bar(canvas, build_shift_view(run.session), RenderState())
-    assert f" {run.result.counts['oversold']} oversold seats" in canvas.text()
+    assert f" {run.result.counts['oversold']} OVERSOLD SEATS" in canvas.text()
 
 
 def test_the_playgrounds_comparison_counts_seats():

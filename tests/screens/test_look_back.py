@@ -198,7 +198,8 @@ def test_look_back_from_a_lost_shift_starts_at_the_last_page() -> None:
     log = [SimpleNamespace(at=14 * S, kind="fault"), SimpleNamespace(at=42 * S, kind="over")]
     left, game = SimpleNamespace(left_ppm=5, spent=False), SimpleNamespace(keeper=None)
     views = [
-        SimpleNamespace(stars=stars, uptime=left, truth=left, products=(), log=log, savable=False) for stars in (0, 1)
+        SimpleNamespace(stars=stars, uptime=left, truth=left, products=(), log=log, savable=False, broken="", fog=False)
+        for stars in (0, 1)
     ]
     assert [played.look_back_screen(game, final_view=view).moment.at for view in views] == [14 * S, 42 * S]
 

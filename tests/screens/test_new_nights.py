@@ -82,7 +82,7 @@ async def test_requested_seed_is_used_for_the_first_attempt(tmp_path: Path) -> N
         await player.end_with(idle_result(seed="MANGO"))
         await player.press("p")
         assert quote("screens.night", night="MANGO") in player.text
-        assert quote("game.same-night") in player.text
+        assert "ctrl+r retry" in player.text
         await player.press("s")
         assert (night(player), player.shift.live.running) == ("MANGO", True)
         await ask(player, StartShift())

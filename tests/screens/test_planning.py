@@ -108,7 +108,7 @@ async def test_markers_are_placed_dragged_nudged_changed_and_removed(tmp_path):
     async with shift(tmp_path) as player:
         await player.press("x", "2")
         await send(player, click_events(timeline_column(20 * S, 80, 6 * S), player.where("▼")[1]))
-        assert not player.shift.move_input.state.considered_moves()
+        assert not player.shift.move_input.state.selected_move
         await player.press("enter")
         x, y = player.where("▲")
         await send(player, drag_events((x, y), (timeline_column(20 * S, 80, 11 * S), y - 1)))

@@ -78,8 +78,8 @@ def test_a_majority_misses_updates_only_if_the_other_side_takes_writes(level, of
     ("counts", "words"),
     [
         ({"ok": 1, "refused": 2}, "1 ok  2 refused"),
-        ({"ok": 0, "late": 1, "refused": 2, "unanswered": 1}, "1 late 3 failed"),
-        ({"ok": 100, "late": 1, "refused": 2, "unanswered": 1, "wrong": 1}, "4 missed 1 wrong"),
+        ({"ok": 0, "late": 1, "refused": 2, "unanswered": 1}, "4 failed"),
+        ({"ok": 100, "late": 1, "refused": 2, "unanswered": 1, "wrong": 1}, "4 failed 1 wrong"),
     ],
 )
 def test_customer_counts_are_words_however_little_room_there_is(counts, words):
@@ -124,4 +124,4 @@ async def test_on_call_introduces_the_score_and_counts_budgets_as_the_main_campa
         await player.press("exclamation_mark")
         assert quote("display.about-score") in player.text
         assert quote("display.about-log") not in player.text  # log indexes appear only on request
-        assert quote("display.used-short", used=0, allowed=116, unit="failed") in player.text
+        assert quote("chooser.max", limit="116") in player.text

@@ -141,7 +141,7 @@ async def test_a_shift_is_compared_with_the_simulation_of_its_moves(tmp_path, mo
         assert "fakedb 1.2" in str(player.text).splitlines()[0]
         await player.press("space")
         await wait(player, clock, 3.1)
-        assert "East is calling." in str(player.text).splitlines()[2]
+        assert "East is calling." in str(player.text).splitlines()[5]
         await player.press("r", "e", "1", "enter")
         (move,) = session.operator.records
         await wait(player, clock, 5)

@@ -25,8 +25,8 @@ async def test_shift_shows_its_essentials_at_80x24(tmp_path: Path) -> None:
         assert len(text.splitlines()) == 24
         for words in (
             quote("game.page"),
-            quote("common.uptime"),
-            quote("common.truth"),
+            quote("common.of-uptime"),
+            quote("common.of-correctness"),
             "⌂ 10",
             quote("screens.attention-head"),
             quote("screens.wall-cut"),

@@ -97,7 +97,7 @@ async def test_lost_shift_pauses_once_and_offers_undo_retry_and_hints(tmp_path: 
                 stops.append(shift.live.session.now)
                 assert tr("game.budget-gone", name=tr("screens.uptime")).upper() in player.text
                 footer = player.text.splitlines()[-1]
-                keys = {"backspace": "keys.back", "ctrl+r": "keys.again", "h": "keys.hint"}
+                keys = {"←": "keys.go-back", "ctrl+r": "keys.again"}
                 assert all(f"{key} {tr(does)}" in footer for key, does in keys.items())
                 await player.press("h")
                 assert quote("screens.hint-of", number=2) in player.text

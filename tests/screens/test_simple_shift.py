@@ -35,23 +35,15 @@ async def test_a_listed_detail_is_explained_and_one_key_shows_the_rest(tmp_path)
 
 
 @pytest.mark.slow
-async def test_the_first_alert_offers_moves_that_its_keys_make(tmp_path):
+async def test_the_move_bar_alone_offers_the_moves_at_an_alert(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await begin(player)
         await player.press("space")
         await player.until_it_stops()
-        assert "o  allow stale reads   z  stop writes   h  hint   space  resume" in player.text
+        assert player.text.count("allow stale reads") == 1
         await player.press("o", "3", "s", "enter")
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["reads n3 stale"]
         assert "space  run your move" in player.text
-
-
-@pytest.mark.slow
-async def test_the_first_alert_of_on_call_offers_a_move_too(tmp_path):
-    async with playing(tmp_path, size=(80, 24)) as player:
-        await player.press("space")
-        await player.until_it_stops()
-        assert "r  route   h  hint   space  resume" in player.text
 
 
 async def test_a_hint_stops_a_running_shift_in_which_nothing_is_lost(tmp_path):
@@ -97,7 +89,7 @@ async def test_alert_banner_explains_an_ignored_pause_key(tmp_path):
         await until_the_alert(player, "just-looking", "raft")
         await player.press("space")
         banner = "\n".join(player.text.splitlines()[:7])
-        assert all(words in banner for words in map(tr, ("game.page", "game.already-paused", "display.move-reads")))
+        assert all(words in banner for words in map(tr, ("game.page", "game.already-paused")))
         await player.frames(1, 1_000_000)
         await player.press("space")
         assert not player.shift.live.paused

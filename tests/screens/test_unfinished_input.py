@@ -1,4 +1,4 @@
-"""Every prefix of valid and invalid values, typed on the real screen while its previews and trials run."""
+"""Every prefix of valid and invalid values, typed on the real screen while its previews and outlooks run."""
 
 import pytest
 from every_verb import PROTOCOL_MOVES, TUNED
@@ -24,7 +24,7 @@ def soak_except(cases, *quick):
 
 
 async def open_paused(player, strategy="raft"):
-    """Open a playground that is short and quiet, so that its trials are quick."""
+    """Open a playground that is short and quiet, so that its outlooks are quick."""
     form = {"machines": "3+2", "length": "10s", "customers": "2/s", "workload": WORKLOADS.get(strategy, "register")}
     player.app.keeper.adopt(KEEPER)
     state = PlaygroundState(level_text_from_form(form | {"strategy": strategy}))
@@ -32,6 +32,7 @@ async def open_paused(player, strategy="raft"):
     await player.look()
     await player.frames(4, 1_000_000)
     await player.press("space")
+    await wait_for_outlooks(player)
     return player.shift.move_input
 
 
@@ -41,27 +42,33 @@ async def send(player, keys):
     await player.look()
 
 
-async def type_with_trials(player, text):
-    """After each character, run frames until every trial that it asks for has arrived. Return their number."""
-    trials, count = player.shift.move_input._trials, 0
+async def wait_for_outlooks(player):
+    """Run frames until every outlook that the screen asks for has arrived. Return their number."""
+    runner, count = player.shift.move_input.outlooks._runner, 0
+    await player.clock.tick()
+    while runner._task is not None:
+        await runner._task
+        await player.clock.tick()
+        count += 1
+    return count
+
+
+async def type_with_outlooks(player, text):
+    count = 0
     for character in text:
         await send(player, character)
-        await player.clock.tick()
-        while trials._task is not None:
-            await trials._task
-            await player.clock.tick()
-            count += 1
+        count += await wait_for_outlooks(player)
     return count
 
 
 async def test_enter_refuses_an_unfinished_value_and_typing_goes_on(tmp_path):
-    async with playing(tmp_path, size=(80, 24), won=True) as player:
+    async with playing(tmp_path, size=(80, 24), won=True, projected=True) as player:
         await open_paused(player)
         records = player.shift.live.session.operator.records
-        assert await type_with_trials(player, "te2") == 0
+        assert await type_with_outlooks(player, "te2") == 0
         await player.press("enter")
         assert ("try 2s" in player.text, records) == (True, [])
-        assert await type_with_trials(player, "s") == 2  # with the move and without
+        assert await type_with_outlooks(player, "s") == 1
         await player.frames(1, 1_000_000)
         await player.press("enter")
         assert [record.move.text for record in records] == ["tune election-timeout 2s"]
@@ -70,29 +77,29 @@ async def test_enter_refuses_an_unfinished_value_and_typing_goes_on(tmp_path):
 @pytest.mark.parametrize("way", soak_except(("keys", "command line"), "keys"))
 @pytest.mark.parametrize("strategy", soak_except(TUNED, "raft", "quorum"))
 async def test_every_prefix_of_a_knobs_value(tmp_path, strategy, way):
-    async with playing(tmp_path, size=(80, 24), won=True) as player:
+    async with playing(tmp_path, size=(80, 24), won=True, projected=True) as player:
         move_input = await open_paused(player, strategy)
-        legal, trials = move_input.state.legal_moves, 0
+        legal, outlooks = move_input.state.legal_moves, 0
         for knob, choices in legal.knobs.items():
             for value in (*(choices or legal.examples.get(knob, ()))[-1:], *ODD_VALUES[: 1 if choices else None]):
                 await send(player, "t" if way == "keys" else f":tune {knob} ")
                 if way == "keys" and len(legal.knobs) > 1:  # a sole knob is chosen without a key
                     await send(player, move_input.state.draft.shortcuts[knob])
-                trials += await type_with_trials(player, value)
+                outlooks += await type_with_outlooks(player, value)
                 await send(player, ["escape"])
-        assert trials
+        assert outlooks
         assert not player.shift.live.session.operator.records
 
 
 @pytest.mark.parametrize("strategy", soak_except(TUNED, "escrow"))
 async def test_every_prefix_of_a_move(tmp_path, strategy):
-    async with playing(tmp_path, size=(80, 24), won=True) as player:
+    async with playing(tmp_path, size=(80, 24), won=True, projected=True) as player:
         move_input = await open_paused(player, strategy)
         examples = {move.verb: move.text for move in enumerate_moves(move_input.state.legal_moves)} | PROTOCOL_MOVES
         for verb in VERBS:
             text = examples.get(verb, f"{verb} n1") + "0 -"
             await send(player, ":")
-            await type_with_trials(player, text)
+            await type_with_outlooks(player, text)
             assert move_input.line.value == text
             await send(player, ["enter"])
             assert move_input.state.refused, text
@@ -105,7 +112,7 @@ async def test_every_prefix_of_a_move(tmp_path, strategy):
 async def test_every_prefix_in_a_forms_fields(tmp_path, monkeypatch, key):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(FormScreen, "_validate_soon", FormScreen._validate)
-    async with playing(tmp_path, size=(80, 24), won=True) as player:
+    async with playing(tmp_path, size=(80, 24), won=True, projected=True) as player:
         await open_paused(player)
         await player.press(key)
         form, refusals = player.app.screen, 0

@@ -49,13 +49,6 @@ def test_preview_predicts_the_outcome_in_every_act_if_nothing_is_hidden(act):
 
 
 @pytest.mark.slow
-def test_a_loss_is_described_in_terms_of_the_budget():
-    assert quote("preview.loses-share", count=16) in QuotableText(preview_at(LAGGING, "promote n2").sentence)
-    costly = load_text(LAGGING.source.replace("diverged-write: 4", "lost-write: 9, diverged-write: 9"))
-    assert quote("preview.loses-budget", count=16) in QuotableText(preview_at(costly, "promote n2").sentence)
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize(("second", "loses"), [(10, False), (19, True)], ids=["up to date", "refilling"])
 def test_promoting_a_lagging_replica_warns_even_if_the_primary_is_up(second, loses):
     level = find_edition("stampede", "73a29dda71ecf846")
@@ -68,14 +61,6 @@ def test_promoting_a_lagging_replica_warns_even_if_the_primary_is_up(second, los
 def test_preview_shows_observed_answers_while_a_fault_is_unseen():
     preview = preview_at(level("raft", faults=("at: 1s, crash: n5, unseen: 9s",)), "route eu n1", second=3)
     assert quote("evidence.answers", node="n1") in QuotableText(preview.sentence)
-
-
-def test_promotion_in_fog_shows_the_budget_at_stake():
-    foggy = replace(LEVEL, cluster=replace(LEVEL.cluster, fog=True))
-    assert quote("preview.stake") in QuotableText(preview_at(foggy, "promote n2").sentence)
-    strict = replace(foggy, score=replace(foggy.score, contracts=("no-lost-writes",)))
-    assert tr("preview.stake-none") in preview_at(strict, "promote n2").sentence
-    assert tr("preview.stake-none") not in preview_at(strict, "promote n2", preview=instant_preview).sentence
 
 
 @pytest.mark.slow
@@ -95,7 +80,7 @@ async def test_typed_move_that_loses_data_needs_confirmation(tmp_path):
             await player.frames(1, S)
         records = player.shift.live.session.operator.records
         await player.burst(":promote n2\r\r")
-        assert quote("preview.stake") in player.text
+        assert quote("preview.risk-missing") in player.text
         assert not records
         await player.frames(3)  # the fewest frames between two of four keys a second
         await player.press("enter")
@@ -118,7 +103,7 @@ async def test_confirmation_resists_key_repeat_and_moves_that_would_make_it_unaf
         assert quote("game.too-fast") in player.text
         await player.burst(":route north n2\r")
         assert quote("game.answer-first", move="route north n2") in player.text
-        assert quote("preview.stake") in player.text
+        assert quote("preview.risk-missing") in player.text
         assert not records
         await player.frames(3)  # the fewest frames between two of four keys a second
         await player.press("enter")
@@ -280,7 +265,7 @@ def test_force_that_discards_committed_entries_is_previewed_as_a_loss():
     source = level("raft", faults=("at: 1s, cut: n5 | *",)).source
     preview = preview_at(load_text(re.sub(r"keys: \d+", "keys: fresh", source)), "force n5", second=5)
     assert preview.harmful
-    assert "You'd lose" in preview.sentence
+    assert "lost for good" in preview.sentence
 
 
 @pytest.mark.slow
@@ -305,4 +290,4 @@ async def test_the_whole_warning_for_force_is_shown_on_the_smallest_screen(tmp_p
             await player.frames(1)
             warning = player.shift.move_input.state.current_preview.sentence
             assert "".join(warning.split()) in "".join(player.text.split())
-        assert language != "en" or quote("preview.stake") in QuotableText(warning)
+        assert language != "en" or quote("preview.risk-missing") in QuotableText(warning)

@@ -154,4 +154,4 @@ async def test_a_question_leaves_the_shift_visible_behind_it(tmp_path):
         await player.frames(2)
         await player.press("ctrl+c")
         assert quote("game.quit-text") in player.text
-        assert quote("common.uptime") in player.text
+        assert quote("common.of-uptime") in player.text

@@ -165,7 +165,9 @@ def test_a_skip_does_not_pass_a_second_decision_unless_the_timeline_shows_what_i
 def test_every_move_stays_on_the_smallest_screen_beside_a_note(name, seconds):
     view = build_shift_view(at(name, seconds, "5s freeze n1", offer="primary-backup"))
     state = RenderState(command=CommandLineState(note="At risk"))
-    (bar,) = [row for row in draw_shift((80, 24), view, state).text().splitlines() if "promote ◆◆" in row]
+    (bar,) = [
+        row for row in draw_shift((80, 24), view, state).text().splitlines() if "promote◆◆" in row.replace(" ", "")
+    ]
     assert all(verb.verb in bar for verb in view.verbs if not verb.undoes)
 
 

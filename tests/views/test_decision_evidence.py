@@ -79,7 +79,7 @@ def test_late_finding_gives_its_age_and_whether_the_node_is_used():
 def test_undo_label_stays_on_the_row_of_its_move(width):
     session = run_until(level("primary-backup"), 8 * S, moves=["1s drain n3", "1s fence n4", "1s freeze n2"])
     rows = draw_shift((width, 36), build_shift_view(session), RenderState()).text().splitlines()
-    assert any("/ undrain" in row for row in rows)
+    assert any("drain/undrain" in row for row in rows)
     assert not any(row.lstrip().startswith("/") for row in rows)
 
 

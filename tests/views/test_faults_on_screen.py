@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from every_verb import level, run_until
 from quotes import QuotableText, Quote, quote
@@ -66,7 +68,8 @@ def test_a_fault_is_on_the_map_and_in_the_headline(fault: str) -> None:
     screens: list[str] = []
 
     def look(session: Session) -> None:
-        screens.append(draw_shift((120, 40), build_shift_view(session), RenderState(mode=RenderMode.LINE)).text())
+        view = replace(build_shift_view(session), verbs=())  # a bar of every move would crowd the map
+        screens.append(draw_shift((120, 40), view, RenderState(mode=RenderMode.LINE)).text())
 
     shift = level("raft", faults=(f"at: 5s, {fault}",), rates=("10/s", "4/s"))
     run_level(shift, strategy="it", hooks=[(5_700_000, look)], until_us=5_700_000)

@@ -36,7 +36,7 @@ def view_at(level, second, *moves):
 
 def test_caption_lists_the_fates_and_says_when_they_are_estimates():
     level = case_level("second-replay")
-    assert ledger_bar(LedgerTotals(412, 280, 88, 0, 44), level).text == "412 sales: 280 kept, 88 replayed, 44 lost"
+    assert ledger_bar(LedgerTotals(412, 280, 88, 0, 44), level).text == "412 sales: 280 kept, 88 reconciled, 44 lost"
     assert ledger_bar(LedgerTotals(9, 7, lost=2, exact=False), level).text == "9 sales: 7 kept, an estimated 2 lost"
 
 
@@ -47,7 +47,7 @@ def test_the_screen_has_one_count_of_what_is_at_risk(size):
     assert f"{len(updates(play('second-replay', PROMOTE), 1, 10, 'n1'))} at risk" in screen
     assert screen.lower().count("at risk") == 1
     assert "so far)" not in screen
-    assert "★ if you replay" in screen
+    assert "★" not in screen
 
 
 @pytest.mark.parametrize(

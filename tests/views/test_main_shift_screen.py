@@ -81,7 +81,7 @@ def test_at_risk_count_is_shown_beside_the_used_budget():
     seen = build_shift_view(run(*night), lambda _: projection)
     at_risk = sum(loss.price for loss in projection.products[0].losses)
     assert seen.savable
-    assert f"0/6, {at_risk} at risk" in screen(seen)
+    assert f"{at_risk} at risk; max 6" in screen(seen)
 
 
 def test_an_oversell_is_counted_while_every_replica_shows_seats_left():
@@ -94,7 +94,7 @@ def test_an_oversell_is_counted_while_every_replica_shows_seats_left():
 
 
 def test_a_contract_stays_on_the_screen_once_wrong_answers_are_counted():
-    assert "promise kept; 34/299" in screen(build_shift_view(run("the-like-button", "crdt", "RINA6", 12)))
+    assert "max 299; promise ✓" in screen(build_shift_view(run("the-like-button", "crdt", "RINA6", 12)))
 
 
 @pytest.mark.parametrize(("name", "offer"), [("two-out-of-three", "one"), ("scan-now-ask-later", "loose")])

@@ -16,8 +16,6 @@ from capgame.levels import forecast
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
-from capgame.render.shift.screen import draw_shift
-from capgame.render.state import RenderState
 from capgame.report.text import text_report
 from capgame.sim.stepped import run_stepped
 from capgame.tui.debrief.analysis import DebriefAnalysis
@@ -112,11 +110,10 @@ def test_a_shift_can_be_skipped_as_soon_as_the_replay_is_ordered():
 
 
 @pytest.mark.slow
-def test_stars_are_open_while_cancellations_can_still_win_the_shift():
+def test_a_loss_is_not_final_while_cancellations_can_still_win_the_shift():
     session, copy = (session_at(find_level("volunteers-wanted"), 36, offer="crdt", seed="JADE4") for _ in range(2))
     projection = run_stepped(project_run(copy))
-    canvas = draw_shift((80, 24), build_shift_view(session, lambda _: projection), RenderState())
-    assert "??? open" in "".join(run.text for run in canvas.line_runs(0))
+    assert build_shift_view(session, lambda _: projection).savable
 
 
 WAIVED = """

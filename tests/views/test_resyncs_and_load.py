@@ -131,7 +131,7 @@ def test_move_and_its_undo_share_one_key_on_the_bar():
     seen = build_shift_view(run_until(level("raft"), 3 * S, moves=["1s drain n3"]))
     verbs = tuple(verb for verb in seen.verbs if verb.key == "d")
     bar = draw_shift((80, 24), replace(seen, verbs=verbs), RenderState()).text()
-    assert re.search(r" d  drain ◆[^/]*/ undrain", bar)
+    assert re.search(r" d  drain/undrain ◆", bar)
     assert " d  undrain" not in bar
 
 

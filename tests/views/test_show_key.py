@@ -86,7 +86,7 @@ def test_an_unknown_detail_is_refused_and_a_value_that_fits_no_workload_is_repor
         ("attention", "ATTENTION"),
         ("load", r"answering +\d+/s|\$\d+ +\d+/s"),
         ("pager", "PAGER"),
-        ("score", "so far"),
+        ("score", "score so far"),
     ],
 )
 def test_a_detail_is_drawn_only_if_the_level_lists_it(detail, pattern):
@@ -171,13 +171,14 @@ def test_the_uptime_budget_can_be_recomputed():
     assert missed > 0
     view = build_shift_view(session)
     text = draw_shift((200, 40), replace(view, shows_everything=True), RenderState()).text()
-    assert f"{missed} of {allowed} allowed failed requests" in text
+    assert f"{missed} FAILED REQUESTS" in text
+    assert f"max {allowed}" in text
     assert f"{allowed} is 40% of {offered} requests" in text
 
 
 def test_wrong_answers_are_counted_where_each_costs_one():
     session = run(prices(), "eventual", 6)
-    assert re.search(rf"\b{len(session.judge.charges)} of \d+ allowed wrong answers", screen(session, (200, 24)))
+    assert re.search(rf"\b{len(session.judge.charges)} WRONG ANSWERS", screen(session, (200, 24)))
 
 
 def test_priced_answers_are_added_up():
@@ -191,10 +192,10 @@ def test_priced_answers_are_added_up():
 def test_a_contract_is_shown_in_place_of_an_allowance():
     tickets = "register, keys: 1, reads: 70%", "tickets, seats: 80, reserve: 100%"
     level = prices(*tickets, "40%}", "40%, contracts: [no-oversell]}", SHOW, "show: {}")
-    assert "promise kept so far: no oversell" in screen(run(level, "eventual", 1))
+    assert "no oversell: kept" in screen(run(level, "eventual", 1))
     broken = run(level, "eventual", 9)
-    assert "promise broken: no oversell" in screen(broken)
-    assert "promise broken" in screen(broken, (80, 24))
+    assert "promise broken: no oversell" in screen(broken, (200, 40))
+    assert "no oversell: broken" in screen(broken, (80, 24))
 
 
 @pytest.mark.parametrize("show", [SHOW, ""])
@@ -217,7 +218,8 @@ def test_a_main_level_shows_data_and_whole_budgets_on_the_smallest_screen(name, 
     assert shown
     assert all(value in text for value in shown)
     for budget in (seen.uptime, seen.truth):
-        assert any(wording in text for wording in budget.usage.texts)
+        assert any(wording in text for wording in budget.usage.label.status)
+        assert budget.name.lower() in text
         assert not re.search(r"\d\.\d", budget.usage.texts[0])
 
 

@@ -4,7 +4,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from previews import change
+from previews import outlook_of
 
 from capgame.game.headless import run_level
 from capgame.game.results.schema import standing_anomalies
@@ -52,7 +52,8 @@ def test_the_outlook_of_a_promotion_uses_the_same_sum():
     session = run_level(
         find_level("mind-the-gap"), strategy="primary-backup", seed="SATO3", until_us=18 * SECOND_US
     ).session
-    assert change(session, "promote n3")[1] == 113 * 3
+    result = run_level(session.level, strategy="primary-backup", seed="SATO3", moves=["18s promote n3"]).result
+    assert outlook_of(session, "promote n3").products[0].charged == result.truth.spent > 0
 
 
 def test_a_write_that_a_wiped_disk_lost_is_dated_at_the_wipe():

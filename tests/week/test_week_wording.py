@@ -82,11 +82,11 @@ def test_the_runbook_advises_a_probe_only_on_nights_that_offer_one():
         week.end_night()
 
 
-def test_the_runbook_and_the_preview_use_the_same_price_for_a_lost_order():
+def test_the_runbook_gives_the_real_price_of_a_lost_order():
     week = monday()
     week.advance(week.tonight.first_page_us)
     (price,) = map(int, re.findall(r"\d+", tr("week.runbook.crash.fast")))
-    assert quote("preview.stake", count=int(week.session.tally.truth.left) // price) in preview_text(week, "promote n2")
+    assert price == week.session.orders.judge.prices["lost-write"]
 
 
 def test_each_products_correctness_meter_counts_the_whole_weeks_cost():

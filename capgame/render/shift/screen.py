@@ -110,7 +110,7 @@ def _usual_map_top(view: ShiftView, lowest: int, *, tall: bool) -> int:
     least = top_bar_height(view) + MAX_TEXT_ROWS
     if view.is_experiment:
         return least
-    spare_rows = 3 if tall else 1  # for a move's outlook, its note and the ledger
+    spare_rows = 2 if tall else 1  # for the outlook's note, and a move's row or the ledger
     return max(least, min(least + spare_rows, lowest))
 
 

@@ -72,8 +72,10 @@ def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None
         max_width - text_width(pace), f" / {format_clock(view.duration, tenths=False)}  ", "  "
     )
     end = canvas.put(end, 0, duration_text, palette.muted, palette.panel)
-    if end + spans_width([*ahead, *score]) + text_width(pace) + 3 < canvas.width:
-        score[:0] = ahead
+    for spans in ([*ahead, *score], [*ahead, *score[1:]]):  # the rival's lead matters more than the score's label
+        if end + spans_width(spans) + text_width(pace) + 3 < canvas.width:
+            score = spans
+            break
     if not state.scored:
         score = [Span(tr("servers.stalled-tag"), palette.muted)]
     canvas.put(end, 0, pace, palette.you, palette.panel, bold=True)

@@ -51,7 +51,10 @@ class ShiftOutlooks:
         idle = self._runner.result(idle_query)
         tried = self._runner.result(query) if move else None
         has_plan = bool(self._attempt.plan.waiting or self._input_state.timed_move)
-        return outlook_view(self._attempt.live.session, idle, move, tried, has_plan=has_plan)
+        view = outlook_view(self._attempt.live.session, idle, move, tried, has_plan=has_plan)
+        if self._live_view.view.is_playground:  # it assumes nothing, and needs the row for its model
+            return replace(view, note=())
+        return view
 
     def _query(self) -> OutlookQuery | None:
         live = self._attempt.live

@@ -67,7 +67,11 @@ def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> 
 
 def _correctness_status(tally: Tally, projected: Tally, limit: str, at_risk: Decimal) -> tuple[str, ...]:
     if broken := _name_contracts(tally, kept=False):
-        return tr("display.contract-broken", contracts=broken), tr("display.broken")
+        return (
+            tr("display.contract-broken", contracts=broken),
+            tr("outlook.named-broken", contracts=broken),
+            tr("display.broken"),
+        )
     if threatened := _name_contracts(projected, kept=False):
         return tr("display.contract-at-risk", contracts=threatened), tr("display.at-risk")
     if at_risk > 0:
@@ -78,7 +82,7 @@ def _correctness_status(tally: Tally, projected: Tally, limit: str, at_risk: Dec
         return (limit,)
     kept = tr("display.contract-kept-short", contracts=contracts)
     if tally.truth.spent:
-        return tr("display.both", first=limit, second=kept), limit
+        return tr("display.both", first=limit, second=kept), tr("outlook.limit-and-promise", limit=limit), limit
     return kept, tr("display.kept-short")  # "max 5" would suggest that the contract may be broken five times
 
 
