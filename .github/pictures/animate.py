@@ -53,6 +53,14 @@ class Film:
         await self.player.press(*keys)
         self.hold(seconds)
 
+    async def hold_outlook(self, seconds: float) -> None:
+        outlooks = self.player.shift.move_input.outlooks
+        while not all(row.cells for row in outlooks.view().rows):
+            await asyncio.sleep(0.05)
+            await self.player.frames(1)
+        await self.player.frames(6)  # for the headline's tag to slide in
+        self.hold(seconds)
+
     async def run(self, ticks_per_frame: int, until_us: float = math.inf) -> None:
         """Film until the clock stops."""
         shift = self.player.shift
@@ -63,7 +71,9 @@ class Film:
 
 async def draw_play(saves: Path) -> list[str]:
     level = find_level("overbooked")
-    async with playing(saves, size=SIZE, level=level, options=OPTIONS, skip_home=True, chosen=False) as player:
+    async with playing(
+        saves, size=SIZE, level=level, options=OPTIONS, skip_home=True, chosen=False, projected=True
+    ) as player:
         film = Film(player)
         for number in "21":  # raft, then crdt
             await film.press(number, seconds=2)
@@ -72,10 +82,12 @@ async def draw_play(saves: Path) -> list[str]:
             await film.press("space")
         await film.run(10)
         await player.frames(45)  # a page flashes, and ignores keys at first
-        film.hold(3)
+        await film.hold_outlook(3)
         await film.press("space")
         await film.run(10, until_us=23_000_000)
-        await film.press("z", "3", "enter")
+        await film.press("z", "3")
+        await film.hold_outlook(3)
+        await film.press("enter")
         await film.run(10, until_us=32_000_000)
         await player.until_it_is_over()
         await player.until_analysed()

@@ -186,7 +186,7 @@ def test_an_outlook_includes_a_coming_cut_only_if_it_is_announced(announcement, 
 def test_a_preview_includes_a_heal_that_precedes_the_move():
     level = level_with("{faults: exact}")
     session = session_at(level, (level.faults[0].at + level.faults[0].for_us) // S - 1)
-    assert tr("preview.two-primaries", nodes="n1 and n2") not in tried_preview(session, "promote n2").sentence
+    assert tr("preview.two-primaries") not in tried_preview(session, "promote n2").sentence
 
 
 def test_the_preview_of_a_second_rebalance_allows_for_the_first():

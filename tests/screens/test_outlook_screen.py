@@ -123,6 +123,7 @@ async def test_the_heal_says_so_if_no_move_can_undo_the_loss(stopped, freezes):
             player.shift.live.session.submit("freeze n1")
         await run_to(player, 38.3)
         assert (quote("game.cannot-win") in player.text) != freezes
+        assert ("if you never thaw n1" in player.text) == freezes
 
 
 async def test_there_is_no_outlook_while_a_side_is_out_of_sight(stopped):

@@ -73,7 +73,7 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
             first_title = next(level.title for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN)
             for _ in range(30):  # a busy game takes a run of one key for a held key, and drops some
                 if first_title not in player.text:
-                    player.press("Enter")
+                    player.press("Enter", "1", "2")  # the tasks: refuse, then answer
                     player.page.wait_for_timeout(1_000)
             player.until(first_title)
             player.page.goto(f"{address}#level=first-cut&seed={find_level('first-cut').seed}&strategy=raft")
@@ -83,6 +83,7 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
                 player.page.wait_for_timeout(2_000)
             player.press("+", "+", "+", "+")
             player.until("‖ 0:14")
+            player.until(tr("outlook.estimate"))
             player.move("route eu n1")
             player.until("◆◆◇")
             player.to_the_debrief()

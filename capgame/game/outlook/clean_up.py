@@ -40,7 +40,7 @@ def clean_up_steps(session: Session, since: int) -> Iterator[int]:
         yield _after_pending_moves(session)
         if _should_replay(session):
             session.operator.submit(REPLAY)
-        for move in _undoing_moves(session):
+        for move in undoing_moves(session):
             session.operator.submit(move)
     if times and MoveKind.REFUND in session.legal_moves.allow:
         yield from _refund_steps(session)
@@ -65,7 +65,8 @@ def _after_pending_moves(session: Session) -> int:
     return min(max(times, default=session.now), session.duration)
 
 
-def _undoing_moves(session: Session) -> Iterator[Move]:
+def undoing_moves(session: Session) -> Iterator[Move]:
+    """Yield the moves of rule 1."""
     for verb in session.legal_moves.verbs:
         if session.nemesis.active and verb.origin.duty is not NodeDuty.ANSWERS:  # it may answer a slow node or link
             continue

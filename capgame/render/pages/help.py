@@ -80,7 +80,7 @@ LEGEND = (
             HelpEntry("▲", tr_lazy("help.move"), "you"),
             HelpEntry("‖", tr_lazy("help.stopped"), "you"),
             HelpEntry(tr_lazy("help.page-word"), tr_lazy("help.page"), "fault"),
-            HelpEntry("★ ✧ ☆ ?", tr_lazy("help.stars"), "text"),
+            HelpEntry("★ ✧ ☆", tr_lazy("help.stars"), "text"),
             HelpEntry("◉ ●", tr_lazy("help.frontier"), "you"),
         ),
     ),

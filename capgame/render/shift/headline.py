@@ -1,9 +1,8 @@
 """The headline: a tag and a sentence that say what is broken and who is affected, followed by suggested keys.
 
 A red tag means trouble, an amber one a fault that fails no request, and a green one a move that has worked. Blue means
-calm, or a question to the player. A superseded tag is plain grey text.
-Text after a line break starts a new row under the tag. In a question, that row previews the
-selected answer, and the keys go beside the question itself.
+calm, or a question to the player. A superseded tag is plain grey text. Text after a line break starts a new row under
+the tag. In a question, that row previews the selected answer, and the keys go beside the question itself.
 
 Text that the player did not ask for is cut to two lines, after a sentence if possible, and a key shows the rest.
 """

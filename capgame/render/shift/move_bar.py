@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache
 from math import ceil
 from typing import NamedTuple
 
@@ -96,7 +97,10 @@ def _buttons(view: ShiftView) -> list[_Button]:
             is_usable=verb.affordable and not (verb.closed or verb.futile),
             is_new=verb.new and not view.is_simple,
         )
-        if undo := undoing.get(verb.key):
+        undo = undoing.get(verb.key)
+        if undo and not verb.affordable:
+            button = replace(button, name=undo.verb, meaning=undo.brief, cost=0, is_usable=True)
+        elif undo:
             meaning = tr(f"display.move-{verb.verb}-or-undo")
             button = replace(button, name=f"{button.name}/{undo.verb}", meaning=meaning, is_usable=True)
         buttons.append(button)
@@ -126,6 +130,7 @@ def _place(view: ShiftView, buttons: Sequence[_Button], width: int, style: _Styl
     return _Layout(style, tuple(positions), y + 1 + style.is_stacked)
 
 
+@lru_cache(maxsize=256)  # every frame lays the bar out
 def _button_width(button: _Button, style: _Style) -> int:
     return max(map(spans_width, _button_rows(DARK_PALETTE, button, button.verb.key, style)))
 

@@ -116,7 +116,9 @@ def _usual_map_top(view: ShiftView, lowest: int, *, tall: bool) -> int:
 
 def _share_top_rows(map_top: int, width: int, view: ShiftView, state: RenderState) -> tuple[int, int]:
     """Return the rows of the top bar and of the headline. If they need more than there are, they cover the map."""
-    top_rows = top_bar_height(view) + outlook_height(state)
+    top_rows = top_bar_height(view)
+    if state.outlook is not None and len(state.outlook.rows) > 1:  # without a move, its note gives way
+        top_rows += outlook_height(state)
     headline_rows = headline_height(view, state, width)
     top_rows = max(top_rows, map_top - max(MAX_TEXT_ROWS, headline_rows))  # so the headline keeps its place
     return top_rows, max(headline_rows, map_top - top_rows)

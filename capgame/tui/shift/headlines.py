@@ -318,10 +318,12 @@ def loss_headline(view: ShiftView) -> Headline:
     return Headline(describe_loss(view).upper(), "trouble", prospect, suggestions)
 
 
-def loss_alert(view: ShiftView) -> Headline:
+def loss_alert(view: ShiftView, *, has_outlook: bool = False) -> Headline:
     """Return the loss's headline with its cause. A final loss begins with the broken promise and the verdict."""
     headline = loss_headline(view)
     cause = view.broken or (view.headline.sentence if view.headline.urgent else "")
+    if view.savable and has_outlook:  # which may well end within the limits
+        return headline._replace(sentence=join_sentences(cause, tr("outlook.at-risk")))
     if view.savable:
         if not cause and view.display is not None and view.at_risk:
             cause = as_sentence(view.at_risk)

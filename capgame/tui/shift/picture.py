@@ -114,8 +114,9 @@ class ShiftPicture:
             return
         view = live_view.view
         render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
-        has_spare_row = live.paused and (height >= TALL_ROWS or move_bar_height(view, width) < 2)
-        render_state = _with_plan(render_state, view, move_input, state, has_spare_row=has_spare_row)
+        # On a low screen, a tip about planning would take the row that says what the moves do.
+        may_show_tip = live.paused and (height >= TALL_ROWS or move_bar_height(view, width) < 2)
+        render_state = _with_plan(render_state, view, move_input, state, may_show_tip=may_show_tip)
         render_state = state.animator.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
         if state.stepping or view.is_experiment:
             render_state = replace(render_state, dots=None)
@@ -177,6 +178,8 @@ class ShiftPicture:
     ) -> RenderState:
         view, input_state = live_view.view, move_input.state
         folded = not has_side_panel(self.size[0], view)
+        outlook = None if state.settling else move_input.outlooks.view()
+        headline = _headline_override(view, live, input_state, state, self.size, has_outlook=outlook is not None)
         return RenderState(
             palette=appearance.palette,
             mode=appearance.ink,
@@ -186,11 +189,9 @@ class ShiftPicture:
             pause_reason=_pause_label(live.pause_reason, view),
             projection_pending=live_view.is_stale,
             projected_at=live_view.projected_at,
-            outlook=None if state.settling else move_input.outlooks.view(),
+            outlook=outlook,
             rival=live_view.race.rival_at(view.now),
-            headline=_with_ignored_pause(
-                _headline_override(view, live, input_state, state, self.size), live, input_state, self.size[0]
-            ),
+            headline=_with_ignored_pause(headline, live, input_state, self.size[0]),
             headline_is_prompt=has_prompt(input_state) or (state.banner is not None and state.banner.mood == "you"),
             offers_more=input_state.mode is InputMode.IDLE and not state.settling,
             focus=state.focused_node,
@@ -232,14 +233,14 @@ class ShiftPicture:
 
 
 def _with_plan(
-    render_state: RenderState, view: ShiftView, move_input: MoveInput, state: ShiftScreenState, *, has_spare_row: bool
+    render_state: RenderState, view: ShiftView, move_input: MoveInput, state: ShiftScreenState, *, may_show_tip: bool
 ) -> RenderState:
     """Add the plan's lane, its keys, and the headline of the move that is being planned."""
     planner, input_state = move_input.planner, move_input.state
     if planner is None:
         return render_state
     plan, keys = planner.view(view, input_state.timed_move, input_state.time.replaces), render_state.keys
-    if view.is_simple and has_spare_row and render_state.command == CommandLineState() and planner.needs_explaining:
+    if view.is_simple and may_show_tip and render_state.command == CommandLineState() and planner.needs_explaining:
         render_state = replace(render_state, command=CommandLineState(note=tr("planner.how")))
     if move_input.picks_time:
         keys = TIME_KEYS if input_state.time.has_focus else (keys[0], LATER_KEY, *keys[1:])
@@ -265,7 +266,13 @@ START_SUGGESTION = KeySuggestion("space", tr_lazy("game.start-clock"))
 
 
 def _headline_override(
-    view: ShiftView, live: LiveRun, input_state: InputState, state: ShiftScreenState, size: tuple[int, int]
+    view: ShiftView,
+    live: LiveRun,
+    input_state: InputState,
+    state: ShiftScreenState,
+    size: tuple[int, int],
+    *,
+    has_outlook: bool,
 ) -> Headline | None:
     """Return the headline that replaces the shift's own, if any. Move input takes priority over other banners."""
     width, brief = size[0], size[1] < TALL_ROWS
@@ -279,7 +286,7 @@ def _headline_override(
         if view.is_experiment and live.error is None:
             return None
         if live.paused and live.pause_reason is not None and live.pause_reason.kind == "loss" and describe_loss(view):
-            return loss_alert(view)
+            return loss_alert(view, has_outlook=has_outlook)
         if state.fast_forwarding and live.running and not live.skipping:
             return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-explanation"))
         if state.lesson and view.headline.mood == "calm" and live.pause_reason is None and view.now < OPENING_US:

@@ -16,7 +16,7 @@ from capgame.views.shift.view import NodeView
 def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
     preview = _compare_log(known, args)
     if known.allows_outlook and not known.nodes[args[0]].leads:  # that shows what the lag costs
-        return preview._replace(sentence=tr("preview.promoted", node=args[0]), effect=tr("preview.tag-will-lead"))
+        return preview._replace(sentence=tr("preview.hands-over", node=args[0]))
     return preview
 
 
@@ -40,9 +40,9 @@ def _compare_log(known: KnownState, args: MoveArgs) -> MovePreview:
 
 
 def preview_promote(known: KnownState, args: MoveArgs) -> MovePreview:
-    preview = preview_transfer(known, args)
-    if known.allows_outlook:
-        return preview
+    preview = _compare_log(known, args)
+    if known.allows_outlook and not known.nodes[args[0]].leads:
+        return preview._replace(sentence=tr("preview.promoted", node=args[0]), effect=tr("preview.tag-will-lead"))
     if not known.through_monitor:
         return preview._replace(sentence=_describe_catching_up(known, args[0]) or preview.sentence)
     progress = _describe_progress(known, args[0]) if known.nodes[args[0]].lag < 0 else ""

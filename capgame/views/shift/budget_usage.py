@@ -62,7 +62,8 @@ def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> 
     status = _correctness_status(tally, projected, limit, at_risk)
     singular = anomaly_name(unit.kind, 1) if unit else tr("outlook.one-point")
     units = (anomaly_name(unit.kind, 2),) if unit else usage.unit_names
-    return MeterLabel(format_total(usage.used), units, singular, (limit,), status)
+    limits = (tr("outlook.limit-and-promise", limit=limit), limit) if tally.contracts else (limit,)
+    return MeterLabel(format_total(usage.used), units, singular, limits, status)
 
 
 def _correctness_status(tally: Tally, projected: Tally, limit: str, at_risk: Decimal) -> tuple[str, ...]:

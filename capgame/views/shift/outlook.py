@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import groupby
 
+from capgame.game.outlook.clean_up import undoing_moves
 from capgame.game.outlook.run import Outlook, ProductOutlook
 from capgame.game.scoring.budgets import ONE, ErrorBudget
 from capgame.game.service import Service
@@ -91,7 +92,7 @@ def outlook_view(
     rows[0] = replace(rows[0], cells=tuple(_idle_cell(meter, mark) for meter in meters))
     note: Wordings = ()
     if move is None:
-        note = _describe_clean_up(idle.clean_up) or (_describe_idling(idle, has_plan=has_plan),)
+        note = _describe_clean_up(idle.clean_up) or _describe_idling(session, idle, has_plan=has_plan)
     elif tried is not None:
         rows[1] = _first_step_row(session, move, meters, mark) or _move_row(rows[1].labels, meters, mark)
         note = _describe_clean_up(tried.clean_up)
@@ -105,18 +106,25 @@ def outlook_view(
 
 def _idle_labels(*, has_plan: bool) -> Wordings:
     if has_plan:
-        return tr("outlook.no-plan"), tr("outlook.no-plan-brief")
+        return (tr("outlook.no-plan-brief"),)
     return tr("outlook.no-move"), tr("outlook.no-move-brief")
 
 
-def _describe_idling(idle: Outlook, *, has_plan: bool) -> str:
+def _describe_idling(session: Session, idle: Outlook, *, has_plan: bool) -> Wordings:
+    """Say what an outlook without a clean-up assumes. After a heal, that includes any undo that is left out."""
+    pending = [record.move.text for record in session.operator.records if record.pending]
+    forgotten = [move.text for move in undoing_moves(session) if move.text not in pending]
     if has_plan:
         condition = tr("outlook.if-no-plan")
     elif idle.has_open_end:
         condition = tr("outlook.if-fault-lasts")
+    elif forgotten:
+        condition = tr("outlook.if-not-undone", moves=join_names(forgotten, "or"))
     else:
         condition = tr("outlook.if-no-move")
-    return punctuate("{} ({})", condition, tr("outlook.estimate")) if idle.is_estimate else condition
+    if idle.is_estimate:
+        return punctuate("{} ({})", condition, tr("outlook.estimate")), condition
+    return (condition,)
 
 
 def _meters(service: Service, before: ProductOutlook, after: ProductOutlook) -> tuple[_Meter, _Meter]:
