@@ -135,6 +135,15 @@ async def test_there_is_no_outlook_while_a_side_is_out_of_sight(stopped):
         assert figures(player, "by the end")[1] > 0
 
 
+async def test_a_refund_has_no_row_where_customers_cancel_but_one_that_is_too_dear_says_so(stopped):
+    async with stopped("volunteers-wanted", "crdt", 32.3) as player:  # the limit is 367, and a refund costs 2
+        await press(player, "dollar_sign", *"183")
+        assert player.text.count("\n ░") == 1
+        assert quote("aftermath.refund-too-dear") not in player.text
+        await press(player, "backspace", "4")
+        assert quote("aftermath.refund-too-dear") in player.text
+
+
 async def test_only_the_other_products_that_are_in_trouble_have_figures(stopped):
     async with stopped("opening-night", "cart=crdt,seats=escrow,wallet=raft", 6) as player:
         await press(player, "1")

@@ -79,7 +79,9 @@ def test_the_overbooking_shrinks_with_cancellations_and_refunds():
 
 @pytest.mark.slow
 def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
-    session = at("volunteers-wanted", 33, offer="crdt")
+    level = find_level("volunteers-wanted")
+    affordable = replace(level, score=replace(level.score, truth_ppm=500_000))
+    session = at("", 33, offer="crdt", level=affordable)
     excess = int(build_shift_view(session).aftermath.split()[2])
     assert preview_without_outlook(session, "refund 30").sentence == (
         f"30 refunds × 2 = 60. {excess - 30} tickets would still have no seat. Each that has none at the end costs 6."

@@ -40,7 +40,7 @@ from capgame.views.preview.maintenance import (
     preview_repair,
     preview_tune,
 )
-from capgame.views.preview.recovery import preview_reconcile, preview_refund
+from capgame.views.preview.recovery import is_refund_a_guess, preview_reconcile, preview_refund
 from capgame.views.preview.risks import describe_risk, describe_split_risk
 from capgame.views.preview.routing import preview_drain, preview_route, preview_shed, preview_undrain
 from capgame.views.preview.view import MovePreview
@@ -62,6 +62,8 @@ EVIDENCE_VERBS = (
 
 def wants_outlook(known: KnownState, move: Move) -> bool:
     """Return whether the move gets a row of its own on the meters."""
+    if move.row.compensates and is_refund_a_guess(known):
+        return False
     return known.allows_outlook and _is_complete(move) and not move.row.in_fog and not _noop_reason(known, move)
 
 

@@ -11,6 +11,7 @@ from capgame.i18n import join_sentences, tr
 from capgame.moves import MoveKind
 from capgame.moves.verbs import ALL_KEYS
 from capgame.nemesis.kinds import FaultKind
+from capgame.values.sequential import CANCEL
 from capgame.views.claims import AwaitingReplay, SeatsLeft
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
@@ -35,10 +36,15 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
     return MovePreview("", True, tr("preview.restamped" if restamps else MERGE_MESSAGE_IDS[args[1]]))
 
 
+def is_refund_a_guess(known: KnownState) -> bool:
+    """Return whether customers cancel. An outlook of each amount would then give away how many of them will."""
+    return any(dict(service.level.workload.shares).get(CANCEL) for service in known.session.services)
+
+
 def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
     """State the price and, where no outlook shows the result, how tickets and seats would compare now."""
     service, count = known.session.service, int(args[0])
-    if known.allows_outlook:
+    if known.allows_outlook and not is_refund_a_guess(known):
         price = lookup_amount(service.judge.prices, AnomalyKind.REFUND)
         return MovePreview("", True, tr("aftermath.refunds", amount=count, price=format_cost(price)))
     is_unknown = known.through_monitor or is_catching_up(known.session)
@@ -51,6 +57,8 @@ def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
     cost = tr("aftermath.refund-cost", count=count, price=format_cost(price), total=format_cost(count * price))
     if seats is None:
         return MovePreview("", True, cost)
+    if (ordered + count) * price > service.judge.meters.tally.truth.left:
+        return MovePreview("", False, join_sentences(cost, tr("aftermath.refund-too-dear")))
     remainder = _describe_remainder(known, seats, refundable or [], ordered + count)
     return MovePreview("", True, join_sentences(cost, remainder), claims=(seats,))
 
