@@ -89,3 +89,12 @@ def test_a_loss_alert_begins_with_the_promise_and_the_outlook(language):
         assert without_spaces(shown).startswith(without_spaces(expected))
         assert sorted(without_spaces(alert.sentence)) == sorted(without_spaces(view.broken + tr("game.cannot-win")))
         assert_fits(view, alert, (80, 24))
+
+
+@pytest.mark.parametrize(("extra", "words"), [({"age_us": 3 * SECOND_US}, "3s ago"), ({"note": "✓ EU"}, "✓ EU")])
+def test_an_age_or_a_note_does_not_overwrite_a_full_headline(extra, words):
+    second = "b" * 75 + " c."
+    headline = Headline("PAGE", "trouble", f"{FIRST_LINE} {second}", **extra)
+    text = draw_shift((80, 24), first_cut(), RenderState(headline=headline)).text()
+    assert second in text
+    assert words in text

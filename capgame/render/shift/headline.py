@@ -54,6 +54,15 @@ def headline_height(view: ShiftView, state: RenderState, width: int) -> int:
     return len(text.lines) + len(_wrap_suggestions(headline.suggestions, width))
 
 
+def wants_spare_row(view: ShiftView, state: RenderState, width: int) -> bool:
+    """Return whether the headline has a note, or an age that doesn't fit after its text."""
+    headline = state.headline or view.headline
+    if headline.note or not headline.age_us:
+        return bool(headline.note)
+    text = headline_text(view, state, width)
+    return text.is_cut or 1 + text_width(text.lines[-1] + _age_text(headline)) > width
+
+
 def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     headline = state.headline or view.headline
     headline = headline._replace(suggestions=_rebound(headline.suggestions, state))
@@ -73,11 +82,15 @@ def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if headline.note and has_spare_row and not (headline.suggestions and _must_show_keys(headline)):
         canvas.put_right(width - 2, canvas.height - 1, Span(headline.note, palette.you, bold=True))
     if headline.age_us:  # it is superseded, and so are its suggestions
-        age = " " + tr("screens.ago", since=format_duration(ceil(headline.age_us / SECOND_US) * SECOND_US))
+        age = _age_text(headline)
         x = 0 if has_spare_row else min(end, width - text_width(age))
         canvas.put(x, min(len(text.lines), canvas.height - 1), age, palette.muted)
     elif headline.suggestions:
         _draw_suggestions(canvas, headline, text, end)
+
+
+def _age_text(headline: Headline) -> str:
+    return " " + tr("screens.ago", since=format_duration(ceil(headline.age_us / SECOND_US) * SECOND_US))
 
 
 def _tag_colours(palette: Palette, headline: Headline) -> tuple[str, str | None]:

@@ -17,7 +17,7 @@ from capgame.render.map.cluster_map import draw_map, map_layout
 from capgame.render.map.layout import min_map_height
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
-from capgame.render.shift.headline import MAX_TEXT_ROWS, draw_headline, headline_height
+from capgame.render.shift.headline import MAX_TEXT_ROWS, draw_headline, headline_height, wants_spare_row
 from capgame.render.shift.meters import outlook_height
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
@@ -120,7 +120,10 @@ def _share_top_rows(map_top: int, width: int, view: ShiftView, state: RenderStat
     if state.outlook is not None and len(state.outlook.rows) > 1:  # without a move, its note gives way
         top_rows += outlook_height(state)
     headline_rows = headline_height(view, state, width)
-    top_rows = max(top_rows, map_top - max(MAX_TEXT_ROWS, headline_rows))  # so the headline keeps its place
+    wanted_rows = headline_rows
+    if state.outlook is None and wants_spare_row(view, state, width):
+        wanted_rows += 1
+    top_rows = max(top_rows, map_top - max(MAX_TEXT_ROWS, wanted_rows))  # so the headline keeps its place
     return top_rows, max(headline_rows, map_top - top_rows)
 
 
