@@ -84,7 +84,8 @@ def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
     session = at("", 33, offer="crdt", level=affordable)
     excess = int(build_shift_view(session).aftermath.split()[2])
     assert preview_without_outlook(session, "refund 30").sentence == (
-        f"30 refunds × 2 = 60. {excess - 30} tickets would still have no seat. Each that has none at the end costs 6."
+        f"30 refunds × 2 = 60. {excess - 30} tickets would still have no seat. "
+        "Each costs 6, unless a cancellation frees one."
     )
     assert preview_without_outlook(session, f"refund {excess + 1}").sentence.endswith("would have 1 free seat.")
     session.submit("refund 20")

@@ -82,4 +82,6 @@ def _describe_remainder(known: KnownState, seats: SeatsLeft, refundable: list[Re
         return tr("aftermath.leaves-free", count=seats.free + refunds - seats.excess, node=seats.node)
     remainder = tr("aftermath.leaves-overbooked", count=seats.excess - refunds)
     price = known.session.judge.prices.get(AnomalyKind.NO_SEAT)
+    if price and is_refund_a_guess(known):
+        return join_sentences(remainder, tr("aftermath.no-seat-unless-cancelled", price=format_cost(price)))
     return join_sentences(remainder, tr("aftermath.no-seat-price", price=format_cost(price)) if price else "")
