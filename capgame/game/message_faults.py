@@ -80,6 +80,9 @@ class MessageFaults:
             endpoint.arrive(envelope)
             return
         self._expected[link].remove(taken)
+        if self._nemesis.skip_if_left_out(taken.fault):
+            endpoint.arrive(envelope)
+            return
         resend = partial(self._resend, taken, link, envelope)
         taken.active = self._nemesis.begin_on_message(taken.fault, resend)
         if taken.fault.word == FaultKind.LOSE:

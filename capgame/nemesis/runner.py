@@ -132,6 +132,8 @@ class Nemesis:
     begun: list[ActiveFault] = field(default_factory=list)  # every fault that has started, oldest first
     changes: list[ReachabilityChange] = field(default_factory=lambda: [ReachabilityChange(0, frozenset(), ())])
     await_message: Callable[[Fault], None] = field(init=False, repr=False, compare=False)  # set by the session
+    left_out: Sequence[Fault] = field(default=(), init=False)  # these never start; a rerun asks what they did
+    _skipped: int = field(default=0, init=False)
     _machine_faults: MachineFaults = field(init=False)
     _stopped: bool = False
     _frozen: bool = False
@@ -172,6 +174,12 @@ class Nemesis:
             self._schedule(fault.at + fault.for_us, RANK_FAULT_END, self._expire, active)
         self._record_reachability()
         return active
+
+    def skip_if_left_out(self, fault: Fault) -> bool:
+        """Return whether a fault that is due must not start. It is counted, so that later ones draw the same sides."""
+        is_left_out = fault in self.left_out
+        self._skipped += is_left_out
+        return is_left_out
 
     @property
     def has_stopped(self) -> bool:
@@ -224,6 +232,8 @@ class Nemesis:
         if self._stopped:
             return
         self._pending_starts[fault.at] -= 1
+        if self.skip_if_left_out(fault):
+            return
         active = ActiveFault(fault, self.cluster.timeline.now)
         self.begun.append(active)
         match fault.spec.target:
@@ -318,7 +328,7 @@ class Nemesis:
         self._record_reachability()
 
     def _bind_placeholders(self, active: ActiveFault, cut: Cut) -> Cut:
-        draw = self.cluster.timeline.streams.draw(f"nemesis/{len(self.begun)}")
+        draw = self.cluster.timeline.streams.draw(f"nemesis/{len(self.begun) + self._skipped}")
         chosen = bind_placeholders(cut, self.topology, self.whois, draw)
         active.target = format_cut(chosen)
         return chosen

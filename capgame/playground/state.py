@@ -16,8 +16,8 @@ from capgame.moves import VERBS, Move
 from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.playground.settings import StrategySetting
 from capgame.rewind.past import RewindableRun
-from capgame.rewind.snapshots import TimedMoves
 from capgame.strategies import STRATEGIES
+from capgame.trials.snapshots import TimedMoves
 from capgame.values.units import SECOND_US
 
 SHOWN_DETAILS = (ScreenDetail.PAGER.value, ScreenDetail.KNOBS.value)  # until the player asks for all

@@ -1,9 +1,8 @@
 """Access to any past moment of a run, for rewinding, inspecting and racing.
 
-Running coroutines cannot be pickled, so a snapshot is a forked process that sleeps. To answer a query, the keeper wakes
-the last snapshot before the requested time and runs it forward.
+Running coroutines cannot be pickled, so a snapshot is a forked process that sleeps (`trials/snapshots.py`). To answer
+a query, the keeper wakes the last snapshot before the requested time and runs it forward.
 
-- `snapshots`: the forked processes and the protocol that controls them.
 - `keeper`: maintains the snapshots of one run, in a worker process beside the game.
 - `jobs`, `space_time`: the queries that can be run against a moment.
 - `outlooks`: the other job of the keeper's process, which needs no snapshot.

@@ -12,8 +12,8 @@ from capgame.game.results.projection import RunProjection
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.levels.level import has_traffic
-from capgame.rewind.snapshots import KeeperJob, TimedMoves, advance_with_moves
 from capgame.sim.network import MessageInFlight
+from capgame.trials.snapshots import KeeperJob, TimedMoves, advance_with_moves
 from capgame.views.debrief.plays import PlayPoint, play_point
 from capgame.views.experiment.builder import as_past_experiment
 from capgame.views.shift.builder import build_shift_view

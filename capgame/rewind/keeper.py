@@ -23,7 +23,10 @@ from capgame.game.crashes import RunCrash, describe_crash, is_crash
 from capgame.game.session import Session
 from capgame.i18n import current_language
 from capgame.rewind.past import RewindableRun
-from capgame.rewind.snapshots import (
+from capgame.runtime import gc
+from capgame.runtime.pools.fork import CAN_FORK, wait_for_exit
+from capgame.sim.stepped import run_stepped
+from capgame.trials.snapshots import (
     KeeperJob,
     RunPosition,
     SnapshotProcess,
@@ -31,9 +34,6 @@ from capgame.rewind.snapshots import (
     advance_with_moves,
     fork_first_snapshot,
 )
-from capgame.runtime import gc
-from capgame.runtime.pools.fork import CAN_FORK, wait_for_exit
-from capgame.sim.stepped import run_stepped
 
 SNAPSHOT_INTERVAL_US = 4_000_000
 MEMORY_LIMIT_MB = 90

@@ -11,7 +11,7 @@ from capgame.game.config import RunConfig
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.session import Session
 from capgame.levels.level import Level
-from capgame.rewind.snapshots import TimedMoves
+from capgame.trials.snapshots import TimedMoves
 from capgame.views.shift.view import ShiftView
 
 

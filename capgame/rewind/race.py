@@ -19,7 +19,7 @@ from capgame.i18n import tr, tr_lazy, tr_term
 from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS, format_stars
 from capgame.rewind.past import RewindableRun
-from capgame.rewind.snapshots import TimedMoves
+from capgame.trials.snapshots import TimedMoves
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import ShiftView

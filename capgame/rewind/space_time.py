@@ -6,7 +6,7 @@ from functools import partial
 from typing import NamedTuple
 
 from capgame.game.session import Session
-from capgame.rewind.snapshots import KeeperJob, TimedMoves
+from capgame.trials.snapshots import KeeperJob, TimedMoves
 from capgame.values.units import SECOND_US
 from capgame.views.sequence.messages import proof_operations, record_messages
 from capgame.views.sequence.view import MessageLog

@@ -10,7 +10,7 @@ from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.moves import parse_move
 from capgame.rewind.race import ScoreSample
-from capgame.rewind.snapshots import TimedMoves
+from capgame.trials.snapshots import TimedMoves
 
 
 def format_samples(samples: Sequence[ScoreSample]) -> str:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from capgame.playground.state import PlaygroundState
     from capgame.records.recording import Recording
     from capgame.rewind.race import Opponent
-    from capgame.rewind.snapshots import TimedMoves
+    from capgame.trials.snapshots import TimedMoves
     from capgame.tui.lookback.played_run import PlayedRun
     from capgame.tui.lookback.screen import Takeover
 

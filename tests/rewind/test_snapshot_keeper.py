@@ -18,8 +18,8 @@ from capgame.moves import parse_move
 from capgame.rewind import keeper as keeper_module
 from capgame.rewind import keeper as serve
 from capgame.rewind.keeper import ReplayKeeper, RunKeeper, SnapshotKeeper
-from capgame.rewind.snapshots import TimedMoves
 from capgame.runtime.pools.fork import CAN_FORK
+from capgame.trials.snapshots import TimedMoves
 
 S = 1_000_000
 SETTING = configure_run(find_level("two-rooms"), offer="pb-async")

@@ -16,8 +16,8 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.moves import parse_move
 from capgame.rewind.keeper import RunKeeper, create_keeper
-from capgame.rewind.snapshots import TimedMoves
 from capgame.sim.stepped import run_stepped
+from capgame.trials.snapshots import TimedMoves
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.builder import build_shift_view
 

@@ -27,8 +27,8 @@ from capgame.rewind.race import (
     Race,
     samples_from_result,
 )
-from capgame.rewind.snapshots import TimedMoves
 from capgame.rewind.storage import format_samples, parse_samples
+from capgame.trials.snapshots import TimedMoves
 from capgame.tui.briefing.planning import PlanEditor
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.progress.campaign import Campaign

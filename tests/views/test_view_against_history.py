@@ -7,11 +7,11 @@ from types import SimpleNamespace
 import pytest
 from every_verb import run_until
 
+from capgame.account.obstacles import LONG_QUEUE_LENGTH, Trouble
 from capgame.levels.loader import load_text
-from capgame.views.claims import Backlog, Condition, NodeImpaired
 from capgame.views.shift.budgets import budget_status, no_projection
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.causes import LONG_QUEUE_LENGTH, _slowness
+from capgame.views.shift.causes import _slowness
 from capgame.views.shift.observe import observe
 from capgame.views.shift.quiet import has_just_changed, is_quiet
 from capgame.views.shift.view import BudgetUsage, BudgetView, FaultSpan, ResyncProgress, fit_faults_in_one_lane
@@ -164,17 +164,14 @@ def test_a_cut_off_primary_with_a_rival_accepts_writes_only_if_it_needs_no_backu
 @pytest.mark.parametrize(
     ("fields", "expected"),
     [
-        ({"state": "slow"}, Condition.SLOW),
-        ({"state": "slow", "resync": ResyncProgress(10, waits=True)}, Condition.SLOW),
-        ({"state": "slow", "resync": ResyncProgress(10, waits=False)}, Condition.CATCHING_UP),
-        ({"catching_up": True, "waiting": LONG_QUEUE_LENGTH}, Condition.CATCHING_UP),
-        ({"state": "slow", "waiting": LONG_QUEUE_LENGTH - 1}, Condition.SLOW),
-        ({"state": "slow", "waiting": LONG_QUEUE_LENGTH}, Backlog("n1", S, LONG_QUEUE_LENGTH)),
+        ({"state": "slow"}, Trouble.SLOW),
+        ({"state": "slow", "resync": ResyncProgress(10, waits=True)}, Trouble.SLOW),
+        ({"state": "slow", "resync": ResyncProgress(10, waits=False)}, Trouble.CATCHING_UP),
+        ({"catching_up": True, "waiting": LONG_QUEUE_LENGTH}, Trouble.CATCHING_UP),
+        ({"state": "slow", "waiting": LONG_QUEUE_LENGTH - 1}, Trouble.SLOW),
+        ({"state": "slow", "waiting": LONG_QUEUE_LENGTH}, Trouble.BACKLOG),
         ({"resync": ResyncProgress(10, waits=False)}, None),
     ],
 )
 def test_slowness_is_blamed_on_a_running_resync_then_on_a_long_queue_then_on_the_machine(shift, fields, expected):
-    state = SimpleNamespace(nodes={"n1": replace(shift.views[0].nodes[0], **fields)}, product="", now=S)
-    if isinstance(expected, Condition):
-        expected = NodeImpaired("", "n1", S, expected)
-    assert _slowness(state, "n1") == expected
+    assert _slowness(replace(shift.views[0].nodes[0], **fields)) is expected

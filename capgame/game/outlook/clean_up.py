@@ -9,7 +9,7 @@ The moves go through the console, which refuses what the level doesn't allow or 
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from itertools import chain
 
@@ -20,7 +20,6 @@ from capgame.game.refunds import RefundableSale, refundable_tickets, refunding_n
 from capgame.game.scoring.budgets import ZERO, lookup_amount
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.levels.level import Level
 from capgame.moves import VERBS, Move, MoveKind
 from capgame.moves.verbs import ALL_KEYS, NodeDuty
 from capgame.nemesis.faults import Fault
@@ -33,7 +32,7 @@ REPLAY = Move(MoveKind.RECONCILE, (ALL_KEYS, REPLAY_POLICY))
 
 def clean_up_steps(session: Session, since: int) -> Iterator[int]:
     """Clean up after each heal later than `since`. Yield the times to which the caller must advance the session."""
-    times = [at + CLEAN_UP_DELAY_US for at in heal_times(session.level) if at > since]
+    times = [at + CLEAN_UP_DELAY_US for at in heal_times(session.level.faults) if at > since]
     times = [at for at in times if at < session.duration]
     for at in times:
         yield max(at, session.now)
@@ -46,10 +45,10 @@ def clean_up_steps(session: Session, since: int) -> Iterator[int]:
         yield from _refund_steps(session)
 
 
-def heal_times(level: Level) -> list[int]:
+def heal_times(faults: Sequence[Fault]) -> list[int]:
     """Return the times at which a fault ends and leaves nothing to wait for, earliest first."""
-    ends = {fault.at + fault.for_us for fault in level.faults if fault.for_us}
-    return [at for at in sorted(ends) if not any(_delays_clean_up(fault, at) for fault in level.faults)]
+    ends = {fault.at + fault.for_us for fault in faults if fault.for_us}
+    return [at for at in sorted(ends) if not any(_delays_clean_up(fault, at) for fault in faults)]
 
 
 def _delays_clean_up(fault: Fault, at: int) -> bool:

@@ -20,7 +20,7 @@ from capgame.i18n import tr
 from capgame.moves import Move
 from capgame.moves.plan import MovePlan
 from capgame.rewind.past import Moment, RewindableRun, submitted_moves
-from capgame.rewind.snapshots import TimedMoves
+from capgame.trials.snapshots import TimedMoves
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.engine.live_run import LiveRun

@@ -15,7 +15,7 @@ from capgame.game.results.projection import RunProjection, project_run
 from capgame.game.session import Session
 from capgame.rewind.keeper import KeeperRequest
 from capgame.rewind.past import submitted_moves
-from capgame.rewind.snapshots import TimedMoves
+from capgame.trials.snapshots import TimedMoves
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 
 MAX_PROJECTIONS = 400  # enough to cover a rewind of about a minute

@@ -15,9 +15,9 @@ from dataclasses import dataclass
 from capgame.game.config import RunConfig
 from capgame.game.session import Session
 from capgame.rewind.past import Moment
-from capgame.rewind.snapshots import TimedMoves
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
+from capgame.trials.snapshots import TimedMoves
 from capgame.tui.engine.autopause import AutoPause
 
 REPLAY_SLICE_US = 50_000  # simulated time between deadline checks

@@ -42,8 +42,8 @@ from capgame.render.pages.comparison import (
     table_cells,
 )
 from capgame.render.shift.playground_top import MODEL_KEY
-from capgame.rewind.snapshots import TimedMoves
 from capgame.strategies import STRATEGIES
+from capgame.trials.snapshots import TimedMoves
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover

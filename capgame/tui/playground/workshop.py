@@ -34,7 +34,7 @@ from capgame.playground.state import (
 from capgame.playground.step_edits import make_room, with_time_after
 from capgame.playground.traffic import with_traffic, without_traffic
 from capgame.render.animation import Animator
-from capgame.rewind.snapshots import TimedMoves
+from capgame.trials.snapshots import TimedMoves
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.playground import banners
 from capgame.tui.playground.backdrop import Backdrop

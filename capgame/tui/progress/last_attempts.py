@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.level import Level
     from capgame.rewind.past import RewindableRun
-    from capgame.rewind.snapshots import TimedMoves
+    from capgame.trials.snapshots import TimedMoves
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,9 +13,9 @@ from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Span
 from capgame.render.indicators import format_percent
-from capgame.rewind.snapshots import TimedMoves
 from capgame.sim.stepped import run_headless
 from capgame.strategies.cap import CapLabel
+from capgame.trials.snapshots import TimedMoves
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.outcome import Outcome, read_outcome
 from capgame.views.debrief.rows import ResultTable, play_row, table_of_plays

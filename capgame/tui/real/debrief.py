@@ -17,8 +17,8 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
 from capgame.render.actions import DETAILS, RETRY
-from capgame.rewind.snapshots import TimedMoves
 from capgame.runtime import shell
+from capgame.trials.snapshots import TimedMoves
 from capgame.tui.debrief.parts import overview
 from capgame.tui.debrief.result_page import ResultPage
 from capgame.tui.engine.extras import Extra, contain_errors

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from capgame.account.evidence import RunEvidence
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.events import took_effect
 from capgame.game.headless import HeadlessRun
@@ -21,7 +22,6 @@ from capgame.sim.evidence import Sighting
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_clock, format_duration
 from capgame.views.analysis.claims import DirtyReadsBehind, MechanismAtWork, Statement, join_statements
-from capgame.views.analysis.evidence import RunEvidence
 from capgame.views.analysis.impacts import Impact
 from capgame.views.wording.anomalies import name_operations, stores_only_totals
 from capgame.views.wording.dirty_reads import name_nodes, summarize_dirty_reads
@@ -85,7 +85,7 @@ def explain_impact(run: HeadlessRun, impact: Impact) -> str:
 
 def name_mechanisms(run: HeadlessRun, impact: Impact) -> Statement:
     """Describe each mechanism that accounts for a good part of the wrong answers; empty if there is none."""
-    evidence = RunEvidence(run)
+    evidence = RunEvidence(run.judged, run.service)
     sample = impact.anomalies[:: -(-impact.count // MAX_ANOMALIES_EXAMINED)]
     by_name: dict[str, list[Sighting]] = {}
     for mechanism, sighting in filter(None, map(evidence.explain, sample)):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from capgame.account.fallbacks import find_fallbacks
 from capgame.game.headless import HeadlessRun
 from capgame.i18n import join_sentences, tr
 from capgame.nemesis.descriptions import describe_past_fault
@@ -9,7 +10,6 @@ from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import format_clock
 from capgame.views.analysis.claims import Statement
 from capgame.views.analysis.fault_set import FaultSet
-from capgame.views.fallbacks import find_fallbacks
 from capgame.views.shift.cluster_map import cut_sides
 from capgame.views.wording.regions import with_region_names
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from capgame.game.distance import latency_at_node_us
 from capgame.i18n import join_names, join_sentences, region_name, tr, tr_term
 from capgame.moves.verbs import HOME
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM
 from capgame.views.preview.common import format_groups
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
-from capgame.views.shift.latency import describe_detour, latency_at_node_us
+from capgame.views.shift.latency import describe_detour
 from capgame.views.shift.load import describe_rate_after_shed
 
 
@@ -32,7 +33,7 @@ def preview_route(known: KnownState, args: MoveArgs) -> MovePreview:
             sentence = tr("preview.out-of-reach", group=region_name(group), node=target)
             return MovePreview(tr("preview.tag-unreachable"), False, sentence, unreachable=True)
         if operation := next((f for f in ("read", "write") if f in session.service.level.deadline_us), None):
-            latency_us = latency_at_node_us(session, group, target, operation)  # includes the hop to the leader
+            latency_us = latency_at_node_us(session.service, group, target, operation)  # includes the hop to the leader
         detour = describe_detour(session, group, target)
         sentence = tr("preview.routed", group=region_name(group), node=target)
         if detour:

@@ -1,15 +1,28 @@
-"""Finds what is visibly wrong on the path of a group's requests.
+"""Words what is visibly wrong on the path of a group's requests. `account/obstacles.py` finds it.
 
-The path leads from the customers to the node that they asked, from there to its leader, and on to the peers that must
-acknowledge a write. The first obstacle on it is the cause. A fault anywhere else is never offered as one, and if the
-path looks clear there is no cause: the headline then states only the symptom.
+If the path looks clear there is no cause: the headline then states only the symptom.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import NamedTuple
 
+from capgame.account.obstacles import (
+    LEADER_CHANGE_WINDOW_US,
+    LONG_QUEUE_LENGTH,
+    STOPPED,
+    ClusterState,
+    LinkFault,
+    NodeCondition,
+    Obstacle,
+    ObstacleKind,
+    Path,
+    Trouble,
+    blockages,
+    failure_obstacles,
+    lateness_obstacles,
+)
 from capgame.i18n import join_names, region_name, tr, tr_term
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.values.units import SECOND_US
@@ -27,23 +40,16 @@ from capgame.views.claims import (
     NoMajority,
 )
 from capgame.views.shift.state import (
-    LEADER_CHANGE_WINDOW_US,
     RUNNING_STATES,
     STOPPED_STATES,
     ObservedState,
     Statement,
     Traffic,
 )
-from capgame.views.shift.view import NodeState
-
-LONG_QUEUE_LENGTH = 10
-FREQUENT_LEADER_CHANGES = 3
-WRITE_ONLY_CONDITIONS = (Condition.FROZEN, Condition.DISK_FULL)
-
-Path = tuple[str, ...]
+from capgame.views.shift.view import NodeState, NodeView
 
 
-class _Obstacle(NamedTuple):
+class _Finding(NamedTuple):
     path: Path
     facts: tuple[Claim, ...]
     text: str
@@ -54,13 +60,8 @@ def explain_failures(state: ObservedState, traffic: Traffic) -> Statement | None
     group, asked = traffic.group, traffic.misses.failed_at
     if not state.groups[group].silence:  # a refusal comes from a running node
         asked = tuple(name for name in asked if state.nodes[name].state not in STOPPED_STATES) or asked
-    # A degraded link explains a timeout, but it would be a guess to blame it for a refusal.
-    delays = _delays if state.groups[group].silence else _slow_machines
-    for find in (_blockages, _elections, delays, _lock_waits):
-        for name in asked:
-            if obstacle := next(find(state, group, name), None):
-                return _blame(state, group, obstacle)
-    return None
+    timed_out = bool(state.groups[group].silence)
+    return _blame_first(state, group, failure_obstacles(_visible_cluster(state), group, asked, timed_out=timed_out))
 
 
 def explain_lateness(state: ObservedState, traffic: Traffic) -> Statement | None:
@@ -70,13 +71,8 @@ def explain_lateness(state: ObservedState, traffic: Traffic) -> Statement | None
         return Statement(
             route.too_far, (Leader(state.product, route.far_leader, state.now),) if route.far_leader else ()
         )
-    obstacles = (
-        obstacle
-        for find in (_delays, _lock_waits)
-        for name in traffic.misses.late_at
-        for obstacle in find(state, traffic.group, name)
-    )
-    return next((_blame(state, traffic.group, obstacle) for obstacle in obstacles), None)
+    obstacles = lateness_obstacles(_visible_cluster(state), traffic.group, traffic.misses.late_at)
+    return _blame_first(state, traffic.group, obstacles)
 
 
 def explain_wrong_answers(state: ObservedState, traffic: Traffic) -> Statement | None:
@@ -87,7 +83,7 @@ def explain_wrong_answers(state: ObservedState, traffic: Traffic) -> Statement |
 
 def is_blocked(state: ObservedState, group: str, name: str) -> bool:
     """Return whether something visible stops the group's requests to a node, even if none has failed yet."""
-    return any(_blockages(state, group, name))
+    return any(blockages(_visible_cluster(state), group, name))
 
 
 def stoppage(state: ObservedState, name: str) -> NodeDown | None:
@@ -107,18 +103,10 @@ def describe_node(fact: NodeDown | NodeImpaired | Backlog, subject: str = "") ->
             return tr(f"trouble.is-{condition}", who=who)
 
 
-def _blame(state: ObservedState, group: str, obstacle: _Obstacle) -> Statement:
+def _blame(state: ObservedState, group: str, obstacle: _Finding) -> Statement:
     return Statement(
         obstacle.text, tuple(Culprit(state.product, group, obstacle.path, fact) for fact in obstacle.facts)
     )
-
-
-def _path(state: ObservedState, name: str) -> Path:
-    """Return the node, followed by the leader that it forwards to unless that one has visibly stepped down."""
-    leader = state.replicas[name].leader
-    if leader and (state.nodes[leader].leads or state.nodes[leader].state != "ok"):
-        return name, leader
-    return (name,)
 
 
 def _subject(state: ObservedState, path: Path) -> str:
@@ -133,144 +121,137 @@ def _cut(state: ObservedState, end: str, other: str) -> CutOff | None:
     return None if fault is None else CutOff((end,), (other,), state.now, fault.flapping)
 
 
-def _outage(state: ObservedState, name: str) -> NodeDown | NodeImpaired | None:
-    """Return what makes a machine turn requests away or ignore them."""
-    node = state.nodes[name]
-    if node.state in (NodeState.FENCED, NodeState.FROZEN):
-        return NodeImpaired(state.product, name, state.now, Condition(node.state))
-    if node.state not in STOPPED_STATES and node.disk == "full":
-        return NodeImpaired(state.product, name, state.now, Condition.DISK_FULL)
-    return stoppage(state, name)
+def _visible_cluster(state: ObservedState) -> ClusterState:
+    holder = None
+    resources = [node for name, node in state.nodes.items() if name not in state.design.members]
+    if state.absent_holder and not any(resource.seen_us_ago for resource in resources):
+        holder = state.absent_holder.node, Trouble.PAUSED if state.absent_holder.paused else Trouble.DOWN
+    return ClusterState(
+        nodes={name: _visible_node(state, name) for name in state.nodes},
+        members=state.design.members,
+        cut_links={link for fault in state.faults for link in fault.cut_links},
+        link_faults=[LinkFault(fault.degraded_links, fault.delays_writes) for fault in state.faults],
+        is_chain=state.design.is_chain,
+        lacks_leader=state.lacks_leader,
+        elections=state.leader_changes if state.design.by_majority else 0,
+        takes_locks=any(group.workers for group in state.groups.values()),
+        absent_holder=holder,
+    )
 
 
-def _slowness(state: ObservedState, name: str) -> NodeImpaired | Backlog | None:
+def _visible_node(state: ObservedState, name: str) -> NodeCondition:
     node = state.nodes[name]
+    replica = state.replicas[name]
+    leader = state.nodes.get(replica.leader)
+    has_stepped_down = leader is not None and not leader.leads and leader.state == "ok"
+    # A silent node may still be one of its voters.
+    heard = [voter for voter in replica.voters if voter in (name, *node.hears) or state.nodes[voter].seen_us_ago]
+    return NodeCondition(
+        outage=_outage(node),
+        slowness=_slowness(node),
+        forwards_to="" if has_stepped_down else replica.leader,
+        voters=replica.voters,
+        heard_voters=len(heard),
+        waits_for=replica.waits_for,
+        enough=replica.enough,
+    )
+
+
+def _outage(node: NodeView) -> Trouble | None:
+    if node.state in (NodeState.FENCED, NodeState.FROZEN, *STOPPED_STATES):
+        return Trouble(node.state)
+    return Trouble.DISK_FULL if node.disk == "full" else None
+
+
+def _slowness(node: NodeView) -> Trouble | None:
     if node.catching_up or (node.state == "slow" and node.resync and not node.resync.waits):
-        return NodeImpaired(state.product, name, state.now, Condition.CATCHING_UP)
+        return Trouble.CATCHING_UP
     if node.waiting >= LONG_QUEUE_LENGTH:
-        return Backlog(name, state.now, node.waiting)
-    return NodeImpaired(state.product, name, state.now, Condition.SLOW) if node.state == "slow" else None
+        return Trouble.BACKLOG
+    return Trouble.SLOW if node.state == "slow" else None
 
 
-def _blockages(state: ObservedState, group: str, name: str) -> Iterator[_Obstacle]:
-    """Yield what stops requests altogether, nearest first. What stops only writes comes after what stops reads too."""
-    if cut := _cut(state, CLIENT_PREFIX + group, name):
-        yield _Obstacle((name,), (cut,), tr("trouble.out-of-reach", group=region_name(group), node=name))
-    full_path = _path(state, name)
-    write_only = []
-    for path in (full_path[:length] for length in range(1, len(full_path) + 1)):
-        last = path[-1]
-        if outage := _outage(state, last):
-            obstacle = _Obstacle(path, (outage,), describe_node(outage, _subject(state, path)))
-            if isinstance(outage, NodeImpaired) and outage.condition in WRITE_ONLY_CONDITIONS:
-                write_only.append(obstacle)
-            else:
-                yield obstacle
-        if last != name and (cut := _cut(state, name, last)):
-            role = tr_term(state.design.leader_role)
-            yield _Obstacle(path, (cut,), tr("trouble.leader-out-of-reach", node=name, leader=last, role=role))
-        if _lacks_majority(state, last):
-            text = tr("trouble.no-majority", who=_subject(state, path))
-            yield _Obstacle(path, (NoMajority(state.product, last, state.now),), text)
-    yield from write_only
-    yield from _missing_acknowledgements(state, full_path)
+def _blame_first(state: ObservedState, group: str, obstacles: Iterator[Obstacle]) -> Statement | None:
+    obstacle = next(obstacles, None)
+    if obstacle is None:
+        return None
+    if obstacle.troubles:
+        return _blame(state, group, _describe_troubles(state, obstacle))
+    fact, text = _describe_obstacle(state, group, obstacle)
+    assert fact is not None
+    return _blame(state, group, _Finding(obstacle.path, (fact,), text))
 
 
-def _lacks_majority(state: ObservedState, name: str) -> bool:
-    """Return whether known faults leave the node without a majority. A silent node may still be one of its voters."""
-    voters = state.replicas[name].voters
-    heard = [voter for voter in voters if voter in (name, *state.nodes[name].hears) or state.nodes[voter].seen_us_ago]
-    return bool(voters) and 2 * len(heard) <= len(voters)
+def _describe_obstacle(state: ObservedState, group: str, obstacle: Obstacle) -> tuple[Claim | None, str]:
+    asked = obstacle.path[0]
+    last = obstacle.path[-1]
+    role = tr_term(state.design.leader_role)
+    match obstacle.kind:
+        case ObstacleKind.UNREACHABLE_NODE:
+            text = tr("trouble.out-of-reach", group=region_name(group), node=asked)
+            return _cut(state, CLIENT_PREFIX + group, asked), text
+        case ObstacleKind.UNREACHABLE_LEADER:
+            return _cut(state, asked, last), tr("trouble.leader-out-of-reach", node=asked, leader=last, role=role)
+        case ObstacleKind.NO_MAJORITY:
+            text = tr("trouble.no-majority", who=_subject(state, obstacle.path))
+            return NoMajority(state.product, last, state.now), text
+        case ObstacleKind.LEADER_CHANGES:
+            changes = LeaderChanges(state.product, state.now - LEADER_CHANGE_WINDOW_US, state.now, state.leader_changes)
+            seconds = LEADER_CHANGE_WINDOW_US // SECOND_US
+            return changes, tr("trouble.leaders-change", count=changes.count, seconds=seconds)
+        case ObstacleKind.NO_LEADER:
+            return NoLeader(state.product, state.now), tr("trouble.no-leader", role=role)
+        case _:
+            fault = state.faults[obstacle.link_fault]
+            return fault.claim, fault.clause
 
 
-def _missing_acknowledgements(state: ObservedState, path: Path) -> Iterator[_Obstacle]:
-    """Yield the peers that block the writes of the path's last node. In a chain they may be far downstream."""
-    writer, replica = path[-1], state.replicas[path[-1]]
-    facts = {
-        peer: fact
-        for peer in replica.waits_for
-        if (fact := _outage(state, peer) or _cut(state, writer, peer) or _slowness(state, peer))
-    }
-    if facts and len(replica.waits_for) - len(facts) < (replica.enough or len(replica.waits_for)):
-        text = tr("trouble.wait-for", updates=state.design.updates_noun, nodes=join_names([*facts]))
-        yield _Obstacle((*path, *facts), tuple(facts.values()), text)
-    elif state.design.is_chain and replica.waits_for and replica.waits_for[0] not in path:
-        yield from _missing_acknowledgements(state, (*path, replica.waits_for[0]))
+def _describe_troubles(state: ObservedState, obstacle: Obstacle) -> _Finding:
+    troubled = [name for name, _ in obstacle.troubles]
+    if obstacle.kind is ObstacleKind.AWAITED_PEERS:
+        facts = tuple(_peer_fact(state, obstacle.path[-1], peer, trouble) for peer, trouble in obstacle.troubles)
+        text = tr("trouble.wait-for", updates=state.design.updates_noun, nodes=join_names(troubled))
+        return _Finding((*obstacle.path, *troubled), facts, text)
+    fact = _node_fact(state, *obstacle.troubles[0])
+    subject = _subject(state, obstacle.path)
+    if obstacle.kind is ObstacleKind.TROUBLED_RESOURCE:
+        subject = tr("trouble.with-role", node=fact.node, role=tr_term("resource"))
+    elif obstacle.kind is ObstacleKind.ABSENT_HOLDER:
+        subject = tr("trouble.with-lock", worker=fact.node)
+    return _Finding(tuple(dict.fromkeys((*obstacle.path, fact.node))), (fact,), describe_node(fact, subject))
 
 
-def _elections(state: ObservedState, _group: str, name: str) -> Iterator[_Obstacle]:
-    if state.design.by_majority and state.leader_changes >= FREQUENT_LEADER_CHANGES:
-        changes = LeaderChanges(state.product, state.now - LEADER_CHANGE_WINDOW_US, state.now, state.leader_changes)
-        seconds = (changes.until - changes.since) // SECOND_US
-        yield _Obstacle((name,), (changes,), tr("trouble.leaders-change", count=changes.count, seconds=seconds))
-    if state.lacks_leader:
-        text = tr("trouble.no-leader", role=tr_term(state.design.leader_role))
-        yield _Obstacle((name,), (NoLeader(state.product, state.now),), text)
+def _peer_fact(state: ObservedState, writer: str, peer: str, trouble: Trouble) -> Claim:
+    if trouble is Trouble.CUT_OFF and (cut := _cut(state, writer, peer)):
+        return cut
+    return _node_fact(state, peer, trouble)
 
 
-def _slow_machines(state: ObservedState, _group: str, name: str) -> Iterator[_Obstacle]:
-    """Yield the leader before the node that was asked, because others queue up behind it."""
-    for path in dict.fromkeys((_path(state, name), (name,))):
-        if slowness := _slowness(state, path[-1]):
-            yield _Obstacle(path, (slowness,), describe_node(slowness, _subject(state, path)))
+def _node_fact(state: ObservedState, name: str, trouble: Trouble) -> NodeDown | NodeImpaired | Backlog:
+    if trouble in STOPPED:
+        return NodeDown(name, state.now, trouble is Trouble.PAUSED)
+    if trouble is Trouble.BACKLOG:
+        return Backlog(name, state.now, state.nodes[name].waiting)
+    return NodeImpaired(state.product, name, state.now, Condition(trouble))
 
 
-def _delays(state: ObservedState, group: str, name: str) -> Iterator[_Obstacle]:
-    """Yield slow machines and then degraded links."""
-    yield from _slow_machines(state, group, name)
-    full_path = _path(state, name)
-    peers = state.replicas[full_path[-1]].waits_for
-    links = [(CLIENT_PREFIX + group, name), (name, full_path[-1]), *((full_path[-1], peer) for peer in peers)]
-    for fault in reversed(state.faults):
-        if _touches(fault.degraded_links, links):
-            yield _Obstacle((*full_path, *peers), (fault.claim,), fault.clause)
-    yield from _degraded_quorum(state, full_path)
-
-
-def _degraded_quorum(state: ObservedState, path: Path) -> Iterator[_Obstacle]:
-    """Yield a fault on the links of the path's last node if it has no good one left. A quorum can avoid single ones."""
-    links = [(path[-1], peer) for peer in state.design.members if peer != path[-1]]
-    faults = [fault for fault in state.faults if fault.delays_writes and _touches(fault.degraded_links, links)]
-    if faults and all(any(_touches(fault.degraded_links, [link]) for fault in faults) for link in links):
-        peers = [peer for _, peer in links if peer not in path]
-        yield _Obstacle((*path, *peers), (faults[-1].claim,), faults[-1].clause)
-
-
-def _touches(affected: Sequence[tuple[str, str]], links: Sequence[tuple[str, str]]) -> bool:
-    return any(link in affected or link[::-1] in affected for link in links)
-
-
-def _lock_waits(state: ObservedState, group: str, name: str) -> Iterator[_Obstacle]:
-    """Yield what lock workers wait for besides the lock service: their resource, or a holder that has stopped."""
-    if not state.groups[group].workers:
-        return
-    resources = [node for node in state.nodes if node not in state.design.members]
-    for resource in resources:
-        if fact := _outage(state, resource) or _slowness(state, resource):
-            subject = tr("trouble.with-role", node=resource, role=tr_term("resource"))
-            yield _Obstacle(tuple(dict.fromkeys((name, resource))), (fact,), describe_node(fact, subject))
-    if (holder := state.absent_holder) and not any(state.nodes[resource].seen_us_ago for resource in resources):
-        subject = tr("trouble.with-lock", worker=holder.node)
-        yield _Obstacle((name, holder.node), (holder,), describe_node(holder, subject))
-
-
-def _missed_updates(state: ObservedState, name: str) -> Iterator[_Obstacle]:
+def _missed_updates(state: ObservedState, name: str) -> Iterator[_Finding]:
     """Yield what keeps a running node from learning of updates, or makes it prefer older ones."""
     if state.nodes[name].state in STOPPED_STATES:
         return
     if state.nodes[name].disk == "full":
         full = NodeImpaired(state.product, name, state.now, Condition.DISK_FULL)
-        yield _Obstacle((name,), (full,), describe_node(full))
+        yield _Finding((name,), (full,), describe_node(full))
     leader = state.replicas[name].leader
     if leader and state.nodes[leader].leads and (cut := _cut(state, name, leader)):
         role = tr_term(state.design.leader_role)
-        yield _Obstacle((name, leader), (cut,), tr("trouble.leader-out-of-reach", node=name, leader=leader, role=role))
+        yield _Finding((name, leader), (cut,), tr("trouble.leader-out-of-reach", node=name, leader=leader, role=role))
     if state.design.leaderless:
         for peer in state.design.members:
             if state.nodes[peer].state in RUNNING_STATES and (fault := state.cut_between(name, peer)):
                 cut = CutOff((name,), (peer,), state.now, fault.flapping)
-                yield _Obstacle((name, peer), (cut, fault.claim), fault.clause)  # in the words of the timeline
+                yield _Finding((name, peer), (cut, fault.claim), fault.clause)  # in the words of the timeline
     for fault in state.faults:
         if fault.misorders_writes:
             text = tr("trouble.timestamps-decide", fault=fault.clause)
-            yield _Obstacle(tuple(dict.fromkeys((name, *fault.machines))), (fault.claim,), text)
+            yield _Finding(tuple(dict.fromkeys((name, *fault.machines))), (fault.claim,), text)

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from capgame.account.obstacles import LEADER_CHANGE_WINDOW_US, Trouble
+from capgame.account.true_state import find_absent_holder
 from capgame.game.scoring.budgets import Tally
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.session import Session
@@ -39,7 +41,6 @@ from capgame.views.shift.losses import describe_broken_contract
 from capgame.views.shift.nodes import node_views
 from capgame.views.shift.pager import pager_lines
 from capgame.views.shift.state import (
-    LEADER_CHANGE_WINDOW_US,
     RUNNING_STATES,
     Design,
     KnownFault,
@@ -52,8 +53,6 @@ from capgame.views.shift.traffic import observe_traffic
 from capgame.views.shift.view import FaultSpan, GroupView, NodeView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.regions import capitalize_regions
-
-LOCK_WAIT_GRACE_US = 1_000_000  # requests made while a lock was held may wait this much longer
 
 
 def observe(session: Session, status: BudgetStatus) -> ObservedState:
@@ -270,19 +269,11 @@ def _describe_fault(session: Session, active: ActiveFault, label: str) -> tuple[
 
 
 def _absent_holder(session: Session, visibility: VisibilityFilter) -> NodeDown | None:
-    """Return the lock worker that a known fault stopped most recently, until its lock passes to another worker."""
-    workers = {
-        worker.name: worker.owner for crew in session.service.worker_groups for worker in crew.everybody.values()
-    }
-    if not workers:
+    holder = find_absent_holder(session.service, filter(visibility.shows_fault, reversed(session.nemesis.begun)))
+    if holder is None:
         return None
-    knobs = session.cluster.knobs
-    since = session.now - knobs.get("ttl", 0) - knobs.get("lock-delay", 0) - LOCK_WAIT_GRACE_US
-    recent = (active for active in reversed(session.nemesis.begun) if active.began > since)
-    for name in (name for active in filter(visibility.shows_fault, recent) for name in active.stopped_nodes):
-        if name in workers and (workers[name].paused or not workers[name].alive):
-            return NodeDown(name, session.now, paused=workers[name].alive)
-    return None
+    name, trouble = holder
+    return NodeDown(name, session.now, paused=trouble is Trouble.PAUSED)
 
 
 def _loss(session: Session, status: BudgetStatus) -> ShiftLost | None:

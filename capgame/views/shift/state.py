@@ -24,7 +24,6 @@ from capgame.views.shift.view import (
 
 RUNNING_STATES = ("ok", "slow")  # the states in which a machine handles requests
 STOPPED_STATES = ("down", "paused")
-LEADER_CHANGE_WINDOW_US = 10_000_000
 
 
 @dataclass(frozen=True, slots=True)

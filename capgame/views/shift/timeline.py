@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
+from capgame.account.fallbacks import find_fallbacks
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
 from capgame.nemesis.descriptions import fault_tag
@@ -11,7 +12,6 @@ from capgame.nemesis.kinds import FaultStyle
 from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import FaultActive
-from capgame.views.fallbacks import find_fallbacks
 from capgame.views.shift.cluster_map import fault_start
 from capgame.views.shift.view import FaultSpan, SecondView
 from capgame.views.shift.visibility import VisibilityFilter

@@ -6,13 +6,15 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping
 from functools import cached_property
 
+from capgame.account.fallbacks import find_fallbacks
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
 from capgame.game.attribution import DiskLoss, disk_losses
-from capgame.game.headless import HeadlessRun
 from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.retries import find_resent_update
+from capgame.game.service import Service
+from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.moves import MoveKind
 from capgame.sim.evidence import Sighting
@@ -20,21 +22,21 @@ from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of
 from capgame.values.sequential import READ_OPERATIONS, TRANSFER
-from capgame.views.fallbacks import find_fallbacks
 
 
 class RunEvidence:
     """What one service of a finished run is known to have gone through."""
 
-    def __init__(self, run: HeadlessRun) -> None:
-        self.run, self.service = run, run.service
+    def __init__(self, session: Session, service: Service) -> None:
+        self.service = service
+        self.nemesis = session.nemesis
         self.operations = self.service.judge.history.operations
         self.is_sum = self.service.workload.reader.is_sum
         self.promotions = [(leadership.at, leadership.node) for leadership in self.service.cluster.takeovers]
-        self.disk_losses = disk_losses(run.judged.nemesis)
+        self.disk_losses = disk_losses(session.nemesis)
         self.dirty_reads = find_dirty_reads(self.service)
         self.fallbacks = find_fallbacks(self.service.cluster)
-        self._moves = [record for record in run.judged.operator.records if record.done]
+        self._moves = [record for record in session.operator.records if record.done]
         self._by_identity: dict[tuple[str, int], Sighting] = {}
         self._by_key = defaultdict[tuple[str, str], list[Sighting]](list)
         for sighting in self.service.cluster.evidence.sightings:
@@ -124,7 +126,7 @@ def _superseded_read_with_drift(evidence: RunEvidence, mechanism: Mechanism, ano
     if sighting is None or evidence.read_mode(sighting.node, sighting.at) == "stale":
         return None
     # The lease is too long if its holder's clock is slow, or if the clock of a node that waits for it is fast.
-    for active in evidence.run.judged.nemesis.begun:
+    for active in evidence.nemesis.begun:
         drift = active.fault.amount("drift") if active.wrong_clock_nodes and active.began <= sighting.at else 0
         for node in active.wrong_clock_nodes if drift else ():
             if (drift < 0) == (node == sighting.node):

@@ -1,0 +1,240 @@
+"""Finds the causes of a run's harms by playing its night again. It knows nothing of protocols.
+
+1. Each fault and each move is left out in turn. The harms that are then gone *needed* it.
+2. Where harm followed a heal, the clean-up that the player left out is tried. It is the cause of what it saves, if
+   it costs next to nothing.
+3. What needed nothing, and recurs without any fault or move, is the strategy's.
+4. The rest has several causes that are each *enough*. They are found one set after the other.
+
+If the budget doesn't cover everything, it goes to the largest harms and to the suspects nearest to them in time.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from capgame.account.budget import RerunBudget
+from capgame.account.causes import Cause, Causes, FaultCause, Omission
+from capgame.account.comparison import NEARLY_ALL, Comparison
+from capgame.account.harms import AFTER_SETTLING, Harm, decided_by, total_share
+from capgame.account.items import Basis
+from capgame.values.units import SECOND_US
+
+SINGLES_PART = 0.7  # of the budget, for step 1
+NEAR_US = 3 * SECOND_US
+DISTANT_WEIGHT = 0.1  # of a suspect that is not near a harm
+SMALL_PART = 0.03  # of all harms; less is not worth step 4
+# A part of a finding that needs one more cause becomes its own only if it is this large. An election that takes a
+# second longer is chance.
+SPLIT_MIN_PART = 0.2
+SPLIT_MIN_COUNT = 8
+SPLIT_MIN_SECONDS = 4
+
+Harms = Sequence[Harm]
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    harms: Harms
+    basis: Basis
+    alternatives: tuple[Causes, ...] = ()
+
+
+def attribute(
+    groups: Sequence[Harms], suspects: Causes, omissions: Sequence[Omission], budget: RerunBudget
+) -> list[Finding]:
+    """Return findings that have each harm of these groups once."""
+    singles = _leave_each_out(groups, suspects, budget)
+    harms = [harm for group in groups for harm in group]
+    findings = list(_find_omissions(harms, omissions, singles, budget))
+    by_family = defaultdict[tuple[str, str], list[Harm]](list)
+    for harm in _unexplained(harms, findings):
+        by_family[harm.key.product, harm.key.family].append(harm)
+    for family in by_family.values():
+        findings += _find_needed(family, singles)
+    if rest := _unexplained(harms, findings):
+        findings.append(_find_inherent(rest, suspects, budget))
+    for near, part in _by_near_suspects(groups, set(_unexplained(harms, findings)), suspects):
+        if _weight(part) >= SMALL_PART * _weight(harms):
+            findings.append(_SufficiencySearch(part, budget).run(near, suspects))
+    findings.append(Finding(_unexplained(harms, findings), Basis.UNKNOWN))
+    return [finding for finding in findings if finding.harms]
+
+
+def _leave_each_out(groups: Sequence[Harms], suspects: Causes, budget: RerunBudget) -> dict[Cause, Comparison]:
+    """Play one rerun for each suspect, as far as the groups that are worth testing against it."""
+    questions = []
+    for group in groups:
+        for suspect in _earlier(suspects, group):
+            value = _weight(group) * (1 if _is_near(suspect, group) else DISTANT_WEIGHT)
+            questions.append((value, suspect, decided_by(group)))
+    questions.sort(key=lambda question: -question[0])
+    horizons: dict[Cause, int] = {}
+    left = SINGLES_PART * budget.left
+    for _, suspect, until_us in questions:
+        paid = budget.estimate((suspect,), horizons[suspect]) if suspect in horizons else 0
+        extra = budget.estimate((suspect,), until_us) - paid
+        if until_us > horizons.get(suspect, 0) and extra <= left:
+            horizons[suspect] = until_us
+            left -= extra
+    singles = {}
+    for suspect, until_us in horizons.items():
+        if comparison := budget.without((suspect,), until_us):
+            singles[suspect] = comparison
+    return singles
+
+
+def _find_omissions(
+    harms: Harms, omissions: Sequence[Omission], singles: Mapping[Cause, Comparison], budget: RerunBudget
+) -> Iterator[Finding]:
+    for omission in omissions:
+        candidates = _harms_after(omission, harms, singles)
+        if not candidates or _weight(candidates) < SMALL_PART * _weight(harms):
+            continue
+        comparison = budget.without((omission,), AFTER_SETTLING)
+        if comparison is None or comparison.breaks_contract:
+            continue
+        finding = Finding(_among(candidates, comparison.gone), Basis.NEEDED, ((omission,),))
+        if comparison.gain >= NEARLY_ALL * total_share(finding.harms):
+            yield finding
+            harms = _unexplained(harms, [finding])
+
+
+def _harms_after(omission: Omission, harms: Harms, singles: Mapping[Cause, Comparison]) -> Harms:
+    """Return the harms that a clean-up might have avoided."""
+    if omission.undoes is None:
+        return [harm for harm in harms if harm.anomaly and harm.decided_us > omission.at_us]
+    if omission.undoes not in singles:
+        return []
+    caused = _among(harms, singles[omission.undoes].gone)
+    return [harm for harm in caused if omission.at_us <= harm.key.sent_us < omission.until_us]
+
+
+def _find_needed(harms: Harms, singles: Mapping[Cause, Comparison]) -> Iterator[Finding]:
+    """Take the harms of the suspect that explains most, then of the next, until none explains any."""
+    while part := max((_among(harms, single.gone) for single in singles.values()), key=len, default=[]):
+        findings = list(_split_by_causes(part, singles))
+        yield from findings
+        harms = _unexplained(harms, findings)
+
+
+def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Iterator[Finding]:
+    needed = []
+    for suspect, single in singles.items():
+        gone = _among(harms, single.gone)
+        if len(gone) >= NEARLY_ALL * len(harms):
+            needed.append(suspect)
+        elif _is_worth_splitting(gone, harms):
+            yield from _split_by_causes(gone, singles)
+            yield from _split_by_causes([harm for harm in harms if harm not in single.gone], singles)
+            return
+    yield Finding(harms, Basis.NEEDED, (_in_order(needed),))
+
+
+def _is_worth_splitting(part: Harms, whole: Harms) -> bool:
+    seconds = {harm.key.sent_us // SECOND_US for harm in part}
+    return len(part) >= max(SPLIT_MIN_COUNT, SPLIT_MIN_PART * len(whole)) and len(seconds) >= SPLIT_MIN_SECONDS
+
+
+def _find_inherent(harms: Harms, suspects: Causes, budget: RerunBudget) -> Finding:
+    """Return the harms that come before every suspect, or that recur without them all."""
+    earlier = _earlier(suspects, harms)
+    if not earlier:
+        return Finding(harms, Basis.STRATEGY)
+    first_us = min(suspect.at_us for suspect in earlier)
+    calm = budget.without(earlier, decided_by(harms))
+    recurring = calm.recurring if calm else ()
+    return Finding([harm for harm in harms if harm.decided_us < first_us or harm in recurring], Basis.STRATEGY)
+
+
+def _by_near_suspects(groups: Sequence[Harms], wanted: Container[Harm], suspects: Causes) -> list[tuple[Causes, Harms]]:
+    """Join the groups of a family that are near the same suspects. Return them with those, the largest first."""
+    parts = defaultdict[tuple[str, Causes], list[Harm]](list)
+    for group in groups:
+        if harms := _among(group, wanted):
+            near = tuple(suspect for suspect in _earlier(suspects, harms) if _is_near(suspect, harms))
+            parts[harms[0].key.family, near] += harms
+    ranked = sorted(parts.items(), key=lambda entry: -_weight(entry[1]))
+    return [(near, harms) for (_, near), harms in ranked]
+
+
+class _OutOfBudget(Exception):
+    pass
+
+
+class _SufficiencySearch:
+    """Finds the sets of causes that are each enough for some harms."""
+
+    def __init__(self, harms: Harms, budget: RerunBudget) -> None:
+        self._harms = harms
+        self._budget = budget
+
+    def run(self, near: Causes, suspects: Causes) -> Finding:
+        """Search the smallest circle of suspects without which the harms are gone. All others stay in the night."""
+        near_faults = tuple(suspect for suspect in near if isinstance(suspect, FaultCause))
+        try:
+            for circle in (near_faults, near, _earlier(suspects, self._harms)):
+                if not self._recur_without(circle):
+                    return Finding(self._harms, Basis.ENOUGH, self._alternatives(circle))
+        except _OutOfBudget:
+            pass
+        return Finding(self._harms, Basis.UNKNOWN)
+
+    def _alternatives(self, circle: Causes) -> tuple[Causes, ...]:
+        alternatives = []
+        named: Causes = ()
+        while self._recur_without(named):
+            enough = self._minimal_set(circle, named)
+            alternatives.append(enough)
+            named += enough
+        return tuple(alternatives)
+
+    def _minimal_set(self, circle: Causes, left_out: Causes) -> Causes:
+        """Leave out one more suspect after the other, latest first, and return those that can't be spared."""
+        kept = []
+        for suspect in reversed(circle):
+            if suspect in left_out:
+                continue
+            if self._recur_without((*left_out, suspect)):
+                left_out += (suspect,)
+            else:
+                kept.append(suspect)
+        return _in_order(kept)
+
+    def _recur_without(self, causes: Causes) -> bool:
+        if not causes:
+            return True
+        comparison = self._budget.without(causes, decided_by(self._harms))
+        if comparison is None:
+            raise _OutOfBudget
+        return 2 * len(_among(self._harms, comparison.gone)) < len(self._harms)
+
+
+def _earlier(suspects: Causes, harms: Harms) -> Causes:
+    """Return the suspects that began before the harms were decided. A write may be lost long after it was sent."""
+    decided_us = decided_by(harms)
+    return tuple(suspect for suspect in suspects if suspect.at_us <= decided_us)
+
+
+def _is_near(suspect: Cause, harms: Harms) -> bool:
+    return suspect.until_us + NEAR_US >= harms[0].key.sent_us
+
+
+def _weight(harms: Harms) -> float:
+    """Return the harms' share of the limits. A broken contract counts like a whole limit."""
+    return total_share(harms) + any(harm.broken_contracts for harm in harms)
+
+
+def _among(harms: Harms, wanted: Container[Harm]) -> list[Harm]:
+    return [harm for harm in harms if harm in wanted]
+
+
+def _unexplained(harms: Harms, findings: Sequence[Finding]) -> list[Harm]:
+    explained = {harm for finding in findings for harm in finding.harms}
+    return [harm for harm in harms if harm not in explained]
+
+
+def _in_order(causes: Sequence[Cause]) -> Causes:
+    return tuple(sorted(causes, key=lambda cause: cause.at_us))

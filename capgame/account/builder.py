@@ -1,0 +1,128 @@
+"""Makes an account of findings: joins those that read the same, pools the small ones, adds reasons, and ranks them."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
+
+from capgame.account import reasons
+from capgame.account.attribution import Finding
+from capgame.account.causes import FaultCause
+from capgame.account.evidence import RunEvidence
+from capgame.account.failovers import find_failover
+from capgame.account.harms import Harm, total_cost, total_share
+from capgame.account.items import Account, Basis, Item, Meter
+from capgame.account.obstacles import ObstacleKind
+from capgame.account.recording import Recording
+from capgame.account.wrong_answers import explain_wrong_answers
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.results.takeovers import list_takeovers
+from capgame.history.operation import OK
+
+SMALL_PART = 0.05  # of what its meter shows
+CHANCE_COUNT = 3  # so few harms are an item only if they are a large part of their meter
+LARGE_PART = 0.3
+
+
+class AccountBuilder:
+    def __init__(self, recording: Recording) -> None:
+        self._recording = recording
+        self._services = {service.name: service for service in recording.session.services}
+        self._evidence: dict[str, RunEvidence] = {}
+
+    def build(self, findings: Sequence[Finding]) -> Account:
+        joined = _join(list(_pool_small(_join(findings))))
+        joined.sort(key=self._rank, reverse=True)
+        return Account(tuple(map(self._item, joined)), self._recording.shift.start)
+
+    def _rank(self, finding: Finding) -> tuple[bool, bool, bool, float]:
+        first = finding.harms[0]
+        tally = self._services[first.key.product].judge.meters.tally
+        limit = tally.uptime if first.meter is Meter.UPTIME else tally.truth
+        return finding.basis is not Basis.POOLED, _breaks_contract(finding), not limit.kept, total_share(finding.harms)
+
+    def _item(self, finding: Finding) -> Item:
+        harms = finding.harms
+        first = harms[0]
+        regions = Counter(harm.key.region for harm in harms)
+        item = Item(
+            product=first.key.product,
+            meter=first.meter,
+            kind=first.kind if all(harm.kind is first.kind for harm in harms) else None,
+            operations=tuple(harm.operation.id for harm in harms),
+            cost=total_cost(harms),
+            regions=tuple(region for region, _ in regions.most_common()),
+            first_us=first.key.sent_us,
+            median_us=harms[len(harms) // 2].key.sent_us,
+            last_us=harms[-1].key.sent_us,
+            basis=finding.basis,
+            alternatives=finding.alternatives,
+            anomalies=tuple(harm.anomaly for harm in harms if harm.anomaly),
+            broken_contracts=tuple(dict.fromkeys(name for harm in harms for name in harm.broken_contracts)),
+        )
+        return item if finding.basis is Basis.POOLED else self._with_reasons(item, harms)
+
+    def _with_reasons(self, item: Item, harms: Sequence[Harm]) -> Item:
+        service = self._services[item.product]
+        shift = self._recording.shift
+        item = replace(item, explanation=self._explain(item, harms))
+        if item.basis is not Basis.STRATEGY:
+            takeovers = list_takeovers(self._recording.session, service, shift.stop)
+            tonight = [change for change in takeovers if change.at_us in shift]
+            item = replace(item, failover=find_failover(harms, tonight, service.cluster.evidence.declined_failovers))
+        return replace(item, needs_partition=_needs_partition(item, harms))
+
+    def _explain(self, item: Item, harms: Sequence[Harm]) -> reasons.Explanation | None:
+        if item.meter is Meter.UPTIME:
+            operations = [harm.operation for harm in harms]
+            return self._recording.failures.explain(item.product, operations, is_inherent=item.basis is Basis.STRATEGY)
+        if item.product not in self._evidence:
+            self._evidence[item.product] = RunEvidence(self._recording.session, self._services[item.product])
+        return explain_wrong_answers(self._evidence[item.product], harms)
+
+
+def _join(findings: Sequence[Finding]) -> list[Finding]:
+    """Return one finding for each product, kind of harm and set of causes. A meter has one pool for all kinds."""
+    harms = defaultdict[Hashable, list[Harm]](list)
+    models: dict[Hashable, Finding] = {}
+    for finding in findings:
+        for harm in finding.harms:
+            kind = None if finding.basis is Basis.POOLED else harm.kind
+            key = harm.key.product, harm.meter, kind, finding.basis, finding.alternatives
+            harms[key].append(harm)
+            models[key] = finding
+    return [replace(models[key], harms=sorted(harms[key], key=lambda harm: harm.key.sent_us)) for key in harms]
+
+
+def _pool_small(findings: Sequence[Finding]) -> Iterator[Finding]:
+    for meter in Meter:
+        own = [finding for finding in findings if finding.harms[0].meter is meter]
+        shares = [total_share(finding.harms) for finding in own]
+        for finding, share in zip(own, shares, strict=True):
+            least_part = SMALL_PART if len(finding.harms) > CHANCE_COUNT else LARGE_PART
+            is_large = share > 0 and share >= min(least_part * sum(shares), max(shares))
+            yield finding if is_large or _breaks_contract(finding) else Finding(finding.harms, Basis.POOLED)
+
+
+def _breaks_contract(finding: Finding) -> bool:
+    return any(harm.broken_contracts for harm in finding.harms)
+
+
+def _needs_partition(item: Item, harms: Sequence[Harm]) -> bool:
+    """Return whether the CAP theorem bears on an item.
+
+    It says nothing about late answers, or about customers who can't reach a running node.
+    """
+    cuts = [cause for cause in item.causes if isinstance(cause, FaultCause) and cause.is_partition]
+    if not cuts or item.kind is AnomalyKind.REFUND:
+        return False
+    if not all(any(cut in causes for cut in cuts) for causes in item.alternatives):
+        return False
+    reason = item.explanation.reason if item.explanation else None
+    unreached = ObstacleKind.UNREACHABLE_NODE, ObstacleKind.TROUBLED_NODE
+    if isinstance(reason, reasons.Blocked) and reason.obstacle.kind in unreached:
+        return False
+    not_late = [harm for harm in harms if harm.anomaly or harm.operation.completion is not OK]
+    during = [harm for harm in not_late if any(cut.at_us <= harm.key.sent_us < cut.until_us for cut in cuts)]
+    return 2 * len(during) > len(harms)

@@ -1,0 +1,40 @@
+"""What can cause harm: a fault, a move, or a clean-up that the player left out. Each can be undone in a rerun."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.moves import Move
+from capgame.nemesis.faults import Fault
+
+
+@dataclass(frozen=True, slots=True)
+class FaultCause:
+    at_us: int
+    until_us: int
+    fault: Fault
+    target: str  # with placeholders such as `leader` resolved
+    leader: str = ""  # when it began
+    is_partition: bool = False  # it cut a link between two replicas
+
+
+@dataclass(frozen=True, slots=True)
+class MoveCause:
+    at_us: int  # when it was submitted
+    until_us: int  # when a later move undid or replaced it
+    move: Move
+    index: int  # among the accepted moves
+
+
+@dataclass(frozen=True, slots=True)
+class Omission:
+    """A move that the player didn't make after a heal: a replay, or one that `undoes` an earlier move."""
+
+    at_us: int
+    until_us: int  # when the next fault needs the earlier move again, or else the end of the shift
+    move: Move
+    undoes: MoveCause | None = None
+
+
+Cause = FaultCause | MoveCause | Omission
+Causes = tuple[Cause, ...]

@@ -1,0 +1,59 @@
+"""Finds the failover that the cluster made by itself before a harm, or that its monitor declined to make."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+
+from capgame.account.harms import Harm
+from capgame.account.reasons import NoFailover
+from capgame.game.results.schema import Takeover
+from capgame.history.operation import OK
+from capgame.values.declined_failover import DeclinedFailover, Obstacle
+from capgame.values.units import SECOND_US
+
+MIN_DECLINED_SECONDS = 2  # the sites miss a primary at slightly different times, and a lease ends soon after
+
+
+def find_failover(
+    harms: Sequence[Harm], takeovers: Sequence[Takeover], declines: Sequence[DeclinedFailover]
+) -> Takeover | NoFailover | None:
+    """Return what bears on one item's harms, which are in the order of their requests."""
+    if harms[0].anomaly is not None:
+        return _replaced_acknowledger(harms, takeovers)
+    late = sum(harm.operation.completion is OK for harm in harms)
+    if 2 * late <= len(harms):
+        return _longest_decline(harms, takeovers, declines)
+    # A distant leader makes answers late for as long as it leads.
+    median_us = harms[len(harms) // 2].key.sent_us
+    earlier = [change for change in takeovers if change.at_us < median_us]
+    return earlier[-1] if earlier and earlier[-1].automatic else None
+
+
+def _replaced_acknowledger(harms: Sequence[Harm], takeovers: Sequence[Takeover]) -> Takeover | None:
+    """Return the automatic failover nearest to the harms that replaced a node which had acknowledged some."""
+    nodes = {harm.operation.node for harm in harms if not harm.key.is_read}
+    median_us = harms[len(harms) // 2].key.sent_us
+    changes = [change for change in takeovers if change.automatic and change.previous in nodes]
+    return min(changes, key=lambda change: abs(change.at_us - median_us), default=None)
+
+
+def _longest_decline(
+    harms: Sequence[Harm], takeovers: Sequence[Takeover], declines: Sequence[DeclinedFailover]
+) -> NoFailover | None:
+    seconds = range(harms[0].key.sent_us // SECOND_US, harms[-1].key.sent_us // SECOND_US + 1)
+    groups = defaultdict[tuple[int, Obstacle, str], list[DeclinedFailover]](list)
+    for decline in declines:
+        if decline.at_us // SECOND_US in seconds:
+            reign = sum(change.at_us <= decline.at_us for change in takeovers)
+            groups[reign, decline.obstacle, decline.detail].append(decline)
+    lasting = [group for group in groups.values() if _count_seconds(group) >= MIN_DECLINED_SECONDS]
+    if not lasting:
+        return None
+    # A site that hears too few others doesn't know what stopped those.
+    longest = max(lasting, key=lambda group: (group[0].obstacle is not Obstacle.FEW_SITES, _count_seconds(group)))
+    return NoFailover(longest[0], longest[-1].at_us)
+
+
+def _count_seconds(declines: Sequence[DeclinedFailover]) -> int:
+    return len({decline.at_us // SECOND_US for decline in declines})

@@ -1,0 +1,217 @@
+"""Says why requests failed, from their errors and from the true state of the cluster at the time."""
+
+from __future__ import annotations
+
+import statistics
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from capgame.account import reasons
+from capgame.account.obstacles import (
+    STOPPED,
+    ClusterState,
+    Obstacle,
+    ObstacleKind,
+    Trouble,
+    failure_obstacles,
+    lateness_obstacles,
+)
+from capgame.account.reasons import Explanation, Reason
+from capgame.account.true_state import read_cluster
+from capgame.game.distance import latency_at_node_us
+from capgame.game.inspection import ask
+from capgame.game.scoring.refusals import ResponseStatus, measure_lateness, response_status
+from capgame.game.service import Service
+from capgame.game.session import Session
+from capgame.history.operation import OK, Operation
+from capgame.i18n.reasons import ReasonCode, reason_code
+from capgame.strategies.latency import majority_round_trip_us
+from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
+
+ELECTION_TIMEOUT_KNOB = "election-timeout"  # by name, so that a run on another strategy doesn't import Raft
+# These errors say only that somebody gave up, and not what they were waiting for.
+SYMPTOMS = (ReasonCode.NO_ANSWER, ReasonCode.CANNOT_REACH)
+# These errors are the whole reason, whatever else is wrong on the path.
+SWITCHES = (ReasonCode.FROZEN, ReasonCode.FENCED, ReasonCode.SHED, ReasonCode.DRAINED, ReasonCode.ALL_DRAINED)
+
+
+class FailureLog:
+    """Follows the requests of a running session, and notes the possible reasons of each that fails."""
+
+    def __init__(self) -> None:
+        self._reasons: dict[tuple[str, int], tuple[Reason, ...]] = {}  # by product and operation, the likeliest first
+        self._read = Counter[str]()  # how much of each product's history has been read
+        self._open = defaultdict[str, list[Operation]](list)
+
+    def sample(self, session: Session, since_us: int) -> None:
+        for service in session.services:
+            if failed := self._newly_failed(service, since_us):
+                self._note_reasons(service, read_cluster(service, session.nemesis), failed)
+
+    def explain(self, product: str, operations: Sequence[Operation], *, is_inherent: bool) -> Explanation | None:
+        """Return the commonest reason, if it is common enough.
+
+        Requests that fail without any fault or move (`is_inherent`) are not explained by a fault that they also met.
+        """
+        alike = defaultdict[Hashable, dict[int, Reason]](dict)
+        for op in operations:
+            noted = self._reasons.get((product, op.id), ())
+            candidates = [reason for reason in noted if not (is_inherent and _takes_a_fault(reason))]
+            if reason := candidates[0] if candidates else _read_from_answer(op):
+                alike[_likeness(reason)][op.id] = reason
+        commonest = max(alike.values(), key=len, default={})
+        if not reasons.is_worth_naming(len(commonest), len(operations)):
+            return None
+        is_partial = reasons.is_partial(len(commonest), len(operations))
+        return Explanation(_typical(commonest, operations), tuple(commonest), is_partial)
+
+    def _newly_failed(self, service: Service, since_us: int) -> list[Operation]:
+        history = service.judge.history.operations
+        new = [op for op in history[self._read[service.name] :] if op.at >= since_us and not op.part_of]
+        self._read[service.name] = len(history)
+        failed = []
+        still_open = []
+        for op in (*self._open[service.name], *new):
+            if op.completion is None and service.timeline.now <= op.at + op.deadline_us:
+                still_open.append(op)
+            elif not op.in_time:
+                failed.append(op)
+        self._open[service.name] = still_open
+        return failed
+
+    def _note_reasons(self, service: Service, state: ClusterState, failed: Sequence[Operation]) -> None:
+        known: dict[Hashable, tuple[Reason, ...]] = {}
+        for op in failed:
+            stock = op.key if reason_code(op.why) is ReasonCode.NO_SHARE else ""
+            situation = op.group, op.asked, op.f, op.completion, op.why, stock
+            if situation not in known:
+                known[situation] = tuple(_find_reasons(service, state, op))
+            self._reasons[service.name, op.id] = known[situation]
+
+
+def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Iterator[Reason]:
+    if service.workload.hold_us >= op.deadline_us:
+        yield reasons.OverlongJob(service.workload.hold_us, op.deadline_us)
+    if reason_code(op.why) in SWITCHES or op.asked not in state.nodes:
+        return
+    assert op.asked is not None
+    if reason_code(op.why) is ReasonCode.NO_SHARE:
+        yield _exhausted_share(service, op.asked, op.key)
+    if op.completion is OK:
+        yield from _distance(service, state, op, op.asked)
+        obstacles = lateness_obstacles(state, op.group, [op.asked])
+    else:
+        yield from _short_timeout(service)
+        yield from _too_few_running(service, state)
+        yield from _small_quorum(service, state, op, op.asked)
+        obstacles = failure_obstacles(state, op.group, [op.asked], timed_out=not op.why)
+    for obstacle in obstacles:
+        if not (obstacle.stops_only_writes and op.f in READ_OPERATIONS):
+            yield _as_reason(service, state, obstacle)
+    if op.completion is None:  # its answer may still be on the way
+        yield from _distance(service, state, op, op.asked)
+
+
+def _exhausted_share(service: Service, node: str, key: str) -> Reason:
+    inspector = service.inspector
+    shares = [ask(inspector.share_of, name, key) for name in service.cluster.members if name != node]
+    elsewhere = sum(share for share in shares if share)
+    return reasons.ShareExhausted(node, service.cluster.machines[node].region, elsewhere, service.workload.words.money)
+
+
+def _distance(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
+    if node not in state.members or op.group not in service.cluster.geography.groups:
+        return
+    is_read = op.f in READ_OPERATIONS
+    takes_us = latency_at_node_us(service, op.group, node, READ if is_read else WRITE)
+    if takes_us > op.deadline_us:
+        yield reasons.TooFar(node, is_read, takes_us, op.deadline_us)
+
+
+def _short_timeout(service: Service) -> Iterator[Reason]:
+    cluster = service.cluster
+    timeout_us = cluster.knobs.get(ELECTION_TIMEOUT_KNOB)
+    if not isinstance(timeout_us, int) or not service.config.strategy.by_majority:
+        return
+    round_trip_us = min(majority_round_trip_us(cluster.geography, name) for name in cluster.members)
+    if timeout_us < round_trip_us:
+        yield reasons.ShortTimeout(timeout_us, round_trip_us)
+
+
+def _too_few_running(service: Service, state: ClusterState) -> Iterator[Reason]:
+    """Yield a reason if no running node has a majority of running voters, wherever the request went."""
+    running = [name for name, node in state.nodes.items() if node.voters and node.outage not in STOPPED]
+    counts = {}
+    for name in running:
+        voters = state.nodes[name].voters
+        counts[voters] = sum(voter in running for voter in voters)
+    if counts and all(2 * count <= len(voters) for voters, count in counts.items()):
+        voters, count = next(iter(counts.items()))
+        yield _lack_of_majority(service, "", count, len(voters))
+
+
+def _small_quorum(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
+    """Yield a reason if every node has every key, and the coordinator reaches fewer than R or W of them."""
+    knobs = service.cluster.knobs
+    is_read = op.f in READ_OPERATIONS
+    needed = knobs.get("r" if is_read else "w")
+    if not service.inspector.reads_from_quorum or not isinstance(needed, int) or knobs.get("n") != len(state.members):
+        return
+    running = [name for name in state.members if state.nodes[name].outage not in STOPPED]
+    reached = sum(not state.is_cut(node, name) for name in running)
+    if node in running and reached < needed and service.is_connected(op.group, node):
+        yield reasons.TooFewReplicas(node, reached, len(state.members), needed, READ if is_read else WRITE)
+
+
+def _as_reason(service: Service, state: ClusterState, obstacle: Obstacle) -> Reason:
+    if obstacle.kind is ObstacleKind.NO_MAJORITY:
+        node = state.nodes[obstacle.path[-1]]
+        return _lack_of_majority(service, obstacle.path[-1], node.heard_voters, len(node.voters))
+    return reasons.Blocked(obstacle, service.config.strategy.leader_word())
+
+
+def _lack_of_majority(service: Service, node: str, available: int, total: int) -> Reason:
+    needed_for = "majority" if service.config.strategy.leaderless else "leader"
+    return reasons.TooFewReplicas(node, available, total, total // 2 + 1, needed_for)
+
+
+def _read_from_answer(op: Operation) -> Reason | None:
+    if response_status(op) is ResponseStatus.LATE:
+        return reasons.Late(0, op.deadline_us)
+    if op.why and reason_code(op.why) not in SYMPTOMS:
+        return reasons.Refusal(op.why)
+    return None
+
+
+def _takes_a_fault(reason: Reason) -> bool:
+    if not isinstance(reason, reasons.Blocked):
+        return isinstance(reason, reasons.TooFewReplicas)
+    if reason.obstacle.troubles:
+        return any(trouble is not Trouble.BACKLOG for _, trouble in reason.obstacle.troubles)
+    return reason.obstacle.kind not in (ObstacleKind.LEADER_CHANGES, ObstacleKind.NO_LEADER)
+
+
+def _likeness(reason: Reason) -> Hashable:
+    """Return the same value for reasons that differ only in their nodes and figures."""
+    match reason:
+        case reasons.Blocked(obstacle):
+            return obstacle.kind, frozenset(trouble for _, trouble in obstacle.troubles)
+        case reasons.Refusal(error):
+            return reason_code(error) or error
+        case _:
+            return type(reason).__name__
+
+
+def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Reason:
+    """Return the commonest of some like reasons, with the median of a figure that varies."""
+    [(reason, _)] = Counter(alike.values()).most_common(1)
+    if isinstance(reason, reasons.Late):
+        median_ms, deadline_ms, _ = measure_lateness([op for op in operations if op.id in alike])
+        return reasons.Late(1000 * median_ms, 1000 * deadline_ms)
+    if isinstance(reason, reasons.ShareExhausted):
+        shares = [share for share in alike.values() if isinstance(share, reasons.ShareExhausted)]
+        [(node, _)] = Counter(share.node for share in shares).most_common(1)
+        own = [share for share in shares if share.node == node]
+        return replace(own[0], elsewhere=statistics.median_low(share.elsewhere for share in own))
+    return reason

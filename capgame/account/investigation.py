@@ -1,0 +1,113 @@
+"""Works out a run's account, at once or one rerun at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from contextlib import closing
+from dataclasses import replace
+
+from capgame.account.attribution import Finding, attribute
+from capgame.account.budget import EVENT_BUDGET, RerunBudget
+from capgame.account.builder import AccountBuilder
+from capgame.account.causes import Causes
+from capgame.account.comparison import Comparison, HarmGroups, Rerun
+from capgame.account.harms import read_harms
+from capgame.account.items import Account, Basis
+from capgame.account.recording import Recording
+from capgame.account.reruns import NightPlayer
+from capgame.account.suspects import list_omissions, list_suspects
+from capgame.errors import CapgameError
+from capgame.game.headless import HeadlessRun
+from capgame.game.outlook.run import can_replay_run
+
+# Plays the night without some causes, up to a time. It returns None if that run crashes.
+PlayAgain = Callable[[Causes, int], Rerun | None]
+
+
+def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
+    """Return the account of a run's weakest product, for a budget of `events`."""
+    uptime = run.result.uptime
+    is_unharmed = uptime.in_time == uptime.offered and not run.service.judge.charges
+    if is_unharmed or not can_replay_run(run.judged):
+        return observed_account(run)
+    moves = tuple((record.at, record.move) for record in run.judged.operator.records)
+    with closing(NightPlayer(run.judged.config, moves, _end_us(run))) as player:
+        try:
+            recording = player.record()
+        except CapgameError:
+            return observed_account(run)
+        if recording.session.timeline.trace.history_digest != run.judged.timeline.trace.history_digest:
+            return observed_account(run)
+        return Investigation(recording, [run.service.name], player.rerun, events).finish()
+
+
+def observed_account(run: HeadlessRun, product: str | None = None) -> Account:
+    """Return what was seen of a product, by default the weakest. It plays nothing again, and so has no causes."""
+    recording = Recording(run.judged, range(_end_us(run)))
+    name = run.service.name if product is None else product
+    harms = [harm for harm in read_harms(run.judged, recording.shift) if harm.key.product == name]
+    return AccountBuilder(recording).build([Finding([harm for harm in harms if not harm.is_waived], Basis.UNKNOWN)])
+
+
+def _end_us(run: HeadlessRun) -> int:
+    return run.judged.duration if run.result.stopped_us is None else run.result.stopped_us
+
+
+class _TurnOver(Exception):
+    pass
+
+
+class Investigation:
+    """The search for the causes of some products' harms in a recorded night."""
+
+    def __init__(
+        self, recording: Recording, products: Collection[str], play_again: PlayAgain, events: int = EVENT_BUDGET
+    ) -> None:
+        self._recording = recording
+        self._play_again = play_again
+        self._events = events
+        self._builder = AccountBuilder(recording)
+        self._suspects = list_suspects(recording.session, recording.shift)
+        self._omissions = list_omissions(recording.session, recording.shift, self._suspects)
+        harms = read_harms(recording.session, recording.shift)
+        boundaries = [at for suspect in self._suspects for at in (suspect.at_us, suspect.until_us)]
+        self._groups = HarmGroups(harms, boundaries)
+        self._harms = [harm for harm in harms if harm.key.product in products and not harm.is_waived]
+        self._measured: dict[tuple[Causes, int], Comparison | None] = {}
+
+    def so_far(self) -> Account:
+        """Return what was seen, to be shown until the causes are known."""
+        return replace(self._builder.build([Finding(self._harms, Basis.UNKNOWN)]), is_complete=False)
+
+    def finish(self) -> Account:
+        return self._attribute(self._measure)
+
+    def take_turn(self) -> Account | None:
+        """Make at most one more rerun. Return the account if it needs no more.
+
+        Each turn reasons from the start, with the reruns so far. That is quick, and keeps the reasoning plain code.
+        """
+        known = len(self._measured)
+
+        def measure_one(without: Causes, until_us: int) -> Comparison | None:
+            if len(self._measured) > known and (without, until_us) not in self._measured:
+                raise _TurnOver
+            return self._measure(without, until_us)
+
+        try:
+            return self._attribute(measure_one)
+        except _TurnOver:
+            return None
+
+    def _attribute(self, measure: Callable[[Causes, int], Comparison | None]) -> Account:
+        budget = RerunBudget(measure, self._recording.events_by, self._events)
+        free = [harm for harm in self._harms if not (harm.cost or harm.broken_contracts)]
+        costly = [harm for harm in self._harms if harm.cost or harm.broken_contracts]
+        findings = attribute(self._groups.split(costly), self._suspects, self._omissions, budget)
+        return self._builder.build([*findings, Finding(free, Basis.POOLED)])
+
+    def _measure(self, without: Causes, until_us: int) -> Comparison | None:
+        if (without, until_us) not in self._measured:
+            rerun = self._play_again(without, until_us)
+            self._measured[without, until_us] = self._groups.compare(rerun, until_us) if rerun else None
+        return self._measured[without, until_us]

@@ -1,0 +1,77 @@
+"""The account as plain data. Each failed request and each standing charge is in exactly one item."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import Enum, StrEnum, auto
+
+from capgame.account.causes import Causes, Omission
+from capgame.account.reasons import Explanation, NoFailover
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.game.results.schema import Takeover
+
+
+class Meter(StrEnum):
+    UPTIME = "uptime"
+    CORRECTNESS = "correctness"
+
+
+class Basis(Enum):
+    """What the reruns showed about an item."""
+
+    NEEDED = auto()  # it is gone without any one of its causes
+    ENOUGH = auto()  # no single cause is needed, and each set of causes brings it about without the other sets
+    STRATEGY = auto()  # it happens without any fault or move too
+    UNKNOWN = auto()  # the budget ended first, or the run can't be repeated
+    POOLED = auto()  # the small remainder, which may be chance
+
+
+@dataclass(frozen=True, slots=True)
+class Item:
+    product: str
+    meter: Meter
+    kind: AnomalyKind | None  # None for failed requests, and for a pool of several kinds
+    operations: tuple[int, ...]  # one id for each failed request or charge, earliest first
+    cost: Decimal  # with weights and prices
+    regions: tuple[str, ...]  # of the customers, the worst hit first
+    first_us: int  # when the requests were sent
+    median_us: int
+    last_us: int
+    basis: Basis
+    alternatives: tuple[Causes, ...] = ()  # one set of causes or, if each is `ENOUGH`, several
+    anomalies: tuple[Anomaly, ...] = ()  # those of `operations`, if they were charged
+    broken_contracts: tuple[str, ...] = ()
+    explanation: Explanation | None = None
+    failover: Takeover | NoFailover | None = None  # what the cluster did by itself, or declined to do
+    needs_partition: bool = False  # replicas that were cut off from each other refused, or answered wrongly
+
+    @property
+    def count(self) -> int:
+        return len(self.operations)
+
+    @property
+    def causes(self) -> Causes:
+        """Every cause that the item names."""
+        return tuple(cause for causes in self.alternatives for cause in causes)
+
+    @property
+    def omission(self) -> Omission | None:
+        """The clean-up that would have avoided the item at no price, if there is one."""
+        return next((cause for cause in self.causes if isinstance(cause, Omission)), None)
+
+
+@dataclass(frozen=True, slots=True)
+class Account:
+    """The items of a run, worst first: a broken contract, then an exceeded limit, then by their share of a limit."""
+
+    items: tuple[Item, ...] = ()
+    start_us: int = 0  # when the night began on the session's clock
+    is_complete: bool = True  # False while reruns are still to come
+
+    @property
+    def main_item(self) -> Item | None:
+        return self.items[0] if self.items else None
+
+    def total(self, meter: Meter) -> Decimal:
+        return sum((item.cost for item in self.items if item.meter is meter), Decimal(0))

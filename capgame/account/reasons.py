@@ -1,0 +1,127 @@
+"""Why an item's requests came to harm, in the protocol's terms. Each was seen in the run itself."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.account.obstacles import Obstacle
+from capgame.values.declined_failover import DeclinedFailover
+
+
+@dataclass(frozen=True, slots=True)
+class Blocked:
+    """Something stood on the requests' path."""
+
+    obstacle: Obstacle
+    leader_role: str  # the strategy's word for a leader
+
+
+@dataclass(frozen=True, slots=True)
+class TooFewReplicas:
+    """`node` could reach fewer replicas than it needed. Without a node, too few were running at all."""
+
+    node: str
+    available: int
+    total: int
+    needed: int
+    needed_for: str  # "leader", "majority", "read" or "write"
+
+
+@dataclass(frozen=True, slots=True)
+class ShortTimeout:
+    """The election timeout was shorter than any node's round trip to a majority."""
+
+    timeout_us: int
+    round_trip_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class ShareExhausted:
+    """A node had used up its share of a stock."""
+
+    node: str
+    region: str
+    elsewhere: int  # what the other running nodes had left
+    is_money: bool
+
+
+@dataclass(frozen=True, slots=True)
+class OverlongJob:
+    hold_us: int
+    deadline_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class TooFar:
+    """Distance alone made an operation at `node` miss its deadline."""
+
+    node: str
+    is_read: bool
+    takes_us: int
+    deadline_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class Late:
+    median_us: int
+    deadline_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class Refusal:
+    error: str  # as the strategy gave it
+
+
+@dataclass(frozen=True, slots=True)
+class MechanismSeen:
+    """The run reached the rare state of one of `strategies/mechanisms.py` for these very requests."""
+
+    name: str
+    nodes: tuple[str, ...]  # the commonest first
+    details: tuple[tuple[str, object], ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class DirtyReads:
+    """The charged answers were correct, but contradict reads at `nodes` of updates that were never confirmed."""
+
+    nodes: tuple[str, ...]
+
+
+Reason = (
+    Blocked
+    | TooFewReplicas
+    | ShortTimeout
+    | ShareExhausted
+    | OverlongJob
+    | TooFar
+    | Late
+    | Refusal
+    | MechanismSeen
+    | DirtyReads
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Explanation:
+    """A reason, and the ids of the operations for which it or one like it was seen."""
+
+    reason: Reason
+    operations: tuple[int, ...]
+    is_partial: bool  # much of the item has another reason, or none
+
+
+@dataclass(frozen=True, slots=True)
+class NoFailover:
+    """From `first` on, the monitor missed the primary and promoted nobody."""
+
+    first: DeclinedFailover
+    until_us: int
+
+
+def is_worth_naming(explained: int, total: int) -> bool:
+    return explained > 0 and 3 * explained >= total
+
+
+def is_partial(explained: int, total: int) -> bool:
+    return 3 * explained < 2 * total

@@ -1,0 +1,112 @@
+"""Lists what may have caused a finished shift's harm."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from capgame.account.causes import Causes, FaultCause, MoveCause, Omission
+from capgame.account.true_state import severed_links
+from capgame.game.operator.console import MoveRecord
+from capgame.game.outlook.clean_up import CLEAN_UP_DELAY_US, REPLAY, heal_times
+from capgame.game.recovery import can_replay
+from capgame.game.session import Session
+from capgame.moves import Move, MoveKind
+from capgame.moves.verbs import RepeatEffect
+from capgame.nemesis.faults import Fault
+from capgame.nemesis.runner import NOBODY
+from capgame.values.units import SECOND_US
+
+REACTION_US = 3 * SECOND_US  # to notice a heal and clean up
+
+
+def list_suspects(session: Session, shift: range) -> Causes:
+    """Return the faults and moves that had an effect, earliest first."""
+    suspects: Causes = (*_faults(session, shift), *_moves(session, shift))
+    return tuple(sorted(suspects, key=lambda suspect: suspect.at_us))
+
+
+def list_omissions(session: Session, shift: range, suspects: Causes) -> list[Omission]:
+    """Return the clean-ups for which there was time after a heal, and that the player didn't make."""
+    faults = [suspect for suspect in suspects if isinstance(suspect, FaultCause)]
+    moves = [suspect for suspect in suspects if isinstance(suspect, MoveCause)]
+    heals = heal_times([_as_it_happened(cause, shift) for cause in faults])
+    omissions = []
+    for healed_us in heals:
+        if healed_us + REACTION_US >= shift.stop:
+            break
+        at_us = healed_us + CLEAN_UP_DELAY_US
+        next_fault_us = min((fault.at_us for fault in faults if fault.at_us >= healed_us), default=shift.stop)
+        for cause in moves:
+            undo = _undoing_move(session, cause.move)
+            until_us = min(cause.until_us, next_fault_us)
+            if undo and cause.at_us < healed_us < until_us - REACTION_US:
+                omissions.append(Omission(at_us, until_us, undo, cause))
+        if _lacks_replay(session, moves, healed_us):
+            omissions.append(Omission(at_us + REPLAY.row.takes_us, shift.stop, REPLAY))
+    return omissions
+
+
+def _faults(session: Session, shift: range) -> Iterator[FaultCause]:
+    cluster = session.services[0].cluster
+    for active in session.nemesis.begun:
+        if active.in_vain or active.target == NOBODY or active.began not in shift:
+            continue
+        leaders = [takeover.node for takeover in cluster.takeovers if takeover.at <= active.began]
+        yield FaultCause(
+            at_us=active.began,
+            until_us=shift.stop if active.ended is None else min(active.ended, shift.stop),
+            fault=active.fault,
+            target=active.target or active.fault.target,
+            leader=leaders[-1] if leaders else cluster.members[0],
+            is_partition=any(set(link) <= set(cluster.members) for link in severed_links(active)),
+        )
+
+
+def _moves(session: Session, shift: range) -> Iterator[MoveCause]:
+    records = [record for record in session.operator.records if record.accepted]
+    for index, record in enumerate(records):
+        if record.done and not record.move.row.in_fog:  # a probe only informs
+            until_us = _end_of_effect(record, records[index + 1 :], shift)
+            yield MoveCause(record.at, until_us, replace(record.move, at=None), index)
+
+
+def _end_of_effect(record: MoveRecord, later: Sequence[MoveRecord], shift: range) -> int:
+    verb = record.move.row
+    if verb.again is not RepeatEffect.SETS and not verb.appoints:
+        return record.due
+    for other in later:
+        is_same_switch = other.move.row.origin is verb.origin and other.move.args[:1] == record.move.args[:1]
+        if other.done and (is_same_switch or (verb.appoints and other.move.row.appoints)):
+            return other.due
+    return shift.stop
+
+
+def _as_it_happened(cause: FaultCause, shift: range) -> Fault:
+    """Return the fault with its real duration. A move may have ended it early."""
+    if cause.until_us >= shift.stop:
+        return replace(cause.fault, at=cause.at_us, for_us=None)
+    return replace(cause.fault, at=cause.at_us, for_us=cause.until_us - cause.at_us)
+
+
+def _undoing_move(session: Session, move: Move) -> Move | None:
+    """Return the move that restores the state at the start of the shift, if there is one."""
+    verb = move.row
+    if verb.undone_by:
+        return Move(verb.undone_by.name, move.args)
+    if verb.resets and not verb.is_reset(move.args):
+        return Move(verb.name, (move.args[0], verb.resets))
+    if verb.name == MoveKind.READS and move.args[1] == "stale":
+        return Move(verb.name, (move.args[0], "strong"))
+    if move.knob_change:
+        name, value = move.knob_change
+        planned = session.config.knob_texts.get(name, value)
+        return None if planned == value else Move(verb.name, (name, planned))
+    return None
+
+
+def _lacks_replay(session: Session, moves: Sequence[MoveCause], healed_us: int) -> bool:
+    has_discards = any(service.inspector.discarded_updates() for service in session.services)
+    if not (can_replay(session) and has_discards):
+        return False
+    return not any(cause.move.verb == MoveKind.RECONCILE and cause.until_us >= healed_us for cause in moves)

@@ -1,0 +1,62 @@
+"""Says why answers were wrong: the mechanism for which the run has most evidence."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+
+from capgame.account import reasons
+from capgame.account.evidence import RunEvidence
+from capgame.account.harms import Harm
+from capgame.account.reasons import Explanation, Reason
+from capgame.checkers.anomaly import Anomaly
+from capgame.sim.evidence import Sighting
+
+MAX_EXAMINED = 60  # of an item's charges, evenly spaced
+DIRTY_READ = "dirty-read"
+MINOR_NODE_ONE_IN = 5
+
+
+def explain_wrong_answers(evidence: RunEvidence, harms: Sequence[Harm]) -> Explanation | None:
+    """Return the commonest reason, if it is common enough."""
+    sample = harms[:: math.ceil(len(harms) / MAX_EXAMINED)]
+    by_name = defaultdict[str, list[tuple[Harm, Sighting]]](list)
+    for harm in sample:
+        assert harm.anomaly is not None
+        if match := _match(evidence, harm.anomaly):
+            name, sighting = match
+            by_name[name].append((harm, sighting))
+    name = max(by_name, key=lambda name: len(by_name[name]), default="")
+    matches = by_name[name]
+    if not reasons.is_worth_naming(len(matches), len(sample)):
+        return None
+    return Explanation(
+        _summarize(name, [sighting for _, sighting in matches]),
+        tuple(harm.operation.id for harm, _ in matches),
+        reasons.is_partial(len(matches), len(sample)),
+    )
+
+
+def _match(evidence: RunEvidence, anomaly: Anomaly) -> tuple[str, Sighting] | None:
+    if dirty := evidence.dirty_reads.get(anomaly):
+        return DIRTY_READ, Sighting(DIRTY_READ, dirty.read.at, dirty.read.node or "", anomaly.key)
+    if match := evidence.explain(anomaly):
+        mechanism, sighting = match
+        return mechanism.name, sighting
+    return None
+
+
+def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:
+    nodes = _main_nodes(sighting.node for sighting in sightings)
+    if name == DIRTY_READ:
+        return reasons.DirtyReads(nodes)
+    # The commonest details, since a knob may have been tuned on the way.
+    candidates = [tuple(sighting.details.items()) for sighting in sightings if sighting.node == nodes[0]]
+    return reasons.MechanismSeen(name, nodes, max(candidates, key=candidates.count))
+
+
+def _main_nodes(nodes: Iterable[str]) -> tuple[str, ...]:
+    counts = Counter(nodes)
+    most = max(counts.values())
+    return tuple(node for node, count in counts.most_common() if MINOR_NODE_ONE_IN * count >= most)

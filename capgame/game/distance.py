@@ -1,0 +1,22 @@
+"""What distance alone costs a request, under the current leader and knobs."""
+
+from __future__ import annotations
+
+from capgame.game.service import Service
+from capgame.strategies.knob import NodeName
+from capgame.strategies.strategy import implements
+
+
+def latency_at_node_us(service: Service, group: str, node: str, f: str, leader: str = "") -> int:
+    """Return the fault-free latency of a `read` or `write` for the group's customers at this node.
+
+    A caller that has looked up the current `leader` may pass it, which saves asking every node again.
+    """
+    strategy = service.config.strategy
+    geography = service.cluster.geography
+    round_trip_us = geography.client_rtt_us[geography.groups[group], geography.nodes[node]]
+    if not implements(strategy, "asked"):
+        return round_trip_us  # a lower bound
+    leader = leader or service.leader_name()
+    leads = {name: leader for name, knob in strategy.knobs.items() if isinstance(knob, NodeName)}
+    return round_trip_us + strategy.asked(geography, {**service.cluster.knobs, **leads}, node, f).total_us

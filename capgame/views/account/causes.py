@@ -1,0 +1,51 @@
+"""Names what the reruns showed to cause an item. A fault has its label from the timeline."""
+
+from __future__ import annotations
+
+from capgame.account.causes import Cause, FaultCause, MoveCause, Omission
+from capgame.account.items import Basis, Item
+from capgame.i18n import join_names, tr
+from capgame.nemesis.partitions.topology import Topology
+from capgame.values.units import format_clock
+from capgame.views.wording.cuts import FaultStart, timeline_labels
+
+_WITHOUT_CAUSES = {
+    Basis.STRATEGY: "account.by-strategy",
+    Basis.UNKNOWN: "account.not-measured",
+    Basis.POOLED: "account.pooled",
+}
+
+
+def describe_causes(item: Item, topology: Topology, start_us: int) -> str:
+    """Return a phrase such as "n4 paused at 0:04 + n1 down at 0:20". Its times count from `start_us`."""
+    if not item.alternatives:
+        return tr(_WITHOUT_CAUSES[item.basis])
+    names = _name_causes(item, topology, start_us)
+    # Slow links that begin together may share one label.
+    phrases = [" + ".join(dict.fromkeys(names[cause] for cause in causes)) for causes in item.alternatives]
+    phrases = list(dict.fromkeys(phrases))
+    if len(phrases) > 1:
+        return tr("account.each-enough", causes=join_names(phrases, "or"))
+    if all(isinstance(cause, MoveCause) for cause in item.causes):
+        return tr("account.price-of", moves=phrases[0])
+    return phrases[0]
+
+
+def _name_causes(item: Item, topology: Topology, start_us: int) -> dict[Cause, str]:
+    faults = [cause for cause in item.causes if isinstance(cause, FaultCause)]
+    starts = [FaultStart(cause.fault, cause.target, cause.leader) for cause in faults]
+    labels = dict(zip(faults, timeline_labels(starts, topology), strict=True))
+    names = {}
+    for cause in item.causes:
+        at = format_clock(cause.at_us - start_us, tenths=False)
+        match cause:
+            case FaultCause():
+                name = tr("account.fault", fault=labels[cause], at=at)
+            case MoveCause():
+                name = tr("account.move", move=cause.move.text, at=at)
+            case Omission(undoes=MoveCause() as earlier):
+                name = tr("account.left-on", move=earlier.move.text, undo=cause.move.text)
+            case _:
+                name = tr("account.not-reconciled")
+        names[cause] = name
+    return names

@@ -1,0 +1,102 @@
+"""An account's items in words."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from string import ascii_uppercase
+
+from capgame.account.items import Account, Basis, Item, Meter
+from capgame.game.config import build_topology
+from capgame.game.scoring.budgets import ONE
+from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr
+from capgame.levels.level import Level
+from capgame.values.units import format_clock
+from capgame.views.account.causes import describe_causes
+from capgame.views.account.reasons import describe_explanation, describe_failover
+from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.correctness import ANY_KIND, format_cost
+
+MAX_REGIONS_NAMED = 3
+POOL_MARK = "·"
+
+
+@dataclass(frozen=True, slots=True)
+class ItemView:
+    item: Item
+    mark: str  # its letter on the timeline
+    harm: str  # "89 lost seats", and what they count as if that differs
+    cause: str  # "DOOR cut off from WEB at 0:04 + your “promote n2” at 0:05"
+    place: str  # "DOOR, 0:07–0:37"
+    why: str  # a sentence in the protocol's terms; empty without evidence
+    failover: str  # a sentence on what the cluster did by itself, or declined to do
+
+    @property
+    def is_wrong_answer(self) -> bool:
+        return self.item.meter is Meter.CORRECTNESS
+
+    @property
+    def heading(self) -> str:
+        return punctuate("{}: {}", self.harm, self.cause)
+
+    @property
+    def detail(self) -> str:
+        return join_sentences(self.why, self.failover)
+
+    @property
+    def text(self) -> str:
+        """All of it as one paragraph."""
+        counted = punctuate("{} ({})", self.harm, self.place)
+        return join_sentences(punctuate("{}: {}.", counted, self.cause), self.detail)
+
+
+def item_views(account: Account, level: Level, unit_price: Decimal = ONE) -> tuple[ItemView, ...]:
+    """Word the items. `unit_price` is that of one unit on the correctness meter."""
+    topology = build_topology(level)
+    views = []
+    for index, item in enumerate(account.items):
+        is_lettered = item.basis is not Basis.POOLED and index < len(ascii_uppercase)
+        view = ItemView(
+            item=item,
+            mark=ascii_uppercase[index] if is_lettered else POOL_MARK,
+            harm=describe_harm(item, unit_price),
+            cause=describe_causes(item, topology, account.start_us) if account.is_complete else tr("account.pending"),
+            place=_describe_place(item, account.start_us),
+            why=describe_explanation(item.explanation, account.start_us),
+            failover=describe_failover(item.failover, account.start_us),
+        )
+        views.append(view)
+    return tuple(views)
+
+
+def count_harm(item: Item) -> str:
+    """Return "89 lost seats" or "45 failed requests"."""
+    if item.meter is Meter.UPTIME:
+        return tr("account.failed", count=item.count)
+    return tr("briefing.so-many", number=item.count, kind=anomaly_name(item.kind or ANY_KIND, item.count))
+
+
+def describe_harm(item: Item, unit_price: Decimal = ONE) -> str:
+    """Count an item. If weights or prices make its meter show another figure, add that."""
+    on_meter = item.cost if item.meter is Meter.UPTIME else item.cost / unit_price
+    if on_meter == item.count:
+        return count_harm(item)
+    return tr("account.counted-as", harm=count_harm(item), cost=format_cost(on_meter))
+
+
+def describe_theorem(items: Sequence[ItemView]) -> str:
+    """Relate the main item to the CAP theorem, or return "" if it needed no partition."""
+    if not items or not items[0].item.needs_partition:
+        return ""
+    return tr("account.theorem-answered" if items[0].is_wrong_answer else "account.theorem-refused")
+
+
+def _describe_place(item: Item, start_us: int) -> str:
+    if len(item.regions) > MAX_REGIONS_NAMED:
+        where = tr("account.regions", count=len(item.regions))
+    else:
+        where = join_names([region_name(region) for region in item.regions], "")
+    first = format_clock(item.first_us - start_us, tenths=False)
+    last = format_clock(item.last_us - start_us, tenths=False)
+    return punctuate("{}, {}", where, first if first == last else f"{first}–{last}")

@@ -1,0 +1,130 @@
+"""Says why an item's requests came to harm, in the protocol's terms."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+
+from capgame.account import reasons
+from capgame.account.obstacles import ObstacleKind, Trouble
+from capgame.account.reasons import Explanation, NoFailover, Reason
+from capgame.game.results.schema import Takeover
+from capgame.i18n import join_names, region_name, tr, tr_reason, tr_term
+from capgame.values.declined_failover import Obstacle
+from capgame.values.sequential import READ, WRITE
+from capgame.values.units import format_clock, format_duration, format_ms
+from capgame.views.wording.dirty_reads import name_nodes
+
+
+def describe_explanation(explanation: Explanation | None, start_us: int) -> str:
+    """Return a sentence, or "" without an explanation. Its times count from `start_us`."""
+    if explanation is None:
+        return ""
+    sentence = _describe_reason(explanation.reason, start_us)
+    return tr("account.in-part", sentence=sentence) if explanation.is_partial else sentence
+
+
+def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> str:
+    if failover is None:
+        return ""
+    if isinstance(failover, Takeover):
+        at = _clock(failover.at_us - start_us)
+        return tr("diagnosis.failover", at=at, node=failover.node, previous=failover.previous)
+    first = failover.first
+    detail = tr_reason(first.detail) if first.obstacle is Obstacle.OTHER else first.detail
+    why = tr(f"diagnosis.declined-{first.obstacle}", primary=first.primary, detail=detail)
+    since = _clock(first.at_us - start_us)
+    return tr("diagnosis.declined", since=since, until=_clock(failover.until_us - start_us), why=why)
+
+
+def _describe_reason(reason: Reason, start_us: int) -> str:
+    match reason:
+        case reasons.Blocked():
+            return _describe_obstacle(reason)
+        case reasons.TooFewReplicas(node, available, total, needed, needed_for):
+            need = tr(f"account.needs-{needed_for}", needed=needed)
+            message_id = "account.few-reached" if node else "account.few-running"
+            return tr(message_id, node=node, count=available, total=total, need=need)
+        case reasons.ShareExhausted():
+            return _describe_share(reason)
+        case reasons.Refusal(error):
+            return tr("account.error", error=tr_reason(error))
+        case reasons.MechanismSeen():
+            return _describe_mechanism(reason, start_us)
+        case reasons.DirtyReads(nodes):
+            return tr("account.dirty-reads", by=name_nodes(nodes))
+        case _:
+            return _describe_timing(reason)
+
+
+def _describe_timing(reason: reasons.ShortTimeout | reasons.OverlongJob | reasons.TooFar | reasons.Late) -> str:
+    match reason:
+        case reasons.ShortTimeout(timeout_us, round_trip_us):
+            return tr("account.short-timeout", timeout=format_ms(timeout_us), trip=format_ms(round_trip_us))
+        case reasons.OverlongJob(hold_us, deadline_us):
+            return tr("mechanisms.overlong-job", hold=format_duration(hold_us), deadline=format_duration(deadline_us))
+        case reasons.TooFar(node, is_read, takes_us, deadline_us):
+            operation = tr_term(READ if is_read else WRITE)
+            times = {"time": format_ms(takes_us), "deadline": format_ms(deadline_us)}
+            return tr("account.too-far", node=node, operation=operation, **times)
+        case reasons.Late(median_us, deadline_us):
+            return tr("account.late", time=format_ms(median_us), deadline=format_ms(deadline_us))
+
+
+def _describe_obstacle(reason: reasons.Blocked) -> str:
+    obstacle = reason.obstacle
+    role = tr_term(reason.leader_role)
+    match obstacle.kind:
+        case ObstacleKind.UNREACHABLE_NODE:
+            return tr("account.out-of-reach", node=obstacle.path[0])
+        case ObstacleKind.UNREACHABLE_LEADER:
+            return tr("account.leader-out-of-reach", node=obstacle.path[0], leader=obstacle.path[-1], role=role)
+        case ObstacleKind.LEADER_CHANGES:
+            return tr("account.leaders-change")
+        case ObstacleKind.NO_LEADER:
+            return tr("account.no-leader", role=role)
+        case ObstacleKind.AWAITED_PEERS:
+            return tr("account.waited", node=obstacle.path[-1], peers=_describe_peers(obstacle.troubles))
+        case _:
+            [(_, trouble)] = obstacle.troubles
+            return tr("account.node-was", who=_name_troubled_node(reason), state=tr(f"account.state-{trouble}"))
+
+
+def _name_troubled_node(reason: reasons.Blocked) -> str:
+    obstacle = reason.obstacle
+    [(node, _)] = obstacle.troubles
+    if obstacle.kind is ObstacleKind.ABSENT_HOLDER:
+        return tr("trouble.with-lock", worker=node)
+    if obstacle.kind is ObstacleKind.TROUBLED_RESOURCE:
+        return tr("trouble.with-role", node=node, role=tr_term("resource"))
+    if len(obstacle.path) > 1:
+        return tr("trouble.with-role", node=node, role=tr_term(reason.leader_role))
+    return node
+
+
+def _describe_peers(troubles: tuple[tuple[str, Trouble], ...]) -> str:
+    by_trouble = defaultdict[Trouble, list[str]](list)
+    for peer, trouble in troubles:
+        by_trouble[trouble].append(peer)
+    clauses = [
+        tr("account.which-was", nodes=join_names(peers), count=len(peers), state=tr(f"account.state-{trouble}"))
+        for trouble, peers in by_trouble.items()
+    ]
+    return join_names(clauses)
+
+
+def _describe_share(reason: reasons.ShareExhausted) -> str:
+    who = tr("diagnosis.node-in", node=reason.node, region=region_name(reason.region))
+    if not reason.elsewhere:
+        return tr("account.share-none", who=who)
+    return tr("account.share-money" if reason.is_money else "account.share-seats", who=who, count=reason.elsewhere)
+
+
+def _describe_mechanism(reason: reasons.MechanismSeen, start_us: int) -> str:
+    details = dict(reason.details)
+    if isinstance(at_us := details.pop("at_us", None), int):
+        details["at"] = _clock(at_us - start_us)
+    return tr(f"mechanisms.{reason.name}", node=reason.nodes[0], by=name_nodes(reason.nodes), **details)
+
+
+def _clock(at_us: int) -> str:
+    return format_clock(max(0, at_us), tenths=False)
