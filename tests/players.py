@@ -39,6 +39,7 @@ from capgame.tui.messages import OpenBriefing, ShiftOver, StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.text import Text
+from capgame.views.debrief.account_turns import AccountProgress
 
 FRAME_US = 66_667
 SECOND_US = 1_000_000  # the frame length while waiting
@@ -198,10 +199,10 @@ class Player:
         await self.until(lambda: isinstance(self.app.screen, DebriefScreen) and self.app.screen is not before)
 
     async def until_analysed(self) -> None:
-        """Wait until the debrief has its rows, its picture, its summary and its advice."""
+        """Wait until the debrief has its rows, its picture, its account and its advice."""
         screen = self.app.screen
         assert isinstance(screen, DebriefScreen), screen
-        await self.until(lambda: screen.report.summary)
+        await self.until(lambda: not screen.report.is_account_pending)
         await self.until(lambda: all(worker.is_finished for worker in self.app.workers if worker.node is screen))
 
     async def until(self, ready: Callable[[], object]) -> None:
@@ -247,6 +248,13 @@ def idle_result(level: str = "first-cut", **how: Any) -> RunResult:
     return run_level(find_level(level), **how).result
 
 
+def _is_unfinished_account(future: Future[Any]) -> bool:
+    """The same task then takes the next turn."""
+    if not future.done() or future.exception():
+        return False
+    return isinstance(future.result(), AccountProgress) and not future.result().account.is_complete
+
+
 class CachingPool(Pool):
     """One worker process for the background tasks of all tests, which runs identical tasks only once."""
 
@@ -258,7 +266,7 @@ class CachingPool(Pool):
 
     def submit(self, task: Callable[[], Any]) -> Future[Any]:
         key = pickle.dumps((task, current_language()))
-        if key not in self._known or self._known[key].cancelled():
+        if key not in self._known or self._known[key].cancelled() or _is_unfinished_account(self._known[key]):
             self._known[key] = self._process.submit(task)
         return self._known[key]
 

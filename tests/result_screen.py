@@ -14,5 +14,7 @@ async def result_on_screen(folder, level, *attempts, size=(80, 24), **how):
         for choices in attempts:
             await player.end_with(choices.run(level).result)
             analysis = player.app.screen._findings
-            await player.until(lambda analysis=analysis: analysis.outcome is not None)
+            await player.until(
+                lambda analysis=analysis: analysis.account.is_complete and not analysis.trade_off.pending
+            )
         yield player, analysis

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.i18n import tr
 from capgame.sim.cluster import Cluster
 from capgame.strategies.mechanisms import RareState
 
@@ -16,10 +15,6 @@ class Fallback(NamedTuple):
 
     def covers(self, node: object, at: int) -> bool:
         return node == self.node and self.began <= at and (self.ended is None or at <= self.ended)
-
-    @property
-    def clause(self) -> str:
-        return tr("mechanisms.fell-back", node=self.node)
 
 
 def find_fallbacks(cluster: Cluster) -> list[Fallback]:

@@ -73,5 +73,10 @@ class Account:
     def main_item(self) -> Item | None:
         return self.items[0] if self.items else None
 
+    @property
+    def omission(self) -> Omission | None:
+        """The clean-up that would have avoided the main item."""
+        return self.items[0].omission if self.items else None
+
     def total(self, meter: Meter) -> Decimal:
         return sum((item.cost for item in self.items if item.meter is meter), Decimal(0))

@@ -5,12 +5,14 @@ from __future__ import annotations
 import argparse
 import time
 
+from capgame.account.investigation import observed_account
 from capgame.api.history_export import product_histories, write_histories
 from capgame.api.real_runs import play_real, reject_simulator_options
 from capgame.cli.output import print_error, print_json
 from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.cli.run_options import resolve_run_request
 from capgame.errors import Undecided, sanitize
+from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import rerun_command
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr
@@ -18,6 +20,7 @@ from capgame.levels.validation.claims import claim_warnings
 from capgame.real.headless import RealRun
 from capgame.render.text import wrap_document
 from capgame.report.text import PAGE_WIDTH, debrief_text, min_wrong_answers, min_wrong_answers_line
+from capgame.views.debrief.summary import DebriefSummary
 
 SIMULATOR_OPTIONS = ("policy", "until", "save", "trace")
 
@@ -59,4 +62,6 @@ def _report(run: RealRun) -> str:
     session = run.session
     fewest = min_wrong_answers_line(len(session.judge.standing_charges), min_wrong_answers(session.judge))
     played_on = tr("real.played-on", server=session.server, worst=session.lag.worst_us // 1000)
-    return "\n".join([debrief_text(run.result, session.level, fewest), "", *wrap_document(played_on, PAGE_WIDTH, 2)])
+    account = observed_account(HeadlessRun(session.config, (), session, run.result, session))
+    report = debrief_text(run.result, session.level, DebriefSummary(account), fewest)
+    return "\n".join([report, "", *wrap_document(played_on, PAGE_WIDTH, 2)])

@@ -17,10 +17,12 @@ from capgame.records.share_code import encode_run_if_it_fits
 from capgame.report.text import report_without_command, text_report
 from capgame.runtime import shell
 from capgame.trials.runner import Runner
+from capgame.views.account.items import ItemView
+from capgame.views.debrief.notes import result_items
 from capgame.views.debrief.plays import PlayPoint, compared_plays, play_point
-from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.summary import DebriefSummary, summarize_run
 from capgame.views.debrief.trade_off import TradeOffView
-from capgame.views.debrief.view import DebriefSummary, offer_views
+from capgame.views.debrief.view import offer_views
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 
@@ -48,6 +50,11 @@ class CapturedRun:
     def summary(self) -> DebriefSummary:
         """The debrief summary. Computing it takes additional runs."""
         return summarize_run(self.level, self.run, self.trade_off.advice)
+
+    @property
+    def items(self) -> tuple[ItemView, ...]:
+        """The run's account in words."""
+        return result_items(self.level, self.result, self.summary.account)
 
     @cached_property
     def trade_off(self) -> TradeOffView:

@@ -6,19 +6,18 @@ import re
 from collections.abc import Iterable, Iterator
 
 from capgame.errors import sanitize
-from capgame.game.results.schema import RunResult, standing_by_kind
-from capgame.i18n import tr, tr_prose
+from capgame.game.results.schema import RunResult
+from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
 from capgame.report.trade_off import comparison_lines, comparison_text
 from capgame.values.units import format_clock, format_fraction
 from capgame.views.debrief.ending import correctness_usage
-from capgame.views.debrief.ranking import ranked_impacts
+from capgame.views.debrief.notes import describe_hidden_costs, quote_checker
 from capgame.views.ledger import final_ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import CorrectnessUsage, format_cost
-from capgame.views.wording.dirty_reads import explain_wrong_answer
 
 MAX_TIMELINE_ROWS = 60
 _MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>|&~#])")
@@ -41,12 +40,10 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
             _heading("pages.impact"),
             "",
             *_budget_table(result, correctness_usage(captured.level, result)),
-            "",
-            *_impact_lines(captured),
         ],
+        _impact_lines(captured),
         [_heading("pages.timeline"), "", *_timeline_table(captured)],
-        [_heading("pages.causes"), "", *_cause_lines(result)],
-        [_heading("pages.wrong-answers"), "", *_wrong_answer_lines(result)],
+        [_heading("pages.causes"), "", *_cause_lines(captured)],
         *_closing_parts(captured, file_name or f"{overview.default_file_stem(result)}.md", site),
     )
     return "\n\n".join("\n".join(part) for part in parts if any(part)) + "\n"
@@ -115,15 +112,9 @@ def _budget_table(result: RunResult, usage: CorrectnessUsage) -> list[str]:
     ]
 
 
-def _impact_lines(captured: CapturedRun) -> Iterable[str]:
-    impacts = ranked_impacts(captured.run)
-    lines = [
-        tr("pages.from-on", clause=impact.description, began=format_clock(impact.onset_us, tenths=False))
-        for impact in impacts
-    ]
-    if lines and (bar := final_ledger_bar(captured.result, captured.level)):
-        lines.append(bar.text)
-    return _bullets(lines) if lines else [tr("pages.unnoticed")]
+def _impact_lines(captured: CapturedRun) -> list[str]:
+    bar = final_ledger_bar(captured.result, captured.level) if captured.items else None
+    return list(_bullets([bar.text if bar else "", describe_hidden_costs(captured.level, captured.result)]))
 
 
 def _timeline_table(captured: CapturedRun) -> Iterator[str]:
@@ -152,17 +143,6 @@ def _timeline_table(captured: CapturedRun) -> Iterator[str]:
         yield _table_row("", tr("pages.and-more", count=len(shown) - MAX_TIMELINE_ROWS))
 
 
-def _cause_lines(result: RunResult) -> Iterable[str]:
-    lines = [
-        tr("pages.cause", count=cause.count, group=cause.group, sentence=cause.sentence) for cause in result.refusals
-    ]
-    return _bullets(lines) if lines else [tr("pages.all-served")]
-
-
-def _wrong_answer_lines(result: RunResult) -> Iterable[str]:
-    """Describe the first wrong answer of each kind."""
-    lines = [
-        tr("pages.first-wrong", count=len(anomalies), sentence=explain_wrong_answer(anomalies[0]), kind=kind)
-        for kind, anomalies in sorted(standing_by_kind(result).items())
-    ]
-    return _bullets(lines) if lines else [tr("pages.none-wrong")]
+def _cause_lines(captured: CapturedRun) -> Iterable[str]:
+    lines = [join_sentences(view.text, quote_checker(captured.result, view.item)) for view in captured.items]
+    return _bullets(lines) if lines else [tr("pages.unnoticed")]

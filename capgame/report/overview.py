@@ -15,12 +15,11 @@ from capgame.records.links import ShareLink
 from capgame.records.share_text import format_outcome
 from capgame.report.capture import CapturedRun
 from capgame.values.units import format_clock, format_fraction, format_ms, format_share
+from capgame.views.account.items import describe_theorem, leading_items
 from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
-from capgame.views.debrief.ending import correctness_usage
+from capgame.views.debrief.ending import correctness_usage, describe_broken_limits
 from capgame.views.debrief.lesson import lesson_view
-from capgame.views.debrief.theorem import theorem_sentence
-from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import describe_prices, format_cost, result_correctness
 
@@ -71,7 +70,7 @@ def opening_sections(captured: CapturedRun, *, has_rows: bool = False) -> tuple[
 
 
 def lesson(captured: CapturedRun) -> Lesson:
-    view = lesson_view(captured.level, captured.result, captured.summary.luck)
+    view = lesson_view(captured.level, captured.result, captured.summary.luck, captured.summary.account.omission)
     return Lesson(view.with_rule, view.ask, tuple(source.strip() for source in captured.level.debrief.sources))
 
 
@@ -146,14 +145,15 @@ def _actions(captured: CapturedRun) -> Iterator[str]:
 
 def _cause(captured: CapturedRun) -> tuple[str, ...]:
     """Return the sentences of the game's result."""
-    report = debrief_view(captured.result, captured.level)
-    return report.diagnosis or ("" if captured.result.won else report.sentence), theorem_sentence(captured.run)
+    items = leading_items(captured.items)
+    broken_limits = describe_broken_limits(captured.level, captured.result)
+    return broken_limits, *(view.text for view in items), describe_theorem(items)
 
 
 def _outcome(captured: CapturedRun) -> tuple[str, ...]:
-    result, summary = captured.result, captured.summary
+    result = captured.result
     outcome = format_outcome(result.outcome, result.stars, result.score, went_back=bool(captured.went_back))
     ending = tr("pages.of-1000", score=outcome)
     uptime, correctness = format_fraction(result.uptime.value), correctness_usage(captured.level, result).text
     measured = tr("overview.measured", ending=capitalize(ending), uptime=uptime, correctness=correctness)
-    return measured, summary.happened, summary.cost
+    return measured, *_cause(captured)

@@ -1,46 +1,41 @@
 """The debrief as plain text, at most 40 lines of 80 cells.
 
-The sections are: outcome, summary, budgets, unserved requests, wrong answers, moves, the lesson, and the command
-that reproduces the run. The lists of causes and anomaly kinds are shortened to fit, and the lesson is
-left out if that is not enough.
+The sections are: outcome, account, notes, budgets, moves, the lesson, and the command that reproduces the run. The
+account is shortened to fit, and the lesson is left out if that is not enough.
 """
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
 from dataclasses import replace
 
+from capgame.account.items import Account
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.ledger.entries import UpdateState
 from capgame.game.rerun import rerun_command_for_run
-from capgame.game.results.schema import MoveResult, RunResult, standing_by_kind
+from capgame.game.results.schema import MoveResult, RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.history.recorded import RecordedHistory
-from capgame.i18n import join_names, punctuate, tr, tr_prose
+from capgame.i18n import join_sentences, punctuate, tr, tr_prose
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.render.text import hanging_indent, pad, wrap_document
 from capgame.values.units import format_amount, format_fraction
-from capgame.views.analysis.claims import LedgerCount
-from capgame.views.debrief.causes import total_price
-from capgame.views.debrief.ending import correctness_usage
+from capgame.views.debrief.ending import correctness_usage, describe_broken_limits
 from capgame.views.debrief.lesson import lesson_view
-from capgame.views.debrief.summary import summarize_run
-from capgame.views.debrief.view import DebriefSummary
+from capgame.views.debrief.notes import describe_hidden_costs, quote_checker, result_items
+from capgame.views.debrief.summary import DebriefSummary, summarize_run
 from capgame.views.ledger import final_ledger_bar
 from capgame.views.wording.correctness import format_cost
-from capgame.views.wording.dirty_reads import explain_wrong_answer
 
 PROMISE_COLUMN_WIDTH = 11  # fits "correctness"
 PAGE_WIDTH = 80
 MAX_LINES = 40
-MAX_CAUSES = 4
-MAX_ANOMALY_KINDS = 3
+MAX_ITEMS = 5
 _REST_MESSAGES = {
     UpdateState.COMPENSATED: "ledger.rest-compensated",
     UpdateState.DIVERGED: "ledger.rest-diverged",
@@ -48,42 +43,37 @@ _REST_MESSAGES = {
 }
 
 
-def text_report(run: HeadlessRun, lines: DebriefSummary | None = None) -> str:
-    """Return the full report. `lines` is the run's summary; it is computed if not given."""
-    return f"{report_without_command(run, lines)}\n{sanitize(rerun_command_for_run(run))}"
+def text_report(run: HeadlessRun, summary: DebriefSummary | None = None) -> str:
+    """Return the full report. The `summary` is computed if not given."""
+    return f"{report_without_command(run, summary)}\n{sanitize(rerun_command_for_run(run))}"
 
 
-def report_without_command(run: HeadlessRun, lines: DebriefSummary | None = None) -> str:
+def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = None) -> str:
     judge = run.service.judge
     level = run.config.level
     fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
-    return debrief_text(run.result, level, fewest, lines or summarize_run(level, run))
+    return debrief_text(run.result, level, summary or summarize_run(level, run), fewest)
 
 
-def debrief_text(result: RunResult, level: Level, fewest: str = "", lines: DebriefSummary | None = None) -> str:
+def debrief_text(result: RunResult, level: Level, summary: DebriefSummary, fewest: str = "") -> str:
     """Return the report without the rerun command. `fewest` is the line on the minimum number of wrong answers."""
-    limits = [
-        (causes, wrongs)
-        for causes in range(MAX_CAUSES, 0, -1)
-        for wrongs in range(min(MAX_ANOMALY_KINDS, causes), 0, -1)
-    ]
-    lesson = _lesson_lines(result, level, lines.luck if lines else "")
-    pages = (_build_page(result, level, fewest, lines, closing, *limit) for closing in (lesson, []) for limit in limits)
-    # Leave one line for the command, which is never wrapped so that it can be pasted.
-    fitting = next((text for text in pages if text.count("\n") < MAX_LINES - 1), None)
-    return fitting or _build_page(result, level, fewest, lines, [], 1, 1)
+    for lesson in (_lesson_lines(result, level, summary), []):
+        for item_count in range(MAX_ITEMS, 0, -1):
+            page = _build_page(result, level, summary, fewest, lesson, item_count)
+            # Leave one line for the command, which is never wrapped so that it can be pasted.
+            if page.count("\n") < MAX_LINES - 1:
+                return page
+    return _build_page(result, level, summary, fewest, [], 1)
 
 
 def _build_page(
-    result: RunResult, level: Level, fewest: str, lines: DebriefSummary | None, lesson: list[str], causes: int,
-    wrongs: int,
-) -> str:  # fmt: skip
+    result: RunResult, level: Level, summary: DebriefSummary, fewest: str, lesson: list[str], item_count: int
+) -> str:
     parts = (
         _outcome_lines(result, level),
-        _summary_lines(lines) if lines is not None else [],
-        [*_budget_table(result, level), *_count_lines(result, level, lines)],
-        _refusal_lines(result, causes),
-        _anomaly_lines(result, level, fewest, wrongs),
+        _account_lines(result, level, summary.account, item_count),
+        _note_lines(result, level, summary.advice, fewest),
+        [*_budget_table(result, level), *_count_lines(result, level)],
         [*_move_lines(result), *lesson],
         [tr("cli.digest", digest=result.digest)] if result.digest else [],  # a run on real servers has none
     )
@@ -116,8 +106,27 @@ def _product_lines(result: RunResult) -> list[str]:
     return [_single_line(tr("pages.worst-of", shown=shown))] if products else []
 
 
-def _summary_lines(lines: DebriefSummary) -> list[str]:
-    return [line for head, text in lines.labelled_lines for line in _list_item(pad(head, 15), text, lines=9)]
+def _account_lines(result: RunResult, level: Level, account: Account, max_count: int) -> list[str]:
+    """Return the broken limits and the largest items. The first wrong answer is quoted in the checker's words."""
+    lines = wrap_document(describe_broken_limits(level, result), PAGE_WIDTH)
+    views = result_items(level, result, account)
+    quoted = next((view for view in views if view.is_wrong_answer), None)
+    for view in views[:max_count]:
+        lines += _list_item("  - ", view.text, lines=7)
+        if view is quoted and (example := quote_checker(result, view.item)):
+            lines += _list_item("    ", example, lines=3)
+    if len(views) > max_count:
+        lines.append("    " + tr("pages.and-more", count=len(views) - max_count))
+    return lines
+
+
+def _note_lines(result: RunResult, level: Level, advice: str, fewest: str) -> list[str]:
+    notes = {"pages.note": join_sentences(describe_hidden_costs(level, result), fewest), "pages.to-try": advice}
+    lines = []
+    for heading_id, text in notes.items():
+        if text:
+            lines += _list_item(pad(tr(heading_id), 15), text, lines=9)
+    return lines
 
 
 def _budget_table(result: RunResult, level: Level) -> list[str]:
@@ -140,11 +149,10 @@ def _budget_row(label: str, spent: str, budget: str, points: int) -> str:
     return f"{pad(label, PROMISE_COLUMN_WIDTH + 22)}{spent:>7}{budget:>11}{points:>8}"
 
 
-def _count_lines(result: RunResult, level: Level, lines: DebriefSummary | None) -> list[str]:
+def _count_lines(result: RunResult, level: Level) -> list[str]:
     counts = tr("pages.counts", offered=result.uptime.offered, in_time=result.uptime.in_time)
     kept = " · ".join(tr(f"pages.contract-{status}", name=name) for name, status in result.contracts.items())
-    is_told = lines is not None and any(isinstance(claim, LedgerCount) for claim in lines.claims)
-    notes = "" if is_told else _ledger_line(result, level), kept and tr("pages.contracts", kept=kept)
+    notes = _ledger_line(result, level), kept and tr("pages.contracts", kept=kept)
     return [counts, *map(_single_line, filter(None, notes))]
 
 
@@ -160,41 +168,6 @@ def _ledger_line(result: RunResult, level: Level) -> str:
     return bar.text
 
 
-def _refusal_lines(result: RunResult, max_count: int) -> list[str]:
-    """Return the most common causes of unserved requests. Groups with the same cause share a row."""
-    rows = defaultdict[str, Counter[str]](Counter)
-    for cause in result.refusals:
-        rows[cause.sentence][cause.group] += cause.count
-    lines = [tr("pages.not-served")] if rows else []
-    for sentence, groups in sorted(rows.items(), key=lambda row: -row[1].total())[:max_count]:
-        mark = _count_mark(groups.total(), result.uptime.spent, len(rows))
-        lines += _list_item(mark, punctuate("{}: {}", join_names(sorted(groups), ""), sentence))
-    return lines + _overflow_line(len(rows) - max_count, "pages.more-causes")
-
-
-def _anomaly_lines(result: RunResult, level: Level, fewest: str, max_count: int) -> list[str]:
-    kinds = sorted(standing_by_kind(result).values(), key=total_price, reverse=True)
-    if not kinds:
-        return []
-    lines, usage = [tr("pages.wrong")], correctness_usage(level, result)
-    for anomalies in kinds[:max_count]:
-        kind, prices = str(anomalies[0].kind), {float(anomaly.price) for anomaly in anomalies}
-        if not usage.unit and prices != {1}:
-            price = "–".join(map(format_amount, dict.fromkeys((min(prices), max(prices)))))
-            kind = tr("pages.priced", kind=kind, price=price)
-        mark = _count_mark(len(anomalies), float(usage.used), len(kinds))
-        lines += _list_item(
-            mark, punctuate("{}: {}", kind, explain_wrong_answer(anomalies[0])), lines=3 if max_count > 1 else 2
-        )
-    lines += _overflow_line(len(kinds) - max_count, "pages.more-kinds")
-    return [*lines, *_list_item(f"{'':8}", fewest)] if fewest else lines
-
-
-def _count_mark(count: int, spent: float, rows: int) -> str:
-    """An only row doesn't repeat the table's figure."""
-    return " " * 8 if rows == 1 and count == spent else f"{count:>6,}  "
-
-
 def _move_lines(result: RunResult) -> list[str]:
     done = " · ".join(_format_move(move) for move in result.moves)
     return wrap_document(tr("pages.moves", done=done or tr("pages.none")), PAGE_WIDTH, 2)
@@ -205,19 +178,15 @@ def _format_move(move: MoveResult) -> str:
     return move.display_text + refused
 
 
-def _lesson_lines(result: RunResult, level: Level, luck: str) -> list[str]:
+def _lesson_lines(result: RunResult, level: Level, summary: DebriefSummary) -> list[str]:
     if result.outcome is RunOutcome.PENDING:
         return []
-    lesson = lesson_view(level, result, luck)
-    return wrap_document(lesson.aha, PAGE_WIDTH, 5 if luck else 4) + wrap_document(lesson.ask, PAGE_WIDTH, 2)
+    lesson = lesson_view(level, result, summary.luck, summary.account.omission)
+    return wrap_document(lesson.aha, PAGE_WIDTH, 5 if summary.luck else 4) + wrap_document(lesson.ask, PAGE_WIDTH, 2)
 
 
 def _list_item(mark: str, text: str, lines: int = 2) -> list[str]:
     return hanging_indent(mark, text, PAGE_WIDTH, lines)
-
-
-def _overflow_line(count: int, message_id: str) -> list[str]:
-    return [" " * 8 + tr(message_id, count=count)] if count > 0 else []
 
 
 def _single_line(text: str) -> str:

@@ -13,8 +13,7 @@ from capgame.i18n import join_names, tr
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.indicators import allocate_cells
 from capgame.values.units import format_amount
-from capgame.views.debrief.causes import BOUND_LABEL_IDS
-from capgame.views.debrief.view import AvailabilitySegment
+from capgame.views.debrief.view import BOUND_LABEL_IDS, AvailabilitySegment
 
 _PART_STYLES = {  # glyph, and message id of the long label
     None: ("█", "debrief.served"),

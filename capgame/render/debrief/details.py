@@ -39,12 +39,6 @@ def draw_final_budgets(canvas: Canvas, report: DebriefView) -> int:
     return draw_meter_pair(canvas, uptime, correctness)
 
 
-def ending_text(report: DebriefView) -> StyledText:
-    """Return how the run ended, in the outcome's colour, and then why."""
-    colours = {"won": "ok", "lost": "wrong" if report.uptime.kept else "unanswered"}
-    return join_styled(" ", (Span(report.lead, colours.get(report.outcome), True), Span(report.sentence, "data")))
-
-
 def totals_text(report: DebriefView) -> StyledText:
     """Return the request counts by status, the spending of both budgets, and any additional contracts."""
 

@@ -13,11 +13,11 @@ from capgame.views.copy_picture import CopyPicture, Part
 from capgame.views.debrief.outcome import Outcome, RegionOutcome
 
 
-def draw_outcome(canvas: Canvas, outcome: Outcome) -> None:
+def draw_outcome(canvas: Canvas, outcome: Outcome, *, shows_data: bool) -> None:
     """Fill the canvas. The first spare rows become margins, below and then above. It needs only one row."""
-    spare = canvas.height - (2 if outcome.shows_data else len(outcome.regions))
+    spare = canvas.height - (2 if shows_data else len(outcome.regions))
     area = Rect(0, int(spare > 1), canvas.width, canvas.height - max(0, min(2, spare)))
-    if outcome.shows_data:
+    if shows_data:
         _draw_data(canvas, area, outcome.picture)
     elif outcome.regions:
         _draw_regions(canvas, area, outcome.regions if spare >= 0 else [outcome.all_regions])

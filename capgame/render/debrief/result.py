@@ -1,4 +1,4 @@
-"""The result's lines of text: the verdict, what happened, and the quiet remarks."""
+"""The result's lines of text: the verdict, the next step, and the quiet remarks."""
 
 from __future__ import annotations
 
@@ -23,12 +23,6 @@ def verdict_text(report: DebriefView, remark: str = "") -> StyledText:
         stars = [stars, " ", Span(tr("verdict.hollow-count", stars=report.stars), "ok")]
     score = [" ", stars, Span(f" {report.score}", bold=True)]
     return [tag, score if report.is_finished else "", [COLUMN, remark] if remark else ""]
-
-
-def cause_text(report: DebriefView, theorem: str = "") -> StyledText:
-    """Return the largest avoidable harm, or else why the run was lost, and then its cause in the theorem's words."""
-    fact = report.diagnosis or (report.sentence if report.outcome == "lost" else "")
-    return join_styled("\n", (fact and Span(fact, bold=True), theorem))
 
 
 def next_step_text(report: DebriefView, view: TradeOffView) -> StyledText:

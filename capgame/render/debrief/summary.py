@@ -12,7 +12,6 @@ from capgame.views.debrief.view import DebriefView
 
 def summary_text(report: DebriefView, advice: str = "", hints: int = 0) -> StyledText:
     """Return the sections that are not empty. The `hints` that were asked for come first, the latest on top."""
-    summary = report.summary
     achievements = (tr("report.achievement", name=name, what=what) for name, what in report.achievements)
     sections = [
         *(
@@ -20,17 +19,14 @@ def summary_text(report: DebriefView, advice: str = "", hints: int = 0) -> Style
             for number in range(hints, 0, -1)
         ),
         _section(tr("verdict.really-was"), report.cause),
-        _section(tr("report.happened"), join_sentences(_play_caveat(report), describe_events(report))),
-        _section(tr("report.cost"), summary.cost if summary else tr("report.waiting")),
+        _section(
+            tr("report.happened"),
+            join_sentences(_play_caveat(report), report.lead, report.sentence, report.hidden_costs),
+        ),
         _section(tr("report.to-try"), join_sentences(_describe_stars(report), advice)),
         _section(tr("report.deed"), join_sentences(*achievements), "you"),
     ]
     return join_styled("\n\n", sections)
-
-
-def describe_events(report: DebriefView) -> str:
-    """Say what happened, or only how the run ended while that is being worked out."""
-    return report.summary.happened if report.summary else join_sentences(report.lead, report.sentence)
 
 
 def lesson_text(lesson: LessonView) -> StyledText:

@@ -15,7 +15,7 @@ from capgame.render.timeline.outcomes import draw_outcome_column, draw_outcome_l
 from capgame.views.shift.view import fit_faults_in_one_lane
 
 if TYPE_CHECKING:
-    from capgame.views.debrief.causes import CauseView
+    from capgame.views.account.items import ItemView
     from capgame.views.debrief.lanes import Lane
     from capgame.views.debrief.view import DebriefView
 
@@ -24,8 +24,11 @@ _WIDTH_MIN = 24
 _ROWS_BESIDE_MOVES = 3  # at least: faults, outcomes, axis
 
 
-def draw_shift_overview(canvas: Canvas, report: DebriefView, selected: CauseView | None = None) -> None:
-    """Fill the canvas, or draw nothing if it is too small. `selected` is a cause to underline on the axis."""
+def draw_shift_overview(canvas: Canvas, report: DebriefView, marked: Sequence[ItemView] = ()) -> None:
+    """Fill the canvas, or draw nothing if it is too small.
+
+    Each `marked` item gets its letter, and the first is underlined on the axis.
+    """
     if canvas.height <= _ROWS_BESIDE_MOVES or canvas.width < _WIDTH_MIN or not report.seconds:
         return
     axis = TimeAxis.between(0, canvas.width, report.duration)
@@ -35,9 +38,8 @@ def draw_shift_overview(canvas: Canvas, report: DebriefView, selected: CauseView
     _draw_faults(canvas, axis, report)
     draw_outcome_lane(canvas, range(1, axis_y), axis, report.seconds, report.duration)
     draw_axis(canvas, axis_y, axis)
-    if selected is not None:
-        for x in range(axis.column(selected.first_us), axis.column(selected.last_us) + 1):
-            canvas.put(x, axis_y, canvas.char(x, axis_y).replace("─", "━"), canvas.palette.you, bold=True)
+    if marked:
+        _mark_items(canvas, axis, axis_y, marked)
     for y, lane in enumerate(filter(None, lanes), axis_y + 1):
         draw_move_lane(canvas, y, axis, lane)
     _draw_legend(canvas, canvas.height - 1, report)
@@ -60,6 +62,20 @@ def draw_lanes(canvas: Canvas, report: DebriefView, lanes: Sequence[Lane]) -> in
             y += 1
     draw_axis(canvas, y, axis)
     return y + 1
+
+
+def _mark_items(canvas: Canvas, axis: TimeAxis, axis_y: int, views: Sequence[ItemView]) -> None:
+    palette = canvas.palette
+    first = views[0].item
+    for x in range(axis.column(first.first_us), axis.column(first.last_us) + 1):
+        canvas.put(x, axis_y, canvas.char(x, axis_y).replace("─", "━"), palette.you, bold=True)
+    free_columns = list(range(1, canvas.width - 1))
+    for view in views:
+        wanted = axis.column(view.item.median_us)
+        _, x = min((abs(column - wanted), column) for column in free_columns)
+        colour = palette.wrong if view.is_wrong_answer else palette.unanswered
+        canvas.put(x - 1, axis_y - 1, f" {view.mark} ", palette.background, colour, bold=True)
+        free_columns = [column for column in free_columns if abs(column - x) > 2]
 
 
 def _draw_faults(canvas: Canvas, axis: TimeAxis, report: DebriefView) -> None:

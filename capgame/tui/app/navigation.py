@@ -47,6 +47,7 @@ from capgame.tui.progress.way_on import find_way_on
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
 if TYPE_CHECKING:
+    from capgame.game.headless import RunChoices
     from capgame.records.achievements import Achievement
     from capgame.records.links import ShareLink
     from capgame.tui.shift.screen import ShiftScreen
@@ -357,10 +358,15 @@ class Navigator:
 
     def _prepare_result(self, shift: ShiftScreen) -> None:
         """The work belongs to the shift's screen, and ends with it."""
-        from capgame.tui.debrief.preparation import prepare_rows
+        from capgame.tui.debrief.preparation import prepare_account, prepare_rows
+
+        def choices_with_plan() -> RunChoices:
+            past = shift.attempt.past
+            return past._replace(moves=(*past.moves, *shift.attempt.plan.waiting.values())).choices
 
         async def prepare() -> None:
             await prepare_rows(self._analysis, self.campaign.level, shift.attempt.past.choices, self.campaign.unlocked)
+            await prepare_account(self._analysis, self.campaign.level, choices_with_plan)
 
         if shift.is_attached and shift.game.options.prepares_result:
             shift.run_worker(prepare(), exit_on_error=False)

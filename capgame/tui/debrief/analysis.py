@@ -4,18 +4,22 @@ from __future__ import annotations
 
 import asyncio
 from collections import ChainMap
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from capgame.account.causes import FaultCause
+from capgame.account.items import Account
 from capgame.game.headless import RunChoices
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_plays
 from capgame.records.best_known import Distinction
+from capgame.tui.debrief.preparation import take_account_turn
 from capgame.tui.engine.workers import AnalysisWorker
-from capgame.views.debrief.diagnosis import diagnose
+from capgame.views.analysis.luck import describe_luck
+from capgame.views.debrief.account_turns import AccountProgress
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.hindsight import needs_hindsight
 from capgame.views.debrief.mistake import (
@@ -30,7 +34,7 @@ from capgame.views.debrief.mistake import (
     plays_to_try,
 )
 from capgame.views.debrief.other_causes import CauseOutcome, rerun_with_each_cause
-from capgame.views.debrief.outcome import Outcome, measure_outcome
+from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.plays import (
     Measurements,
     PlayPoint,
@@ -41,14 +45,11 @@ from capgame.views.debrief.plays import (
     plays_on_night,
 )
 from capgame.views.debrief.rows import ResultTable, result_table
-from capgame.views.debrief.summary import summarize_result
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import (
-    DebriefSummary,
     DebriefView,
     WinScore,
     debrief_view,
-    summary_without_reruns,
 )
 from capgame.views.debrief.what_if import WhatIf
 from capgame.views.rival import describe_race, rival_label
@@ -99,7 +100,8 @@ class DebriefAnalysis:
         self.is_revealed = is_solved(level, max(result.stars if result.won else 0, best.stars if best else 0))
         self._measuring = asyncio.Lock()  # the screen and `find_distinction` ask for the same plays
         self._product = weakest_product(result)
-        self._summary: DebriefSummary | None = None
+        self.account = Account(is_complete=False)
+        self._luck = ""
         self._mistake: Mistake | None = None
         self._known: set[RunChoices] = set()  # the level's plays on this night
         self._changed_plays: dict[RunChoices, PlayPoint | None] = {}  # tried in the search for it, and not on the chart
@@ -181,8 +183,24 @@ class DebriefAnalysis:
         self.measured.update(self._changed_plays)
         return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product, self.measured)
 
-    async def load_outcome(self) -> None:
-        self.outcome = await self._worker.run_on_level(measure_outcome, self.level, self.result)
+    async def load_account(self, on_change: Callable[[], None]) -> None:
+        """Fill in what was seen, and then its causes. `prepare_account` has often done the work already."""
+        choices = RunChoices.of_result(self.result, self.level)
+        while not self.account.is_complete:
+            progress = await take_account_turn(self._worker, self.level, choices, self.result.stopped_us)
+            if progress is None or not self._is_same_run(progress):
+                self.account = Account()
+            elif progress.account.is_complete or self.outcome is None:
+                self.account = progress.account
+                self.outcome = progress.outcome
+            else:
+                continue
+            self.report = self._build_report()
+            on_change()
+
+    def _is_same_run(self, progress: AccountProgress) -> bool:
+        """A strategy of the user's may not be deterministic. The digest of a stopped run ends before its settling."""
+        return self.result.stopped_us is not None or progress.history_digest == self.result.history_digest
 
     async def load_rows(self) -> None:
         """Measure the plays that the result is compared with. `prepare_rows` has usually played them already."""
@@ -195,7 +213,7 @@ class DebriefAnalysis:
         self._view = replace(self._view, pending=False, without_moves=without_moves, rival=rival)
 
     async def load_advice(self) -> None:
-        """Find the decision with most to gain, after `load_rows`."""
+        """Find the decision with most to gain, after `load_rows` and `load_account`."""
         if not self._is_advised and self.result.stars < 3 and self.result.stopped_us is None and not self.watched:
             await self._find_mistake()
         self._is_advised = True
@@ -236,8 +254,7 @@ class DebriefAnalysis:
         offers = tuple(sorted(self._unlocked))
         changes = await self._worker.run_on_level(list_changes, self.level, own.choices, offers, self._product, known)
         measured = ChainMap(self._changed_plays, self.measured)
-        diagnosis = diagnose(self.level, self.result)
-        likely = clean_ups(changes or (), own) if diagnosis and diagnosis.is_oversight else []
+        likely = clean_ups(changes or (), own) if any(item.omission for item in self.account.items) else []
         for tried in (likely, changes or ()):
             for choices in plays_to_try(tried, own, measured, self.result.events):
                 measured[choices] = await self._measure(choices)
@@ -270,26 +287,29 @@ class DebriefAnalysis:
     async def _measure(self, choices: RunChoices) -> PlayPoint | None:
         return await self._worker.run_on_level(measure_play, self.level, choices, self._product)
 
-    async def load_summary(self) -> None:
-        summary = await self._worker.run_on_level(summarize_result, self.level, self.result)
-        self._summary = summary or summary_without_reruns(self.level, self.result)
-        self.report = self._build_report()
+    async def load_luck(self) -> None:
+        if self.result.won:
+            self._luck = await self._worker.run_on_level(describe_luck, self.level, self.result) or ""
+            self.report = self._build_report()
 
     def retranslate(self) -> None:
-        self._summary = None
+        self.account = Account(is_complete=False)
+        self._luck = ""
         self.outcome = self.other_causes = None
         self.report = self._build_report()
 
     def _build_report(self) -> DebriefView:
         return debrief_view(
             self.result, self.level, self._best, self._unlocked, watched=self.watched,
-            left=self._left, lines=self._summary, deeds=self._achievements, went_back=self._went_back,
+            left=self._left, account=self.account, luck=self._luck, deeds=self._achievements,
+            went_back=self._went_back,
         )  # fmt: skip
 
     @property
     def cause_start_us(self) -> int:
-        """When the cause blamed by the summary began; 0 until that is known."""
-        return 0 if self._summary is None else self._summary.cause_start_us
+        """When the last fault behind the main item began; 0 if there is none, or until that is known."""
+        causes = self.account.main_item.causes if self.account.main_item else ()
+        return max((cause.at_us for cause in causes if isinstance(cause, FaultCause)), default=0)
 
     async def load_other_causes(self) -> None:
         if self.report.other_causes and self.other_causes is None:

@@ -14,10 +14,10 @@ from capgame.i18n import join_sentences, tr
 from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
 from capgame.render.debrief import details
-from capgame.render.debrief.causes import cause_row, unserved_note, wrong_answers_note
+from capgame.render.debrief.account import item_row
 from capgame.render.debrief.other_causes import cause_outcomes_text
 from capgame.render.debrief.summary import lesson_text, summary_text
-from capgame.render.flow import StyledText
+from capgame.render.flow import StyledText, join_styled
 from capgame.tui.debrief.parts import overview
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, heading
@@ -35,9 +35,8 @@ class DetailsState:
     trade_off: TradeOffView
     other_causes: Sequence[CauseOutcome] | None  # None while they are played, and empty if that failed
     is_revealed: bool  # the lesson and the better play may be shown
-    selected_cause: int
+    selected_item: int
     hints_shown: int
-    is_tall: bool  # otherwise only the selected cause is explained
 
 
 class DetailsPage:
@@ -48,11 +47,19 @@ class DetailsPage:
             Text(id="lesson"),
             Text(classes="section"),
         )
-        self._causes, self._overview = TextList("causes"), Drawing(lambda _: None, classes="overview")
+        self._items_title = Text(classes="section")
+        self._items = TextList("items")
+        self._overview = Drawing(lambda _: None, classes="overview")
 
     def compose(self) -> ComposeResult:
         report = self._report
-        yield from (self._lesson, self._sections) if self._lesson_first else (self._sections, self._lesson)
+        if self._lesson_first:
+            yield self._lesson
+        yield from (self._sections, self._items_title, self._items)
+        yield Text(heading(tr("screens.the-shift"), tr("screens.served-each-second")), classes="section")
+        yield self._overview
+        if not self._lesson_first:
+            yield self._lesson
         if report.other_causes:
             yield self._other_causes
         with Horizontal(id="score", classes="section"):
@@ -60,13 +67,9 @@ class DetailsPage:
             yield Text(details.standing_text(report), id="standing")
             with Vertical():
                 yield Drawing(partial(details.draw_final_budgets, report=report))
-                yield Text(details.ending_text(report))
         bounds = format_availability_bounds(report.ceilings)
         yield Text(heading(tr("report.served"), bounds), id="served", classes="section")
         yield Drawing(self._draw_availability)
-        yield self._causes
-        yield Text(heading(tr("screens.the-shift"), tr("screens.served-each-second")), classes="section")
-        yield self._overview
         counted = heading(tr("report.counted"), tr("report.asked", offered=report.offered))
         yield Text(counted, "\n", details.totals_text(report), classes="section")
         yield Text(bounds, id="bounds", classes="muted")
@@ -78,30 +81,20 @@ class DetailsPage:
         self._lesson.update(lesson_text(report.lesson) if state.is_revealed else Span(tr("tradeoff.hidden"), "muted"))
         self._lesson.display = any(report.lesson) and report.is_finished
         self._other_causes.update(heading(tr("verdict.causes-title")), "\n", _other_causes_text(state))
-        self._show_causes(state)
+        self._show_items(report, state.selected_item)
 
-    def _show_causes(self, state: DetailsState) -> None:
-        report, index = state.report, state.selected_cause
-        cause = report.causes[index] if report.causes else None
-        rows: list[StyledText] = [
-            heading(tr("report.wrong-answers"), wrong_answers_note(report)),
-            *(cause_row(other, cause, brief=not state.is_tall) for other in report.wrong),
-            heading(tr("report.not-served"), unserved_note(report)),
-            *(cause_row(other, cause, brief=not state.is_tall) for other in report.unanswered),
+    def _show_items(self, report: DebriefView, selected: int) -> None:
+        rows = [
+            item_row(view, report.examples[index], is_selected=index == selected)
+            for index, view in enumerate(report.items)
         ]
-        selected = self._cause_rows[index] if report.causes else None
-        if self._causes.highlighted not in (None, selected):
-            self._causes.call_after_refresh(self._causes.scroll_page_to_highlight)
-        self._causes.show(rows, selected, headings=(0, len(report.wrong) + 1))
-        self._overview.update(overview(report, cause))
-
-    def cause_at(self, row: int) -> int:
-        return self._cause_rows.index(row)
-
-    @property
-    def _cause_rows(self) -> list[int]:
-        """The row of each cause in the list, which also has two headings."""
-        return [index + (1 if cause.is_wrong_answer else 2) for index, cause in enumerate(self._report.causes)]
+        if self._items.highlighted not in (None, selected):
+            self._items.call_after_refresh(self._items.scroll_page_to_highlight)
+        self._items.show(rows, selected if rows else None)
+        self._items.display = bool(rows)
+        note = "" if rows else report.account_placeholder or tr("report.none")
+        self._items_title.update(join_styled("\n", (heading(tr("report.cost")), note)))
+        self._overview.update(overview(report, report.items[selected : selected + 1]))
 
     def _draw_availability(self, canvas: Canvas) -> int:
         return draw_availability_bar(canvas, 0, 0, canvas.width, self._report.availability_bar)

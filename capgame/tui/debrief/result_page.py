@@ -7,13 +7,15 @@ from functools import partial
 from textual.app import ComposeResult
 
 from capgame.i18n import join_sentences, punctuate, tr
+from capgame.render.canvas import Canvas
 from capgame.render.debrief import result
-from capgame.render.debrief.outcome import draw_outcome
+from capgame.render.debrief.account import draw_account
 from capgame.render.debrief.rows import draw_rows
-from capgame.tui.debrief.parts import overview
+from capgame.render.timeline.result import draw_shift_overview
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text
+from capgame.views.account.items import ItemView
 from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.rows import ResultTable
 from capgame.views.debrief.trade_off import TradeOffView
@@ -23,13 +25,15 @@ from capgame.views.debrief.view import DebriefView
 
 class ResultPage:
     def __init__(self) -> None:
-        self._verdict, self._cause = Text(id="verdict"), Text(id="cause")
-        self._picture, self._rows = Drawing(lambda _: None, id="picture"), Drawing(lambda _: None, id="rows")
+        self._verdict = Text(id="verdict")
+        self._account = Drawing(lambda _: None, id="account")
+        self._rows = Drawing(lambda _: None, id="rows")
         self._next_step, self._remarks = Text(id="next-step"), Text(id="remarks")
         self._timeline = Drawing(lambda _: None, id="night")
+        self._marked: list[ItemView] = []
 
     def compose(self) -> ComposeResult:
-        yield from (self._verdict, self._cause, self._picture, self._rows, self._next_step)
+        yield from (self._verdict, self._account, self._rows, self._next_step)
         yield Group(id="gap")
         yield from (self._timeline, self._remarks)
 
@@ -43,17 +47,24 @@ class ResultPage:
         remark: str = "",
     ) -> None:
         """`outcome` is None until the run has been played again. A `remark` replaces the one beside the verdict."""
-        self._verdict.update(result.verdict_text(report, remark or _verdict_remark(report, view)))
-        self._cause.update(result.cause_text(report, outcome.theorem if outcome else ""))
-        if outcome:
-            self._picture.update(partial(draw_outcome, outcome=outcome))
+        remark = join_sentences(report.broken_limits, remark or _verdict_remark(report, view))
+        self._verdict.update(result.verdict_text(report, remark))
+        self._account.update(partial(self._draw_account, report, outcome))
         self._rows.update(partial(draw_rows, table=table, selected=selected))
         self._next_step.update(tr("tradeoff.running") if view.pending else result.next_step_text(report, view))
-        self._timeline.update(overview(report))
+        self._timeline.update(lambda canvas: draw_shift_overview(canvas, report, self._marked))
         self._remarks.update(result.remarks_text(report, view))
+
+    def _draw_account(self, report: DebriefView, outcome: Outcome | None, canvas: Canvas) -> None:
+        """The timeline marks the items for which there was room, and no others."""
+        shown = draw_account(canvas, report, outcome)
+        if shown != self._marked:
+            self._marked = shown
+            self._timeline.call_later(self._timeline.update)
 
 
 def _verdict_remark(report: DebriefView, view: TradeOffView) -> str:
     if not report.is_finished:
         return tr("tradeoff.so-far")
-    return join_sentences(view.race_result and punctuate("{}.", view.race_result), describe_move_effect(view))
+    race = view.race_result and punctuate("{}.", view.race_result)
+    return join_sentences(race, describe_move_effect(view) if view.yours.won else "")

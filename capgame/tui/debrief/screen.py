@@ -5,13 +5,16 @@ The pages draw on other runs of the same night. Until the worker has played thos
 
 from __future__ import annotations
 
+import asyncio
+from collections.abc import Awaitable, Callable
+
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.widgets import OptionList
 
 from capgame.game.config import configure_run
-from capgame.i18n import tr, tr_lazy, tr_prose
+from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.levels.nights import hides_cause
@@ -121,7 +124,7 @@ class DebriefScreen(WidgetScreen):
         self._played, self._backend = played, backend
         self._findings, self._result = analysis, analysis.result
         self._onward, self._in_playground = onward or WayOn(), in_playground
-        self._selected: int | None = None
+        self._selected = 0
         self._row = 0  # the player's own run stands for no selection
         self._hints_shown, self._asked_for_lesson = 0, False
         self._page: ResultPage | DetailsPage | None = None
@@ -186,14 +189,20 @@ class DebriefScreen(WidgetScreen):
     def _load(self) -> None:
         """Load the result first. What follows is for the details and the what-if, and doesn't change it."""
 
+        analysis = self._findings
+
+        async def take(step: Callable[[], Awaitable[None]]) -> None:
+            if self._in_playground:  # it has nothing to compare a run with
+                return
+            await step()
+            self._update()
+            if self._what_if is not None:
+                self._what_if.follow_analysis()
+
         async def load() -> None:
-            analysis = self._findings
-            steps = analysis.load_rows, analysis.load_outcome, analysis.load_summary, analysis.load_advice
-            for step in (analysis.load_summary,) if self._in_playground else steps:
-                await step()
-                self._update()
-                if self._what_if is not None:
-                    self._what_if.follow_analysis()
+            await asyncio.gather(analysis.load_account(self._update), take(analysis.load_rows))
+            await take(analysis.load_luck)
+            await take(analysis.load_advice)
 
         self.run_worker(load(), exit_on_error=False)
         self._load_other_causes()
@@ -221,7 +230,7 @@ class DebriefScreen(WidgetScreen):
         elif self._page is not None:
             state = DetailsState(
                 self.report, view, analysis.other_causes, analysis.is_revealed or self._in_playground,
-                self._selected_cause, self._hints_shown, self.is_tall,
+                self._selected_item, self._hints_shown,
             )  # fmt: skip
             self._page.show(state)
 
@@ -235,7 +244,7 @@ class DebriefScreen(WidgetScreen):
             "what_if": hint[1] if self._findings.is_revealed else tr("result.key-reveal"),
             "watch": tr("result.key-watch-play"),
             "servers": tr("servers.offer", backend=self._backend),
-            "down": tr("keys.cause" if self.report.causes else "keys.scroll"),
+            "down": tr("keys.cause" if self.report.items else "keys.scroll"),
             "hint": hint[1] if self._hints_left else tr("tradeoff.show-lesson"),
         }
         return hint[0], labels.get(name, hint[1])
@@ -389,12 +398,15 @@ class DebriefScreen(WidgetScreen):
     @property
     def _lesson(self) -> str:
         """The lesson that a loss passes on to the next attempt; empty after a win."""
-        lines = self.report.summary
-        return "" if lines is None or self._result.won else self.report.cause or lines.happened
+        if self._result.won:
+            return ""
+        if self.report.cause or self.report.is_account_pending or not self.report.items:
+            return self.report.cause
+        return punctuate("{}.", self.report.items[0].heading)
 
     def action_case(self) -> None:
         """Open the example. On the details page it starts with the messages of the selected cause."""
-        if self.shows_details and self.report.causes:
+        if self.shows_details and self.report.items:
             self._show_messages()
         else:
             self.app.push_screen(CaseScreen(self._findings, self._show_messages))
@@ -435,16 +447,16 @@ class DebriefScreen(WidgetScreen):
         self._show_page(details=not self.shows_details)
 
     @property
-    def _selected_cause(self) -> int:
-        """The index of the selected cause; by default the worst one."""
-        return self.report.worst_cause_index if self._selected is None else self._selected
+    def _selected_item(self) -> int:
+        """The index of the selected item. The list may have become shorter when its causes came in."""
+        return self._selected if self._selected < len(self.report.items) else 0
 
     def action_select(self, delta: int) -> None:
-        """Select another row or cause, or scroll beyond the last cause."""
+        """Select another row or item, or scroll beyond the last item."""
         if not self.shows_details:
             self._select_row(self._row + delta)
-        elif 0 <= self._selected_cause + delta < len(self.report.causes):
-            self._selected = self._selected_cause + delta
+        elif 0 <= self._selected_item + delta < len(self.report.items):
+            self._selected = self._selected_item + delta
             self._update()
         else:
             self.action_scroll_lines(delta)
@@ -455,11 +467,11 @@ class DebriefScreen(WidgetScreen):
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
         if isinstance(self._page, DetailsPage):
-            self._selected = self._page.cause_at(event.option_index)
+            self._selected = event.option_index
             self._update()
 
     def _show_messages(self) -> None:
-        screen = SequenceScreen(self.report, self._selected_cause, self._findings.sequences)
+        screen = SequenceScreen(self.report, self._selected_item, self._findings.sequences)
 
         def on_close(_: None) -> None:
             """Select the cause that was viewed last."""
@@ -504,9 +516,12 @@ class DebriefScreen(WidgetScreen):
             self.post_message(GoHome())
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
-        """Select a row. A second click plays its strategy."""
+        """Select a row. A second click plays its strategy. A click on an item plays its example."""
         kind, row = target
         if kind == "row" and int(row) == self._row and self._selected_offer:
             self.action_continue()
         elif kind == "row":
             self._select_row(int(row))
+        elif kind == "item":
+            self._selected = int(row)
+            self.action_case()

@@ -11,7 +11,7 @@ from textual.binding import Binding
 from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.sequence import draw_sequence, sequence_height
-from capgame.render.debrief.causes import steps_text
+from capgame.render.debrief.steps import steps_text
 from capgame.render.flow import StyledText
 from capgame.tui.debrief.parts import overview
 from capgame.tui.widgets.drawing import Drawing

@@ -106,18 +106,23 @@ class AnalysisWorker:
 
     def warm(self) -> None:
         """Start the process and let it import its modules, so that the first job is answered quickly."""
-        from capgame.views.debrief.summary import warm_up
+        from capgame.views.debrief.account_turns import warm_up
 
         with suppress(RuntimeError, OSError):  # the game works without this process
             self._process.submit(warm_up)
 
     async def run_on_level(
-        self, job: Callable[..., T | RunCrash], level: Level, *args: Hashable | RunResult, quiet: bool = False
+        self,
+        job: Callable[..., T | RunCrash],
+        level: Level,
+        *args: Hashable | RunResult,
+        quiet: bool = False,
+        is_final: Callable[[T], bool] = lambda _: True,
     ) -> T | None:
         """Run `job(level, *given)` with caching. The level is sent as source text."""
         key = job, level.hash, *(_run_identity(arg) if isinstance(arg, RunResult) else arg for arg in args)
         return await self.run_cached(
-            key, call_with_level, job, level.source, level.path, *args, level=level, quiet=quiet
+            key, call_with_level, job, level.source, level.path, *args, level=level, quiet=quiet, is_final=is_final
         )
 
     async def run_cached(
@@ -127,11 +132,12 @@ class AnalysisWorker:
         *args: object,
         level: Level | None = None,
         quiet: bool = False,
+        is_final: Callable[[T], bool] = lambda _: True,
     ) -> T | None:
         """Run `job(*given)`, caching the result under the job, `key` and the current language.
 
         `level` is the one that the job plays, for the command that repeats a crashed run. A `quiet` job only fills
-        the cache, and leaves it to a later one to report a failure.
+        the cache, and leaves it to a later one to report a failure. An answer is cached only if it `is_final`.
         """
         from capgame.game.crashes import RunCrash, find_crash, is_crash
 
@@ -152,6 +158,8 @@ class AnalysisWorker:
                 if not quiet:
                     self._on_crash(answer)
                 return None
+            if not is_final(answer):
+                return answer
             self._results[key] = answer
         self._results[key] = self._results.pop(key)  # now the most recently used
         for oldest in list(self._results)[:-MAX_CACHED_RESULTS]:

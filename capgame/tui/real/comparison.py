@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from capgame.game.config import RunConfig
-from capgame.game.headless import HeadlessRun, ScriptRunner, finish_run
+from capgame.game.headless import ScriptRunner, finish_run
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import ResponseStatus
@@ -17,7 +17,6 @@ from capgame.sim.stepped import run_headless
 from capgame.strategies.cap import CapLabel
 from capgame.trials.snapshots import TimedMoves
 from capgame.values.units import SECOND_US
-from capgame.views.debrief.outcome import Outcome, read_outcome
 from capgame.views.debrief.rows import ResultTable, play_row, table_of_plays
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefView
@@ -51,11 +50,6 @@ def mark_if_unfinished(result: RunResult, stopped_us: int, duration_us: int) -> 
     return replace(result, outcome=RunOutcome.PENDING, virtual_s=stopped_us / SECOND_US)
 
 
-def real_outcome(session: Session, result: RunResult) -> Outcome:
-    """Read the picture and the cause from the settled session, because a real run can't be played again."""
-    return read_outcome(session.level, HeadlessRun(session.config, (), session, result, session))
-
-
 def comparison_rows(server: str, real: TradeOffView, simulated: TradeOffView | None) -> ResultTable:
     """The rows have no CAP label, since they all play one strategy."""
     plays = [(tr("result.you", offer=server), real.yours)]
@@ -79,7 +73,7 @@ def comparison_table(columns: list[RunColumn]) -> list[list[Span]]:
 def _table(columns: list[RunColumn]) -> list[tuple[str, ...]]:
     """Return the rows: a label, then a cell for each run. A kind of anomaly is listed if any run has it."""
     reports = [column.report for column in columns if column.report is not None]
-    kinds = sorted({cause.kind for report in reports for cause in report.wrong})
+    kinds = sorted({kind for report in reports for kind, _ in report.wrong_counts})
     figures = [_figures(column, kinds) for column in columns]
     labels = dict.fromkeys(label for cells in figures for label in cells)
     rows = [(label, *(cells.get(label, "") for cells in figures)) for label in labels]
@@ -92,7 +86,7 @@ def _figures(column: RunColumn, kinds: list[str]) -> dict[str, str]:
         return {tr("servers.row-score"): column.placeholder}
     stars = "" if report.outcome == RunOutcome.PENDING else "★" * report.stars + "☆" * (3 - report.stars) + " "
     counts = dict(report.counts)
-    anomalies = {kind: sum(cause.count for cause in report.wrong if cause.kind == kind) for kind in kinds}
+    anomalies = {kind: dict(report.wrong_counts).get(kind, 0) for kind in kinds}
     return {
         tr("servers.row-score"): f"{stars}{report.score}",
         tr("servers.row-uptime"): format_percent(report.uptime.value_ppm),

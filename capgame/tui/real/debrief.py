@@ -11,8 +11,11 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.screen import Screen
 
+from capgame.account.investigation import observed_account
+from capgame.account.items import Account
 from capgame.api.history_export import product_histories, write_histories
 from capgame.errors import BadInput, sanitize
+from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
@@ -29,7 +32,6 @@ from capgame.tui.real.comparison import (
     comparison_rows,
     comparison_table,
     mark_if_unfinished,
-    real_outcome,
     simulate,
 )
 from capgame.tui.real.logs import LogScreen
@@ -40,7 +42,7 @@ from capgame.tui.widgets.text import Text, heading
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import format_clock
 from capgame.views.debrief.lesson import lesson_view
-from capgame.views.debrief.outcome import Outcome
+from capgame.views.debrief.outcome import Outcome, read_outcome
 from capgame.views.debrief.plays import play_point
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.verdict import describe_move_effect
@@ -74,6 +76,7 @@ class RealDebriefScreen(WidgetScreen):
         self._real: TradeOffView | None = None
         self._simulated: TradeOffView | None = None
         self._outcome: Outcome | None = None
+        self._account: Account | None = None  # it has no causes, because a real run can't be played again
         self._shows_details = True
         self._remark = ""
         self._history_file: Path | None = None
@@ -94,12 +97,13 @@ class RealDebriefScreen(WidgetScreen):
                 if session.level.id != UNNAMED_LEVEL_ID:
                     with contain_errors(Extra.ANALYSIS):
                         self._real, self._shows_details = replace(self._view_of(result), pending=True), False
-                        self._outcome = real_outcome(session, result)
+                        self._outcome = read_outcome(session.service)
+                        self._account = observed_account(HeadlessRun(session.config, (), session, result, session))
             if run.stopped_us < session.duration:
                 self._remark = self._notes[0]
             elif result is not None:
                 self._lesson, self._shows_lesson = lesson_view(session.level, result).aha, result.stars == 3
-            real = self._column(session.server, result, tr("servers.inconclusive"))
+            real = self._column(session.server, result, tr("servers.inconclusive"), self._account)
             self._columns = [real, RunColumn(tr("servers.simulator"), placeholder="…")]
             moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
             self.run_worker(self._compare(moves))
@@ -111,10 +115,12 @@ class RealDebriefScreen(WidgetScreen):
             return tr("servers.compared-until", at=format_clock(stopped_us, tenths=False))
         return tr("servers.compared")
 
-    def _column(self, name: str, result: RunResult | None, placeholder: str) -> RunColumn:
+    def _column(
+        self, name: str, result: RunResult | None, placeholder: str, account: Account | None = None
+    ) -> RunColumn:
         if result is None or self._run.session is None:
             return RunColumn(name, placeholder=placeholder)
-        return RunColumn(name, debrief_view(result, self._run.session.simulated_config.level))
+        return RunColumn(name, debrief_view(result, self._run.session.simulated_config.level, account=account))
 
     def _view_of(self, result: RunResult) -> TradeOffView:
         assert self._run.session is not None
@@ -135,8 +141,9 @@ class RealDebriefScreen(WidgetScreen):
         if self._real and result:
             idle = await self._simulate(()) if self._real.yours.result.moves_done else None
             self._simulated = replace(self._view_of(result), without_moves=self._view_of(idle).yours if idle else None)
-            if idle and not self._remark:
-                self._remark = tr("servers.simulated-effect", effect=describe_move_effect(self._simulated))
+            effect = describe_move_effect(self._simulated)
+            if idle and effect and not self._remark:
+                self._remark = tr("servers.simulated-effect", effect=effect)
         if self._real:
             self._real = replace(self._real, pending=False, failed=() if result else (tr("servers.simulator"),))
         self.repaint()

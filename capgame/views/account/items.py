@@ -19,6 +19,7 @@ from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import ANY_KIND, format_cost
 
 MAX_REGIONS_NAMED = 3
+MAX_LEADING_ITEMS = 3
 POOL_MARK = "·"
 
 
@@ -68,6 +69,11 @@ def item_views(account: Account, level: Level, unit_price: Decimal = ONE) -> tup
         )
         views.append(view)
     return tuple(views)
+
+
+def leading_items(items: Sequence[ItemView]) -> list[ItemView]:
+    """Return the few that a result shows."""
+    return [view for view in items if view.item.basis is not Basis.POOLED][:MAX_LEADING_ITEMS]
 
 
 def count_harm(item: Item) -> str:

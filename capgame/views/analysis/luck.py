@@ -18,12 +18,15 @@ from capgame.trials.runner import Runner
 from capgame.values.page_instants import format_page_instant, resolve_page_instant
 from capgame.views.analysis.claims import LostOnOtherNights, Statement
 
-MIN_NIGHTS, MAX_NIGHTS = 3, 5
+MAX_NIGHTS = 5
 
 
-def describe_luck(level: Level, result: RunResult, runner: Runner) -> str:
-    """Return how an unexpected win goes on other nights, if it loses most of them; otherwise ""."""
-    if not result.won or runner.runs_left < MIN_NIGHTS or not _is_unexpected(level, result):
+def describe_luck(level: Level, result: RunResult) -> str:
+    """Return how an unexpected win goes on other nights, if it loses most of them; otherwise "".
+
+    In a level with a frontier no win is unexpected, because it invites plays of the player's own.
+    """
+    if not result.won or level.debrief.frontier or not _is_unexpected(level, result):
         return ""
     night = draw_night(level, result.seed)
     pages = page_times(night)
@@ -32,7 +35,7 @@ def describe_luck(level: Level, result: RunResult, runner: Runner) -> str:
     won: dict[RunChoices, bool] = {}
     for seed in [seed for seed in seeds if seed != result.seed][:MAX_NIGHTS]:
         choices = replace(RunChoices.of_result(result, level), seed=seed, moves=moves)
-        if other := runner.rerun(choices):
+        if other := Runner(level).rerun(choices):
             won[choices] = other.won
     lost = len(won) - sum(won.values())
     if 2 * lost <= len(won):

@@ -6,6 +6,7 @@ subject is an answer, a request or a promise.
 
 from __future__ import annotations
 
+from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.game.config import product_level
@@ -16,11 +17,13 @@ from capgame.game.results.schema import (
     worst_product_index,
 )
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import punctuate, tr
+from capgame.i18n import join_names, join_sentences, punctuate, tr
 from capgame.levels.level import Level
 from capgame.values.units import format_amount, format_seconds
 from capgame.views.analysis.claims import ChargedTotal, Statement, UnservedTotal, join_statements
-from capgame.views.wording.correctness import CorrectnessUsage, result_correctness
+from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.correctness import CorrectnessUsage, format_total, result_correctness
+from capgame.workloads import WORKLOADS
 
 NEAR_PERFECT_POINTS = 990  # a budget with this many points lost next to nothing
 
@@ -39,6 +42,44 @@ def describe_ending(level: Level, result: RunResult) -> EndingText:
     if not result.products:
         return EndingText(tr(lead_id, at=at), sentence)
     return EndingText(tr(product_lead_id, at=at, product=weakest_product(result)), sentence)
+
+
+def describe_broken_limits(level: Level, result: RunResult) -> str:
+    """Name each contract and limit that a lost run broke, in the meters' units; "" for any other run."""
+    if result.outcome is not RunOutcome.LOST:
+        return ""
+    broken = [tr(f"briefing.never.{name}") for name, state in result.contracts.items() if state == "broken"]
+    sentences = [tr("account.forbidden", kinds=join_names(broken))] if broken else []
+    exceeded = []
+    if result.uptime.overspent:
+        limit = format_amount(displayed_uptime_budget(result.uptime))
+        unit = tr("display.unit-weighted" if _is_weighted(result) else "common.failed-requests")
+        exceeded.append(tr("account.over-limit", used=format_amount(result.uptime.spent), unit=unit, limit=limit))
+    if result.truth.overspent:
+        usage = correctness_usage(level, result)
+        unit = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else usage.unit_name
+        limit = format_total(usage.allowed)
+        exceeded.append(tr("account.over-limit", used=format_total(usage.used), unit=unit, limit=limit))
+    if exceeded:
+        sentences.append(punctuate("{}.", join_names(exceeded)))
+    if result.uptime.overspent:
+        sentences.append(describe_weights(level, result))
+    text = join_sentences(*sentences)
+    return punctuate("{}: {}", weakest_product(result), text) if result.products else text
+
+
+def describe_weights(level: Level, result: RunResult) -> str:
+    """Return "Failed writes count 3x.", or "" if the uptime meter shows the plain number of failed requests."""
+    if not _is_weighted(result):
+        return ""
+    product = weakest_product_level(level, result)
+    workload = WORKLOADS[product.workload.kind]
+    weights = [(f, weight) for f, weight in product.score.weights if Decimal(weight) != 1]
+    return join_sentences(*(tr("summary.weight", what=workload.plural(f), weight=weight) for f, weight in weights))
+
+
+def _is_weighted(result: RunResult) -> bool:
+    return result.uptime.spent != result.uptime.offered - result.uptime.in_time
 
 
 def weakest_product(result: RunResult) -> str:

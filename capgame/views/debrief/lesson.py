@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.account.causes import Omission
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
@@ -12,7 +13,6 @@ from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.expectations import ClaimHeld, Expectation
 from capgame.levels.level import Level
 from capgame.levels.sections.rules import Ending
-from capgame.views.debrief.diagnosis import diagnose
 
 
 class LessonView(NamedTuple):
@@ -25,16 +25,19 @@ class LessonView(NamedTuple):
     rule: str = ""  # what the level teaches, whatever the run
 
 
-def lesson_view(level: Level, result: RunResult, luck: str = "") -> LessonView:
-    """`luck` says how a lucky win goes on other nights. It comes first in every version of the text."""
+def lesson_view(level: Level, result: RunResult, luck: str = "", omission: Omission | None = None) -> LessonView:
+    """Return the closing text. `omission` is the one behind the account's main item, if any.
+
+    `luck` says how a lucky win goes on other nights. It comes first in every version of the text.
+    """
     rule, general = tr_prose(level.teaches).strip(), tr_prose(level.debrief.aha).strip()
     if level.debrief.frontier and general:  # there the insight is the rule in other words, not an example of it
         rule = ""
     if ending := find_ending(level, result):
         aha = tr_prose(ending.say).strip()
         with_rule = join_sentences(aha, _as_general(rule))
-    elif (diagnosis := diagnose(level, result)) and diagnosis.is_oversight and result.stars < 3:
-        with_rule = tr(f"diagnosis.lesson-{diagnosis.kind.value}")  # the level's own is about a harder mistake
+    elif omission and result.stars < 3:  # the level's own lesson is about a harder mistake
+        with_rule = tr("diagnosis.lesson-left-on" if omission.undoes else "diagnosis.lesson-not-replayed")
         aha = join_sentences(with_rule, _as_general(general))
     else:
         aha, with_rule = _as_general(general), _as_general(join_sentences(rule, general))

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.account.investigation import observed_account
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, force_cause
-from capgame.views.debrief.ranking import ranked_impacts
+from capgame.views.account.items import count_harm
 
 
 class CauseOutcome(NamedTuple):
-    """The result of the player's moves under one cause. `cost` describes the worst impact, or is empty."""
+    """The result of the player's moves under one cause. `cost` describes the largest harm, or is empty."""
 
     cause: str
     tonight: bool
@@ -36,8 +37,8 @@ def rerun_with_each_cause(level: Level, result: RunResult) -> tuple[CauseOutcome
         run = choices.run(force_cause(level, cause.name), traced=False)
         (third_star,) = level.third_stars([cause.name]) if len(level.stars_on_any_night) > 2 else (0,)
         rerun = run.result
-        worst = next(iter(ranked_impacts(run)), None)
-        cost = punctuate("{}.", worst.description) if worst else ""
+        worst = observed_account(run).main_item
+        cost = punctuate("{}.", count_harm(worst)) if worst else ""
         outcomes.append(
             CauseOutcome(tr_prose(cause.was), cause == tonight, rerun.won, rerun.stars, rerun.score, cost, third_star)
         )

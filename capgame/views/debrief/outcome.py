@@ -5,17 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from typing import NamedTuple
 
-from capgame.game.headless import HeadlessRun
 from capgame.game.ledger.entries import UpdateState
-from capgame.game.results.schema import RunResult
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.i18n import tr
-from capgame.levels.level import Level
-from capgame.views.analysis.rerun import rerun_night
 from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Mark, Part, Scale
-from capgame.views.debrief.diagnosis import HarmKind, diagnose
-from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.shift.copies.amounts import add_up, compose, describe_levels, find_blocks
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.sight import Standing
@@ -51,8 +45,7 @@ class RegionOutcome(NamedTuple):
 class Outcome(NamedTuple):
     picture: CopyPicture
     regions: tuple[RegionOutcome, ...]
-    shows_data: bool  # `picture` says more about the night than `regions`
-    theorem: str
+    has_harmed_data: bool  # updates were lost, oversold or recovered
 
     @property
     def all_regions(self) -> RegionOutcome:
@@ -60,18 +53,13 @@ class Outcome(NamedTuple):
         return RegionOutcome("", *map(sum, counts))
 
 
-def measure_outcome(level: Level, result: RunResult) -> Outcome:
-    """Play a run again for its weakest product. A result has the ledger's totals, but not the data or the links."""
-    return read_outcome(level, rerun_night(level, result))
-
-
-def read_outcome(level: Level, run: HeadlessRun) -> Outcome:
-    picture, diagnosis = final_picture(run.service), diagnose(level, run.result)
-    if (limit := run.service.workload.reader.limit) and picture.number(Mark.OVER):  # its value repeats that count
-        picture = picture._replace(values=(tr("judge.seats", count=limit.size * len(stored_keys(run.service))),))
-    is_about_uptime = diagnosis is not None and diagnosis.kind in (HarmKind.UNSERVED, HarmKind.LEFT_ON)
-    shows_data = not is_about_uptime and any(count.mark in _NOTABLE_MARKS for count in picture.counts)
-    return Outcome(picture, region_outcomes(run.service), shows_data, theorem_sentence(run))
+def read_outcome(service: Service) -> Outcome:
+    """Read a settled product. A result has the ledger's totals, but not the data."""
+    picture = final_picture(service)
+    if (limit := service.workload.reader.limit) and picture.number(Mark.OVER):  # its value repeats that count
+        picture = picture._replace(values=(tr("judge.seats", count=limit.size * len(stored_keys(service))),))
+    has_harmed_data = any(count.mark in _NOTABLE_MARKS for count in picture.counts)
+    return Outcome(picture, region_outcomes(service), has_harmed_data)
 
 
 def region_outcomes(service: Service) -> tuple[RegionOutcome, ...]:

@@ -37,7 +37,7 @@ def describe_move_effect(view: TradeOffView) -> str:
     if yours.won != idle.won:
         text = tr("result.moves-won" if yours.won else "result.moves-lost", count=count)
     elif not yours.won:
-        text = tr(_compare_losses(yours, idle), count=count)
+        return ""  # the scores of losses are capped; the rows show both meters
     elif gain:
         points = tr("common.points", count=abs(gain))
         text = tr("result.moves-gained" if gain > 0 else "result.moves-cost", count=count, points=points)
@@ -84,19 +84,6 @@ def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
     if not own_moves:
         return Difference.A_MOVE
     return Difference.TIMING if own_moves == other_moves else Difference.MOVES
-
-
-def _compare_losses(yours: PlayPoint, idle: PlayPoint) -> str:
-    """Return a message id. The scores of losses are capped, so this compares their harm, in all products."""
-    pairs = list(zip(yours.products, idle.products, strict=True))
-    uptime = sum(other.uptime.spent - own.uptime.spent for own, other in pairs)
-    penalty = sum(other.truth.spent - own.truth.spent for own, other in pairs)
-    correctness = idle.broken_count - yours.broken_count or penalty
-    if uptime * correctness < 0:
-        return "result.moves-cost-correctness" if uptime > 0 else "result.moves-cost-uptime"
-    if uptime or correctness:
-        return "result.moves-helped" if uptime + correctness > 0 else "result.moves-hurt"
-    return "result.moves-equal"
 
 
 def _deciding_moves(play: PlayPoint) -> list[str]:

@@ -1,6 +1,6 @@
-"""The debrief's view models, built from the result document so that a replay shows the same.
+"""The debrief's view models, built from the result document and the account.
 
-Every number is in the result or is a sum, difference or share of numbers in it. The level adds the title, star
+Every number is in those or is a sum, difference or share of numbers in them. The level adds the title, star
 thresholds, faults and lesson. Shares are in ppm, and times in microseconds from the start of the shift.
 """
 
@@ -10,8 +10,9 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from capgame.account.items import Account
 from capgame.game.config import build_topology, find_offer
-from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult
+from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult, standing_counts
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import punctuate, tr, tr_prose, tr_term
@@ -24,19 +25,17 @@ from capgame.nemesis.descriptions import fault_tag
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.partitions.parser import parse_machines
 from capgame.values.units import WHOLE_PPM
-from capgame.views.analysis.claims import claims_of
+from capgame.views.account.items import ItemView
 from capgame.views.briefing.cards import display_order, find_matching_offer, offer_names_by_product
-from capgame.views.claims import Claim
-from capgame.views.debrief.causes import BOUND_LABEL_IDS, CauseView, unserved_causes, wrong_answer_causes
-from capgame.views.debrief.diagnosis import diagnose, rank_harms
 from capgame.views.debrief.ending import (
     correctness_usage,
+    describe_broken_limits,
     describe_ending,
     displayed_uptime_budget,
-    format_score,
     weakest_product,
 )
 from capgame.views.debrief.lesson import LessonView, lesson_view
+from capgame.views.debrief.notes import count_harms, describe_hidden_costs, quote_checker, result_items
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
 from capgame.views.wording.correctness import CorrectnessUsage
 from capgame.views.wording.cuts import FaultStart, timeline_labels
@@ -79,6 +78,13 @@ def alternative_offers(level: Level, chosen: str, product: str) -> list[tuple[Of
     return [(offer, find_matching_offer(level, {**picks, product: offer.name}).name) for offer in offers]
 
 
+# Who could have served the failed requests.
+BOUND_LABEL_IDS = {
+    AvailabilityBound.MAJORITY: "causes.could-majority",
+    AvailabilityBound.ONE_HISTORY: "causes.could-one-side",
+    AvailabilityBound.ANY_REPLICA: "causes.could-any-copy",
+    AvailabilityBound.NOBODY: "causes.could-nobody",
+}
 MIN_LEFT_PPM = -999_000_000  # the lowest value that fits a bar's label
 
 
@@ -130,11 +136,16 @@ class DebriefView:
     harm: CorrectnessUsage
     offered: int
     counts: tuple[tuple[ResponseStatus, int], ...]  # these add up to `offered`
+    wrong_counts: tuple[tuple[str, int], ...]  # by kind of anomaly
     contracts: tuple[tuple[str, bool], ...]  # ("no lost writes", kept)
     availability_bar: tuple[AvailabilitySegment, ...]
     ceilings: tuple[tuple[str, int], ...]  # the share that each bound could serve: ("a majority", 982_000)
-    wrong: tuple[CauseView, ...]
-    unanswered: tuple[CauseView, ...]
+    broken_limits: str  # the first line of a lost run
+    items: tuple[ItemView, ...]  # of the account
+    examples: tuple[str, ...]  # for each item, the checker's words or ""
+    account_placeholder: str  # the bare counts, while there are no items
+    is_account_pending: bool
+    hidden_costs: str
     lesson: LessonView
     duration: int
     seconds: tuple[SecondView, ...]
@@ -142,25 +153,11 @@ class DebriefView:
     moves: tuple[MoveMark, ...]  # completed moves only
     offers: tuple[OfferView, ...]
     hints: tuple[str, ...]
-    summary: DebriefSummary | None  # None while it is being computed
     # (name, description) of each achievement that this run earned for the first time.
     achievements: tuple[tuple[str, str], ...] = ()
     cause: str = ""  # tonight's hidden cause, in a level with several
     other_causes: int = 0
     rewound: bool = False  # the player rewound, so the stars are drawn hollow
-    diagnosis: str = ""  # the largest avoidable harm
-    worst: tuple[bool, str] | None = None  # the first subject of the first of `rank_harms`
-
-    @property
-    def causes(self) -> tuple[CauseView, ...]:
-        """Both cause lists, in the order in which the selection moves through them."""
-        return self.wrong + self.unanswered
-
-    @property
-    def worst_cause_index(self) -> int:
-        """The index of the largest cause of the worst harm."""
-        own = (index for index, cause in enumerate(self.causes) if (cause.is_wrong_answer, cause.kind) == self.worst)
-        return next(own, 0)
 
     @property
     def is_finished(self) -> bool:
@@ -181,10 +178,13 @@ class DebriefView:
 def debrief_view(
     result: RunResult, level: Level, best: WinScore | None = None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
-    lines: DebriefSummary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
+    account: Account | None = None, luck: str = "", deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
 ) -> DebriefView:  # fmt: skip
-    """Build the view of a result. `best` is the best earlier win; `unlocked` names the offers to list (None: all)."""
-    diagnosis = diagnose(level, result)
+    """Build the view of a result. `best` is the best earlier win; `unlocked` names the offers to list (None: all).
+
+    Without an `account`, or with one that has no items yet, it only counts the harms.
+    """
+    account = account or Account()
     if varies_by_night(level):
         level = draw_night(level, result.seed)
     end = describe_ending(level, result)
@@ -209,26 +209,36 @@ def debrief_view(
         harm=correctness_usage(level, result),
         offered=result.uptime.offered,
         counts=tuple((status, getattr(result.uptime, status.name.lower())) for status in ResponseStatus),
+        wrong_counts=tuple(standing_counts(result).items()),
         contracts=tuple((tr_term(name.replace("-", " ")), state == "kept") for name, state in result.contracts.items()),
         availability_bar=availability_segments(result),
         ceilings=_availability_bounds(result.uptime),
-        wrong=wrong_answer_causes(result, quotes_checker=level.show is None),
-        unanswered=unserved_causes(result),
-        lesson=lesson_view(level, result, lines.luck if lines else ""),
+        broken_limits=describe_broken_limits(level, result),
+        items=result_items(level, result, account),
+        # The checker names sessions and keys, which the simpler levels hide.
+        examples=tuple(quote_checker(result, item) if level.show is None else "" for item in account.items),
+        account_placeholder=_account_placeholder(level, result, account),
+        is_account_pending=not account.is_complete,
+        hidden_costs=describe_hidden_costs(level, result),
+        lesson=lesson_view(level, result, luck, account.omission),
         duration=level.duration_us,
         seconds=tuple(_second_view(row) for row in result.timeline),
         faults=_fault_spans(level, result),
         moves=tuple(MoveMark(move.at_us, move.text, True) for move in result.moves_done),
         offers=offers,
         hints=tuple(map(tr_prose, level.hints)),
-        summary=lines,
         achievements=deeds,
         cause=tr_prose(cause_for_seed(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
         rewound=went_back,
-        diagnosis=diagnosis.text if diagnosis else "",
-        worst=next((harm.subjects[0] for harm in rank_harms(level, result)), None),
     )
+
+
+def _account_placeholder(level: Level, result: RunResult, account: Account) -> str:
+    counts = count_harms(level, result)
+    if account.items or not counts:
+        return ""
+    return punctuate("{}: {}", counts, tr("account.not-measured" if account.is_complete else "account.pending"))
 
 
 def _final_budget_view(name: str, promise: SloResult) -> FinalBudgetView:
@@ -249,7 +259,7 @@ def _left_ppm(promise: SloResult) -> int:
 
 
 def availability_segments(result: RunResult) -> tuple[AvailabilitySegment, ...]:
-    """Return the bar's segments. They are summed from the causes, so that bar and cause list agree."""
+    """Return the bar's segments."""
     uptime = result.uptime
     offered = uptime.offered or 1
     reached = uptime.in_time if uptime.offered else 1
@@ -321,33 +331,3 @@ def _clocks_reset_us(fault: Fault, level: Level, result: RunResult) -> int | Non
 
 def _to_ppm(share: float) -> int:
     return round(share * WHOLE_PPM)
-
-
-@dataclass(frozen=True, slots=True)
-class DebriefSummary:
-    """The three opening lines of a debrief, each one or two sentences. `debrief.summary` computes them."""
-
-    happened: str
-    cost: str
-    advice: str
-    cost_notes: str = ""  # `cost` without the figures that a table has too
-    cause_start_us: int = 0  # when the blamed fault began
-    luck: str = ""  # after a lucky win: how the same choices go on other nights. The lesson shows it.
-
-    @property
-    def claims(self) -> tuple[Claim, ...]:
-        """What these lines assert."""
-        lines = self.happened, self.cost, self.advice, self.luck
-        return tuple(claim for line in lines for claim in claims_of(line))
-
-    @property
-    def labelled_lines(self) -> list[tuple[str, str]]:
-        """(heading, line) for each non-empty line of a text report, whose tables have the figures."""
-        lines = {"pages.happened": self.happened, "pages.note": self.cost_notes, "pages.to-try": self.advice}
-        return [(tr(heading_id), line) for heading_id, line in lines.items() if line]
-
-
-def summary_without_reruns(level: Level, result: RunResult) -> DebriefSummary:
-    """Summarize from the result alone, for when the run cannot be simulated again."""
-    end = describe_ending(level, result)
-    return DebriefSummary(end.sentence or end.lead, punctuate("{}.", format_score(result)), "")

@@ -55,7 +55,13 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
         session.over or VisibilityFilter(session).shows_protocol
     )
     fallbacks = [
-        FaultSpan(fallback.clause, FaultStyle.LINK, fallback.began, fallback.ended, tr("mechanisms.fell-back-tag"))
+        FaultSpan(
+            tr("mechanisms.fell-back", node=fallback.node),
+            FaultStyle.LINK,
+            fallback.began,
+            fallback.ended,
+            tr("mechanisms.fell-back-tag"),
+        )
         for fallback in (find_fallbacks(session.cluster) if with_fallbacks else ())
     ]
     return (*started, *fallbacks, *warned)

@@ -11,7 +11,7 @@ PRELOADED_MODULES = (
     "capgame.game.results.builder",
     "capgame.game.headless",
     "capgame.rewind.keeper",
-    "capgame.views.debrief.summary",
+    "capgame.views.debrief.account_turns",
     "capgame.tui.briefing.screen",
     "capgame.tui.home.screen",
     "capgame.tui.lookback.screen",

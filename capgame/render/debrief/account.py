@@ -1,0 +1,110 @@
+"""The account on the result, which has a fixed area for it, and in the details' list.
+
+A 89 lost seats: DOOR cut off from WEB at 0:04 + your “promote n2” at 0:05
+  n2 took over at 0:07, but n1 kept acknowledging updates that n2 didn't have.
+B 44 failed requests: DOOR cut off from WEB at 0:04
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from capgame.i18n import join_sentences, punctuate, tr
+from capgame.render.canvas import Canvas, Rect, Span
+from capgame.render.debrief.outcome import draw_outcome
+from capgame.render.flow import COLUMN, NEXT_LINE, StyledText
+from capgame.render.text import text_width, wrap
+from capgame.views.account.items import ItemView, describe_theorem, leading_items
+from capgame.views.debrief.outcome import Outcome
+from capgame.views.debrief.view import DebriefView
+
+MAX_TEXT_WIDTH = 116
+INDENT = 2  # for an item's letter
+DATA_ROWS = 2  # the least for a picture of the data with its counts
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class _Block:
+    """Lines that are shown together or not at all."""
+
+    lines: Sequence[str]
+    colour: str
+    indent: int = 0
+    heads: ItemView | None = None  # the item whose heading it is
+
+
+def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None) -> list[ItemView]:
+    """Fill the canvas with as much as fits, and give the spare rows to the picture. Return the items that it shows."""
+    items = leading_items(report.items)
+    shows_data = outcome is not None and outcome.has_harmed_data and (not items or items[0].is_wrong_answer)
+    blocks = _choose_blocks(canvas, report, DATA_ROWS if shows_data else 0)
+    y = 0
+    for block in blocks:
+        for row, line in enumerate(block.lines):
+            canvas.put(block.indent, y + row, line, block.colour)
+        if block.heads:
+            _decorate_heading(canvas, y, block.heads, block.lines[0])
+            canvas.set_click_target(Rect(0, y, canvas.width, len(block.lines)), ("item", str(items.index(block.heads))))
+        y += len(block.lines)
+    # The picture waits for the causes, which would push it down.
+    if outcome is not None and y < canvas.height and not report.is_account_pending:
+        picture = canvas.blank(canvas.width, canvas.height - y)
+        draw_outcome(picture, outcome, shows_data=shows_data)
+        canvas.paste(0, y, picture)
+    return [block.heads for block in blocks if block.heads]
+
+
+def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:
+    """Return an item's row in the details."""
+    colour = "wrong" if view.is_wrong_answer else "unanswered"
+    return [
+        Span("▸ " if is_selected else "  ", "you", True),
+        Span(view.mark, colour, True),
+        COLUMN,
+        Span(view.heading, "text", True),
+        NEXT_LINE,
+        join_sentences(punctuate("{}.", view.place), view.detail, example),
+    ]
+
+
+def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> list[_Block]:
+    """Return what fits, in reading order."""
+    palette = canvas.palette
+    width = min(canvas.width, MAX_TEXT_WIDTH)
+    items = leading_items(report.items)
+    headings = [_Block(_wrap(view.heading, width - INDENT), palette.text, INDENT, view) for view in items]
+    details = [_Block(_wrap(view.detail, width - INDENT), palette.data, INDENT) for view in items]
+    counts = _Block(_wrap(report.account_placeholder, width), palette.muted)
+    revealed = tr("account.revealed", cause=report.cause) if report.cause and report.is_finished else ""
+    hidden_cause = _Block(_wrap(revealed, width), palette.text)
+    theorem = _Block(_wrap(describe_theorem(items), width), palette.muted)
+    picture = _Block([""] * picture_rows, palette.text)
+
+    by_priority = [counts, *headings[:1], hidden_cause, *details[:1], *headings[1:2], theorem]
+    by_priority += [*headings[2:], picture, *details[1:]]
+    follows = dict(zip(details, headings, strict=True)) | dict(zip(headings[1:], headings, strict=False))
+    chosen = [counts, *headings[:1]]
+    for block in by_priority[len(chosen) :]:
+        has_room = sum(len(other.lines) for other in (*chosen, block)) <= canvas.height
+        if has_room and follows.get(block, counts) in chosen:
+            chosen.append(block)
+
+    in_order = [hidden_cause, counts]
+    for heading, detail in zip(headings, details, strict=True):
+        in_order += [heading, detail]
+    return [block for block in (*in_order, theorem) if block in chosen]
+
+
+def _wrap(text: str, width: int) -> list[str]:
+    return wrap(text, width) if text else []
+
+
+def _decorate_heading(canvas: Canvas, y: int, view: ItemView, first_line: str) -> None:
+    """Add the letter, colour the count, and name the place if there is room."""
+    palette = canvas.palette
+    colour = palette.wrong if view.is_wrong_answer else palette.unanswered
+    canvas.put(0, y, view.mark, palette.background, colour, bold=True)
+    canvas.put(INDENT, y, first_line[: len(view.harm)], colour, bold=True)
+    if first_line == view.heading and 2 * INDENT + text_width(first_line + view.place) <= canvas.width:
+        canvas.put_right(canvas.width - 1, y, Span(view.place, palette.muted))

@@ -1,0 +1,71 @@
+"""Works out a result's account in the analysis worker, one rerun at a time, so that other jobs can come between."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Hashable
+from contextlib import closing
+from dataclasses import dataclass, replace
+
+from capgame.account.investigation import Investigation
+from capgame.account.items import Account
+from capgame.account.reruns import NightPlayer
+from capgame.errors import SimulationError
+from capgame.game.crashes import RunCrash, describe_crash
+from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.service import Service
+from capgame.i18n import current_language
+from capgame.levels.level import Level
+from capgame.views.debrief.outcome import Outcome, read_outcome
+
+MAX_UNFINISHED = 2  # a result and a shift may ask at the same time, and must not restart each other's work
+
+
+@dataclass(frozen=True, slots=True)
+class AccountProgress:
+    account: Account
+    outcome: Outcome
+    history_digest: str  # if it isn't the result's, the run can't be repeated, and the rest is about another run
+
+
+_unfinished: dict[Hashable, Generator[AccountProgress, None, None]] = {}
+
+
+def continue_account(level: Level, choices: RunChoices, stopped_us: int | None) -> AccountProgress | RunCrash:
+    """Take one turn, and return the account so far. Call it again until that is complete."""
+    key = level.hash, choices, stopped_us, current_language()
+    turns = _unfinished.pop(key, None) or _turns(level, choices, stopped_us)
+    if len(_unfinished) >= MAX_UNFINISHED:
+        oldest = next(iter(_unfinished))
+        _unfinished.pop(oldest).close()
+    try:
+        progress = next(turns)
+    except SimulationError as error:
+        return describe_crash(level, choices, error)
+    if not progress.account.is_complete:
+        _unfinished[key] = turns
+    return progress
+
+
+def warm_up() -> None:
+    """Do nothing. Calling this in a worker process makes it import everything that an account needs."""
+
+
+def _turns(level: Level, choices: RunChoices, stopped_us: int | None) -> Generator[AccountProgress, None, None]:
+    config = choices.config(level)
+    moves = tuple(build_move_script(config, choices.moves))
+    with closing(NightPlayer(config, moves, level.duration_us if stopped_us is None else stopped_us)) as player:
+        recording = player.record()
+        session = recording.session
+        weakest = min(session.services, key=_standing)
+        investigation = Investigation(recording, [weakest.name], player.rerun)
+        progress = AccountProgress(investigation.so_far(), read_outcome(weakest), session.timeline.trace.history_digest)
+        account = None
+        while account is None:
+            yield progress
+            account = investigation.take_turn()
+    yield replace(progress, account=account)
+
+
+def _standing(service: Service) -> tuple[int, int]:
+    tally = service.judge.meters.tally
+    return tally.score, tally.stars

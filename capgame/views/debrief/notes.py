@@ -1,0 +1,51 @@
+"""What a result adds to its account: the items on its own meters, the checker's words, and what the meters hide."""
+
+from __future__ import annotations
+
+from capgame.account.items import Account, Item
+from capgame.game.results.schema import RunResult, standing_anomalies
+from capgame.game.scoring.budgets import ONE
+from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.levels.level import Level
+from capgame.views.account.items import ItemView, item_views
+from capgame.views.debrief.ending import correctness_usage, describe_weights, weakest_product_level
+from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.correctness import ANY_KIND, describe_free_harm
+from capgame.views.wording.dirty_reads import explain_wrong_answer
+
+
+def result_items(level: Level, result: RunResult, account: Account) -> tuple[ItemView, ...]:
+    """Word the items in the units of the result's meters."""
+    unit = correctness_usage(level, result).unit
+    return item_views(account, level, unit.price if unit else ONE)
+
+
+def count_harms(level: Level, result: RunResult) -> str:
+    """Return "181 failed requests and 89 lost seats", or "" if there were none. It needs no account."""
+    counts = []
+    if failed := result.uptime.offered - result.uptime.in_time:
+        counts.append(tr("account.failed", count=failed))
+    if wrong := sum(bool(wrong.price) for wrong in result.anomalies):
+        unit = correctness_usage(level, result).unit
+        counts.append(tr("briefing.so-many", number=wrong, kind=anomaly_name(unit.kind if unit else ANY_KIND, wrong)))
+    return join_names(counts) if counts else ""
+
+
+def quote_checker(result: RunResult, item: Item) -> str:
+    """Return the checker's sentence about an item's first wrong answer, or "" if there is none to quote."""
+    # Stored sentences call a node that the player replaced "crashed".
+    was_replaced = any(played.move.row.wipes for played in result.moves_done)
+    quotable = {
+        (anomaly.kind, anomaly.operations) for anomaly in item.anomalies if not (was_replaced and anomaly.because)
+    }
+    for wrong in standing_anomalies(result):
+        if (wrong.kind, wrong.operations) in quotable:
+            return tr("causes.the-first", sentence=punctuate("{}.", explain_wrong_answer(wrong)))
+    return ""
+
+
+def describe_hidden_costs(level: Level, result: RunResult) -> str:
+    """Mention weights, replicas that still disagree, and the harm that was free."""
+    free = describe_free_harm(weakest_product_level(level, result), result)
+    diverged = tr("summary.diverged", count=result.ledger.diverged) if result.ledger.diverged else ""
+    return join_sentences(describe_weights(level, result), diverged, free)
