@@ -13,18 +13,19 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 
 from capgame.account.budget import RerunBudget
-from capgame.account.causes import Cause, Causes, FaultCause, Omission
+from capgame.account.causes import Cause, Causes, FaultCause, MoveCause, Omission
 from capgame.account.comparison import NEARLY_ALL, Comparison
 from capgame.account.harms import AFTER_SETTLING, Harm, decided_by, total_share
 from capgame.account.items import Basis
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.values.units import SECOND_US
 
 SINGLES_PART = 0.7  # of the budget, for step 1
 NEAR_US = 3 * SECOND_US
-DISTANT_WEIGHT = 0.1  # of a suspect that is not near a harm
 SMALL_PART = 0.03  # of all harms; less is not worth step 4
 # A part of a finding that needs one more cause becomes its own only if it is this large. An election that takes a
 # second longer is chance.
@@ -53,27 +54,22 @@ def attribute(
     for harm in _unexplained(harms, findings):
         by_family[harm.key.product, harm.key.family].append(harm)
     for family in by_family.values():
-        findings += _find_needed(family, singles)
+        findings += _find_needed(family, _plausible(singles, family[0]))
     if rest := _unexplained(harms, findings):
         findings.append(_find_inherent(rest, suspects, budget))
     for near, part in _by_near_suspects(groups, set(_unexplained(harms, findings)), suspects):
         if _weight(part) >= SMALL_PART * _weight(harms):
-            findings.append(_SufficiencySearch(part, budget).run(near, suspects))
+            circles = _circles(part, near, suspects, singles)
+            findings.append(_SufficiencySearch(part, budget).run(circles))
     findings.append(Finding(_unexplained(harms, findings), Basis.UNKNOWN))
     return [finding for finding in findings if finding.harms]
 
 
 def _leave_each_out(groups: Sequence[Harms], suspects: Causes, budget: RerunBudget) -> dict[Cause, Comparison]:
     """Play one rerun for each suspect, as far as the groups that are worth testing against it."""
-    questions = []
-    for group in groups:
-        for suspect in _earlier(suspects, group):
-            value = _weight(group) * (1 if _is_near(suspect, group) else DISTANT_WEIGHT)
-            questions.append((value, suspect, decided_by(group)))
-    questions.sort(key=lambda question: -question[0])
     horizons: dict[Cause, int] = {}
     left = SINGLES_PART * budget.left
-    for _, suspect, until_us in questions:
+    for suspect, until_us in _questions(groups, suspects, budget):
         paid = budget.estimate((suspect,), horizons[suspect]) if suspect in horizons else 0
         extra = budget.estimate((suspect,), until_us) - paid
         if until_us > horizons.get(suspect, 0) and extra <= left:
@@ -84,6 +80,24 @@ def _leave_each_out(groups: Sequence[Harms], suspects: Causes, budget: RerunBudg
         if comparison := budget.without((suspect,), until_us):
             singles[suspect] = comparison
     return singles
+
+
+def _questions(groups: Sequence[Harms], suspects: Causes, budget: RerunBudget) -> Iterator[tuple[Cause, int]]:
+    """Yield suspects, each with how far to play without it, the most promising first.
+
+    First come the harms during each suspect, by their weight for the price. Then each group, the largest first, is
+    tested against all that went before it.
+    """
+    promise = {}
+    for suspect in suspects:
+        during = [group for group in groups if _earlier((suspect,), group) and suspect.until_us >= group[0].key.sent_us]
+        if during:
+            until_us = max(map(decided_by, during))
+            promise[suspect, until_us] = sum(map(_weight, during)) / budget.estimate((suspect,), until_us)
+    yield from sorted(promise, key=lambda question: -promise[question])
+    for group in sorted(groups, key=_weight, reverse=True):
+        for suspect in reversed(_earlier(suspects, group)):
+            yield suspect, decided_by(group)
 
 
 def _find_omissions(
@@ -112,6 +126,14 @@ def _harms_after(omission: Omission, harms: Harms, singles: Mapping[Cause, Compa
     return [harm for harm in caused if omission.at_us <= harm.key.sent_us < omission.until_us]
 
 
+def _plausible(singles: Mapping[Cause, Comparison], harm: Harm) -> Mapping[Cause, Comparison]:
+    """A refund is the price of its own move, and not of those that let it through, such as a thaw."""
+    if harm.kind is not AnomalyKind.REFUND:
+        return singles
+    refunds = [cause for cause in singles if isinstance(cause, MoveCause) and cause.move.row.compensates]
+    return {cause: singles[cause] for cause in refunds}
+
+
 def _find_needed(harms: Harms, singles: Mapping[Cause, Comparison]) -> Iterator[Finding]:
     """Take the harms of the suspect that explains most, then of the next, until none explains any."""
     while part := max((_among(harms, single.gone) for single in singles.values()), key=len, default=[]):
@@ -124,9 +146,10 @@ def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Itera
     needed = []
     for suspect, single in singles.items():
         gone = _among(harms, single.gone)
-        if len(gone) >= NEARLY_ALL * len(harms):
+        is_needed = len(gone) >= NEARLY_ALL * len(harms)
+        if is_needed and all(suspect.at_us <= harm.decided_us for harm in harms if harm not in single.gone):
             needed.append(suspect)
-        elif _is_worth_splitting(gone, harms):
+        elif is_needed or _is_worth_splitting(gone, harms):
             yield from _split_by_causes(gone, singles)
             yield from _split_by_causes([harm for harm in harms if harm not in single.gone], singles)
             return
@@ -160,6 +183,18 @@ def _by_near_suspects(groups: Sequence[Harms], wanted: Container[Harm], suspects
     return [(near, harms) for (_, near), harms in ranked]
 
 
+def _circles(harms: Harms, near: Causes, suspects: Causes, singles: Mapping[Cause, Comparison]) -> list[Causes]:
+    """Return ever wider sets of suspects. The likely ones are near the harms, or have caused others like them."""
+    earlier = _earlier(suspects, harms)
+    likely = []
+    for suspect in earlier:
+        caused = singles[suspect].gone if suspect in singles else ()
+        if suspect in near or any(harm.key.family == harms[0].key.family for harm in caused):
+            likely.append(suspect)
+    likely_faults = tuple(suspect for suspect in likely if isinstance(suspect, FaultCause))
+    return [likely_faults, tuple(likely), earlier]
+
+
 class _OutOfBudget(Exception):
     pass
 
@@ -171,25 +206,17 @@ class _SufficiencySearch:
         self._harms = harms
         self._budget = budget
 
-    def run(self, near: Causes, suspects: Causes) -> Finding:
-        """Search the smallest circle of suspects without which the harms are gone. All others stay in the night."""
-        near_faults = tuple(suspect for suspect in near if isinstance(suspect, FaultCause))
-        try:
-            for circle in (near_faults, near, _earlier(suspects, self._harms)):
-                if not self._recur_without(circle):
-                    return Finding(self._harms, Basis.ENOUGH, self._alternatives(circle))
-        except _OutOfBudget:
-            pass
-        return Finding(self._harms, Basis.UNKNOWN)
-
-    def _alternatives(self, circle: Causes) -> tuple[Causes, ...]:
+    def run(self, circles: Sequence[Causes]) -> Finding:
+        """Search the first circle of suspects without which the harms are gone. All others stay in the night."""
         alternatives = []
         named: Causes = ()
-        while self._recur_without(named):
-            enough = self._minimal_set(circle, named)
-            alternatives.append(enough)
-            named += enough
-        return tuple(alternatives)
+        with suppress(_OutOfBudget):  # the sets that were found by then still hold
+            circle = next((circle for circle in circles if not self._recur_without(circle)), ())
+            while circle and self._recur_without(named):
+                enough = self._minimal_set(circle, named)
+                alternatives.append(enough)
+                named += enough
+        return Finding(self._harms, Basis.ENOUGH if alternatives else Basis.UNKNOWN, tuple(alternatives))
 
     def _minimal_set(self, circle: Causes, left_out: Causes) -> Causes:
         """Leave out one more suspect after the other, latest first, and return those that can't be spared."""

@@ -23,6 +23,7 @@ from capgame.history.operation import OK
 SMALL_PART = 0.05  # of what its meter shows
 CHANCE_COUNT = 3  # so few harms are an item only if they are a large part of their meter
 LARGE_PART = 0.3
+PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEERS)
 
 
 class AccountBuilder:
@@ -32,9 +33,27 @@ class AccountBuilder:
         self._evidence: dict[str, RunEvidence] = {}
 
     def build(self, findings: Sequence[Finding]) -> Account:
-        joined = _join(list(_pool_small(_join(findings))))
+        joined = self._join(list(_pool_small(self._join(findings))))
         joined.sort(key=self._rank, reverse=True)
         return Account(tuple(map(self._item, joined)), self._recording.shift.start)
+
+    def _join(self, findings: Sequence[Finding]) -> list[Finding]:
+        harms = defaultdict[Hashable, list[Harm]](list)
+        models: dict[Hashable, Finding] = {}
+        for finding in findings:
+            for harm in finding.harms:
+                key = harm.key.product, harm.meter, finding.basis, self._distinction(finding, harm)
+                harms[key].append(harm)
+                models[key] = finding
+        return [replace(models[key], harms=sorted(harms[key], key=lambda harm: harm.key.sent_us)) for key in harms]
+
+    def _distinction(self, finding: Finding, harm: Harm) -> Hashable:
+        """Return what tells a harm's item from the others of its meter and basis."""
+        if finding.basis is Basis.POOLED:
+            return None
+        if finding.basis is Basis.UNKNOWN and harm.meter is Meter.UPTIME:
+            return self._recording.failures.symptom(harm.key.product, harm.operation)
+        return harm.kind, finding.alternatives
 
     def _rank(self, finding: Finding) -> tuple[bool, bool, bool, float]:
         first = finding.harms[0]
@@ -52,6 +71,7 @@ class AccountBuilder:
             kind=first.kind if all(harm.kind is first.kind for harm in harms) else None,
             operations=tuple(harm.operation.id for harm in harms),
             cost=total_cost(harms),
+            share=total_share(harms),
             regions=tuple(region for region, _ in regions.most_common()),
             first_us=first.key.sent_us,
             median_us=harms[len(harms) // 2].key.sent_us,
@@ -70,7 +90,9 @@ class AccountBuilder:
         if item.basis is not Basis.STRATEGY:
             takeovers = list_takeovers(self._recording.session, service, shift.stop)
             tonight = [change for change in takeovers if change.at_us in shift]
-            item = replace(item, failover=find_failover(harms, tonight, service.cluster.evidence.declined_failovers))
+            declines = service.cluster.evidence.declined_failovers
+            is_too_far = isinstance(item.reason, reasons.TooFar)
+            item = replace(item, failover=find_failover(harms, tonight, declines, is_too_far=is_too_far))
         return replace(item, needs_partition=_needs_partition(item, harms))
 
     def _explain(self, item: Item, harms: Sequence[Harm]) -> reasons.Explanation | None:
@@ -79,20 +101,9 @@ class AccountBuilder:
             return self._recording.failures.explain(item.product, operations, is_inherent=item.basis is Basis.STRATEGY)
         if item.product not in self._evidence:
             self._evidence[item.product] = RunEvidence(self._recording.session, self._services[item.product])
-        return explain_wrong_answers(self._evidence[item.product], harms)
-
-
-def _join(findings: Sequence[Finding]) -> list[Finding]:
-    """Return one finding for each product, kind of harm and set of causes. A meter has one pool for all kinds."""
-    harms = defaultdict[Hashable, list[Harm]](list)
-    models: dict[Hashable, Finding] = {}
-    for finding in findings:
-        for harm in finding.harms:
-            kind = None if finding.basis is Basis.POOLED else harm.kind
-            key = harm.key.product, harm.meter, kind, finding.basis, finding.alternatives
-            harms[key].append(harm)
-            models[key] = finding
-    return [replace(models[key], harms=sorted(harms[key], key=lambda harm: harm.key.sent_us)) for key in harms]
+        if item.basis is Basis.STRATEGY:  # during a fault, the same harm may have come about in another way
+            harms = [harm for harm in harms if not self._recording.session.nemesis.holding(harm.key.sent_us)]
+        return explain_wrong_answers(self._evidence[item.product], harms) if harms else None
 
 
 def _pool_small(findings: Sequence[Finding]) -> Iterator[Finding]:
@@ -112,16 +123,15 @@ def _breaks_contract(finding: Finding) -> bool:
 def _needs_partition(item: Item, harms: Sequence[Harm]) -> bool:
     """Return whether the CAP theorem bears on an item.
 
-    It says nothing about late answers, or about customers who can't reach a running node.
+    It says nothing about late answers, slow elections, or customers who can't reach a running node.
     """
     cuts = [cause for cause in item.causes if isinstance(cause, FaultCause) and cause.is_partition]
     if not cuts or item.kind is AnomalyKind.REFUND:
         return False
     if not all(any(cut in causes for cut in cuts) for causes in item.alternatives):
         return False
-    reason = item.explanation.reason if item.explanation else None
-    unreached = ObstacleKind.UNREACHABLE_NODE, ObstacleKind.TROUBLED_NODE
-    if isinstance(reason, reasons.Blocked) and reason.obstacle.kind in unreached:
+    reason = item.reason
+    if isinstance(reason, reasons.Blocked) and reason.obstacle.kind not in PARTITION_OBSTACLES:
         return False
     not_late = [harm for harm in harms if harm.anomaly or harm.operation.completion is not OK]
     during = [harm for harm in not_late if any(cut.at_us <= harm.key.sent_us < cut.until_us for cut in cuts)]

@@ -4,7 +4,8 @@ Any change shifts the timing of messages, so a request may be spared by chance w
 Harms are therefore compared in groups: one family, in one region, between two events of the night.
 
 1. A harm recurs if the rerun has it for the same request, or else for another request of its group.
-2. If a group only shrinks, the difference counts when chance is unlikely to explain it (McNemar's test).
+2. If a group only shrinks, the difference counts when chance is unlikely to explain it (McNemar's test), either
+   in that group or in all those of its family while the cause was in force.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from __future__ import annotations
 import math
 from bisect import bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Hashable, Iterable, Sequence, Set
+from collections.abc import Hashable, Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass
 
 from capgame.account.harms import Harm, HarmKey, decided_by, total_share
@@ -20,6 +21,7 @@ from capgame.checkers.anomaly import AnomalyKind
 
 SIGNIFICANT_DEVIATIONS = 2.5
 NEARLY_ALL = 0.8
+AS_GOOD_AS_ALL = 0.95  # the rest of such a group is not worth a search of its own
 # These fall on whoever comes first or last, so only the night's total can be compared.
 NIGHTLY_FAMILIES = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
 
@@ -52,6 +54,20 @@ class Comparison:
     events: int
 
 
+@dataclass(frozen=True, slots=True)
+class _Difference:
+    """How one group differs in a rerun."""
+
+    group: Sequence[Harm]
+    spared: Sequence[Harm]
+    substitutes: int  # requests that only the rerun harms
+
+    @property
+    def gone(self) -> Sequence[Harm]:
+        gone = self.spared[self.substitutes :]
+        return self.group if len(gone) >= AS_GOOD_AS_ALL * len(self.group) else gone
+
+
 class HarmGroups:
     """A run's harms in groups. `boundaries` are the times at which a fault or a move began or ended."""
 
@@ -63,7 +79,8 @@ class HarmGroups:
     def split(self, harms: Iterable[Harm]) -> list[list[Harm]]:
         return list(self._by_group(harms).values())
 
-    def compare(self, rerun: Rerun, until_us: int) -> Comparison:
+    def compare(self, rerun: Rerun, until_us: int, changed: range) -> Comparison:
+        """Compare with a rerun that left out what was in force during `changed`."""
         unmatched = Counter(key for key, _ in rerun.harms)
         spared = []
         for harm in self._harms:
@@ -73,12 +90,13 @@ class HarmGroups:
                 spared.append(harm)
         spared_by_group = self._by_group(spared)
         substitutes = Counter(map(self._group_of, unmatched.elements()))
-        decided: set[Harm] = set()
-        gone: set[Harm] = set()
-        for name, group in self._groups.items():
-            if decided_by(group) <= until_us:
-                decided.update(group)
-                gone.update(_beyond_chance(spared_by_group[name], substitutes[name], len(group)))
+        differences = [
+            _Difference(group, spared_by_group[name], substitutes[name])
+            for name, group in self._groups.items()
+            if decided_by(group) <= until_us
+        ]
+        decided = {harm for difference in differences for harm in difference.group}
+        gone = {harm for difference in _beyond_chance(differences, changed) for harm in difference.gone}
         gain = total_share(self._harms) - sum(share for _, share in rerun.harms)
         broken = {name for harm in self._harms for name in harm.broken_contracts}
         return Comparison(until_us, gone, decided - gone, gain, not rerun.broken_contracts <= broken, rerun.events)
@@ -95,11 +113,21 @@ class HarmGroups:
         return key.product, key.family, key.region, key.is_read, bisect_right(self._boundaries, key.sent_us)
 
 
-def _beyond_chance(spared: Sequence[Harm], substitutes: int, group_size: int) -> Sequence[Harm]:
-    """Return the spared harms for which no other request was harmed, unless they are too few to mean anything."""
-    gone = spared[substitutes:]
-    if len(gone) >= NEARLY_ALL * group_size:
-        return gone
-    if len(gone) > SIGNIFICANT_DEVIATIONS * math.sqrt(len(spared) + substitutes):
-        return gone
-    return ()
+def _beyond_chance(differences: Sequence[_Difference], changed: range) -> Iterator[_Difference]:
+    """Yield the differences that count, some of them twice."""
+    meanwhile = defaultdict[tuple[str, str], list[_Difference]](list)
+    for difference in differences:
+        if len(difference.gone) >= NEARLY_ALL * len(difference.group) or _is_significant([difference]):
+            yield difference
+        key = difference.group[0].key
+        if key.sent_us in changed:
+            meanwhile[key.product, key.family].append(difference)
+    for family in meanwhile.values():
+        if _is_significant(family):
+            yield from family
+
+
+def _is_significant(differences: Sequence[_Difference]) -> bool:
+    spared = sum(len(difference.spared) for difference in differences)
+    substitutes = sum(difference.substitutes for difference in differences)
+    return spared - substitutes > SIGNIFICANT_DEVIATIONS * math.sqrt(spared + substitutes)

@@ -15,7 +15,7 @@ from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.retries import find_resent_update
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import Operation
+from capgame.history.operation import OK, Operation
 from capgame.moves import MoveKind
 from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
@@ -50,8 +50,6 @@ class RunEvidence:
         for mechanism in mechanisms_of(self.service.config.strategy):
             if anomaly.kind not in mechanism.kinds:
                 continue
-            if anomaly in self.dirty_reads and mechanism.state is not RareState.UNFINISHED_WRITE_MISSED:
-                continue  # the others say what was wrong with the charged read
             sighting = FINDERS.get(mechanism.state, RunEvidence.reported)(self, mechanism, anomaly)
             if sighting and mechanism.knobs.items() <= self.knobs_at(sighting.at).items():
                 return mechanism, sighting
@@ -217,6 +215,17 @@ def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
     return None if asks_leader else _observed(mechanism, read)
 
 
+def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find a read in the proof that returned the value of a write which failed."""
+    if not evidence.service.workload.reader.stores_argument:
+        return None
+    failed_values = [op.value for op in evidence.updates[anomaly.key] if op.completion is not OK]
+    for op in evidence.involved(anomaly):
+        if op.f in READ_OPERATIONS and op.value in failed_values:
+            return _observed(mechanism, op)
+    return None
+
+
 def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     read = evidence.involved(anomaly)[0]
     if read.f not in READ_OPERATIONS or evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
@@ -237,6 +246,7 @@ FINDERS: dict[RareState, Callable[[RunEvidence, Mechanism, Anomaly], Sighting | 
     RareState.PROMOTED_WITHOUT_WRITE: _promoted_without_write,
     RareState.FALLBACK_CHANGED: _acknowledged_in_fallback,
     RareState.UPDATE_OVERWRITTEN: _update_overwritten,
+    RareState.FAILED_WRITE_READ: _failed_write_read,
     RareState.DISK_LOST: _disk_lost,
     RareState.UPDATE_RESENT: _update_resent,
     RareState.ACKNOWLEDGED_AFTER_TAKEOVER: _acknowledged_after_takeover,

@@ -8,7 +8,6 @@ from collections.abc import Sequence
 from capgame.account.harms import Harm
 from capgame.account.reasons import NoFailover
 from capgame.game.results.schema import Takeover
-from capgame.history.operation import OK
 from capgame.values.declined_failover import DeclinedFailover, Obstacle
 from capgame.values.units import SECOND_US
 
@@ -16,13 +15,12 @@ MIN_DECLINED_SECONDS = 2  # the sites miss a primary at slightly different times
 
 
 def find_failover(
-    harms: Sequence[Harm], takeovers: Sequence[Takeover], declines: Sequence[DeclinedFailover]
+    harms: Sequence[Harm], takeovers: Sequence[Takeover], declines: Sequence[DeclinedFailover], *, is_too_far: bool
 ) -> Takeover | NoFailover | None:
     """Return what bears on one item's harms, which are in the order of their requests."""
     if harms[0].anomaly is not None:
         return _replaced_acknowledger(harms, takeovers)
-    late = sum(harm.operation.completion is OK for harm in harms)
-    if 2 * late <= len(harms):
+    if not is_too_far:
         return _longest_decline(harms, takeovers, declines)
     # A distant leader makes answers late for as long as it leads.
     median_us = harms[len(harms) // 2].key.sent_us

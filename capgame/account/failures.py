@@ -16,6 +16,7 @@ from capgame.account.obstacles import (
     Trouble,
     failure_obstacles,
     lateness_obstacles,
+    peer_trouble,
 )
 from capgame.account.reasons import Explanation, Reason
 from capgame.account.true_state import read_cluster
@@ -25,7 +26,7 @@ from capgame.game.scoring.refusals import ResponseStatus, measure_lateness, resp
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK, Operation
-from capgame.i18n.reasons import ReasonCode, reason_code
+from capgame.i18n.reasons import ReasonCode, as_reason, reason_code
 from capgame.strategies.latency import majority_round_trip_us
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
 
@@ -41,6 +42,7 @@ class FailureLog:
 
     def __init__(self) -> None:
         self._reasons: dict[tuple[str, int], tuple[Reason, ...]] = {}  # by product and operation, the likeliest first
+        self._states: dict[tuple[str, int], ClusterState] = {}  # when each was seen to have failed
         self._read = Counter[str]()  # how much of each product's history has been read
         self._open = defaultdict[str, list[Operation]](list)
 
@@ -56,15 +58,28 @@ class FailureLog:
         """
         alike = defaultdict[Hashable, dict[int, Reason]](dict)
         for op in operations:
-            noted = self._reasons.get((product, op.id), ())
-            candidates = [reason for reason in noted if not (is_inherent and _takes_a_fault(reason))]
-            if reason := candidates[0] if candidates else _read_from_answer(op):
-                alike[_likeness(reason)][op.id] = reason
+            for reason in self._candidates(product, op):
+                if not (is_inherent and _takes_a_cause(reason)):
+                    alike[_likeness(reason)][op.id] = reason
+                    break
         commonest = max(alike.values(), key=len, default={})
         if not reasons.is_worth_naming(len(commonest), len(operations)):
             return None
         is_partial = reasons.is_partial(len(commonest), len(operations))
         return Explanation(_typical(commonest, operations), tuple(commonest), is_partial)
+
+    def symptom(self, product: str, op: Operation) -> Hashable:
+        """Return the same value for requests that failed in the same way."""
+        return next(map(_likeness, self._candidates(product, op)), None)
+
+    def _candidates(self, product: str, op: Operation) -> Iterator[Reason]:
+        yield from self._reasons.get((product, op.id), ())
+        if response_status(op) is ResponseStatus.LATE:
+            yield reasons.Late(0, op.deadline_us)  # `_typical` measures them together
+        elif op.why and reason_code(op.why) not in SYMPTOMS:
+            yield reasons.Refusal(op.why)
+        elif op.why and (state := self._states.get((product, op.id))):
+            yield from _silent_peer(state, op)
 
     def _newly_failed(self, service: Service, since_us: int) -> list[Operation]:
         history = service.judge.history.operations
@@ -88,6 +103,7 @@ class FailureLog:
             if situation not in known:
                 known[situation] = tuple(_find_reasons(service, state, op))
             self._reasons[service.name, op.id] = known[situation]
+            self._states[service.name, op.id] = state
 
 
 def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Iterator[Reason]:
@@ -117,7 +133,9 @@ def _exhausted_share(service: Service, node: str, key: str) -> Reason:
     inspector = service.inspector
     shares = [ask(inspector.share_of, name, key) for name in service.cluster.members if name != node]
     elsewhere = sum(share for share in shares if share)
-    return reasons.ShareExhausted(node, service.cluster.machines[node].region, elsewhere, service.workload.words.money)
+    wiped = tuple(sorted(ask(inspector.stranded_stock) or ()))
+    region = service.cluster.machines[node].region
+    return reasons.ShareExhausted(node, region, elsewhere, service.workload.words.money, wiped)
 
 
 def _distance(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
@@ -172,19 +190,23 @@ def _as_reason(service: Service, state: ClusterState, obstacle: Obstacle) -> Rea
 
 
 def _lack_of_majority(service: Service, node: str, available: int, total: int) -> Reason:
-    needed_for = "majority" if service.config.strategy.leaderless else "leader"
+    strategy = service.config.strategy
+    needed_for = "majority" if strategy.leaderless or strategy.in_line else "leader"
     return reasons.TooFewReplicas(node, available, total, total // 2 + 1, needed_for)
 
 
-def _read_from_answer(op: Operation) -> Reason | None:
-    if response_status(op) is ResponseStatus.LATE:
-        return reasons.Late(0, op.deadline_us)
-    if op.why and reason_code(op.why) not in SYMPTOMS:
-        return reasons.Refusal(op.why)
-    return None
+def _silent_peer(state: ClusterState, op: Operation) -> Iterator[Reason]:
+    """Yield what was wrong with the node that an error blames for not answering, such as a chain's tail."""
+    error = as_reason(op.why)
+    peer = error.params.get("node", "") if error else ""
+    if op.asked and peer in state.nodes and peer != op.asked and (trouble := peer_trouble(state, op.asked, peer)):
+        yield reasons.Blocked(Obstacle(ObstacleKind.AWAITED_PEERS, (op.asked,), ((peer, trouble),)))
 
 
-def _takes_a_fault(reason: Reason) -> bool:
+def _takes_a_cause(reason: Reason) -> bool:
+    """Return whether it can only come from a fault or a move."""
+    if isinstance(reason, reasons.Refusal):
+        return reason_code(reason.error) in (*SWITCHES, ReasonCode.DISK_FULL)
     if not isinstance(reason, reasons.Blocked):
         return isinstance(reason, reasons.TooFewReplicas)
     if reason.obstacle.troubles:
@@ -213,5 +235,5 @@ def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Re
         shares = [share for share in alike.values() if isinstance(share, reasons.ShareExhausted)]
         [(node, _)] = Counter(share.node for share in shares).most_common(1)
         own = [share for share in shares if share.node == node]
-        return replace(own[0], elsewhere=statistics.median_low(share.elsewhere for share in own))
+        return replace(own[len(own) // 2], elsewhere=statistics.median_low(share.elsewhere for share in own))
     return reason

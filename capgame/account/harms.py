@@ -87,7 +87,7 @@ def _failed_requests(service: Service, shift: range) -> Iterator[Harm]:
     for op in service.judge.offered:
         if not op.in_time and op.at >= shift.start:
             cost = lookup_amount(weights, op.f)
-            decided_us = _within(shift, op.at + op.deadline_us)
+            decided_us = op.at + op.deadline_us
             yield Harm(_key(service, FAILED, op), op, cost, float(cost) / limit, decided_us)
 
 
@@ -108,7 +108,7 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
             operation=op,
             cost=charge.price,
             share=float(charge.price) / limit,
-            decided_us=_within(shift, anomaly.at + ANSWER_MARGIN_US),
+            decided_us=anomaly.at + ANSWER_MARGIN_US if anomaly.at < shift.stop else AFTER_SETTLING,
             anomaly=anomaly,
             broken_contracts=tuple(name for name in broken if name in judge.contracts_against(anomaly)),
             is_waived=charge.refunded,
@@ -125,7 +125,3 @@ def _family(kind: AnomalyKind) -> str:
     if kind in OLD_ANSWERS:
         return AnomalyKind.STALE_READ
     return kind
-
-
-def _within(shift: range, at: int) -> int:
-    return at if at < shift.stop else AFTER_SETTLING

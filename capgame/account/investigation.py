@@ -109,5 +109,6 @@ class Investigation:
     def _measure(self, without: Causes, until_us: int) -> Comparison | None:
         if (without, until_us) not in self._measured:
             rerun = self._play_again(without, until_us)
-            self._measured[without, until_us] = self._groups.compare(rerun, until_us) if rerun else None
+            changed = range(min(cause.at_us for cause in without), max(cause.until_us for cause in without))
+            self._measured[without, until_us] = self._groups.compare(rerun, until_us, changed) if rerun else None
         return self._measured[without, until_us]

@@ -7,7 +7,7 @@ from decimal import Decimal
 from enum import Enum, StrEnum, auto
 
 from capgame.account.causes import Causes, Omission
-from capgame.account.reasons import Explanation, NoFailover
+from capgame.account.reasons import Explanation, NoFailover, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.results.schema import Takeover
 
@@ -34,6 +34,7 @@ class Item:
     kind: AnomalyKind | None  # None for failed requests, and for a pool of several kinds
     operations: tuple[int, ...]  # one id for each failed request or charge, earliest first
     cost: Decimal  # with weights and prices
+    share: float  # of its meter's limit
     regions: tuple[str, ...]  # of the customers, the worst hit first
     first_us: int  # when the requests were sent
     median_us: int
@@ -49,6 +50,10 @@ class Item:
     @property
     def count(self) -> int:
         return len(self.operations)
+
+    @property
+    def reason(self) -> Reason | None:
+        return self.explanation.reason if self.explanation else None
 
     @property
     def causes(self) -> Causes:

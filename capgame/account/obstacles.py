@@ -160,7 +160,7 @@ def _missing_acknowledgements(state: ClusterState, path: Path) -> Iterator[Obsta
     writer = state.nodes[path[-1]]
     troubles = []
     for peer in writer.waits_for:
-        trouble = _peer_trouble(state, path[-1], peer)
+        trouble = peer_trouble(state, path[-1], peer)
         if trouble:
             troubles.append((peer, trouble))
     needed = writer.enough or len(writer.waits_for)
@@ -170,7 +170,8 @@ def _missing_acknowledgements(state: ClusterState, path: Path) -> Iterator[Obsta
         yield from _missing_acknowledgements(state, (*path, writer.waits_for[0]))
 
 
-def _peer_trouble(state: ClusterState, writer: str, peer: str) -> Trouble | None:
+def peer_trouble(state: ClusterState, writer: str, peer: str) -> Trouble | None:
+    """Return what keeps a peer from answering the node that waits for it."""
     if outage := state.nodes[peer].outage:
         return outage
     if state.is_cut(writer, peer):

@@ -13,7 +13,7 @@ class Blocked:
     """Something stood on the requests' path."""
 
     obstacle: Obstacle
-    leader_role: str  # the strategy's word for a leader
+    leader_role: str = "leader"  # the strategy's word for a leader
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +43,7 @@ class ShareExhausted:
     region: str
     elsewhere: int  # what the other running nodes had left
     is_money: bool
+    wiped: tuple[str, ...] = ()  # the nodes whose shares were lost with their disks
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +89,13 @@ class DirtyReads:
     nodes: tuple[str, ...]
 
 
+@dataclass(frozen=True, slots=True)
+class NoSeatLeft:
+    """A change of primary discarded the sales of `nodes`, and their seats went to others before any replay."""
+
+    nodes: tuple[str, ...]
+
+
 Reason = (
     Blocked
     | TooFewReplicas
@@ -99,6 +107,7 @@ Reason = (
     | Refusal
     | MechanismSeen
     | DirtyReads
+    | NoSeatLeft
 )
 
 
@@ -108,7 +117,7 @@ class Explanation:
 
     reason: Reason
     operations: tuple[int, ...]
-    is_partial: bool  # much of the item has another reason, or none
+    is_partial: bool  # at least half of the item has another reason, or none
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,4 +133,4 @@ def is_worth_naming(explained: int, total: int) -> bool:
 
 
 def is_partial(explained: int, total: int) -> bool:
-    return 3 * explained < 2 * total
+    return 2 * explained <= total

@@ -6,6 +6,7 @@ from bisect import bisect_left
 from dataclasses import dataclass, field
 
 from capgame.account.failures import FailureLog
+from capgame.account.harms import AFTER_SETTLING
 from capgame.game.session import Session
 from capgame.values.units import SECOND_US
 
@@ -33,8 +34,8 @@ class Recording:
         self.failures.sample(session, self.shift.start)
 
     def events_by(self, at: int) -> int:
-        """Return the session's count of events at the first sample from `at` on, or else at its end."""
-        index = bisect_left(self._times, at)
-        if index == len(self._times):
+        """Return the session's count of events at the first sample from `at` on, or else at the last."""
+        if at == AFTER_SETTLING or not self._times:
             return self.session.timeline.events
+        index = min(bisect_left(self._times, at), len(self._times) - 1)
         return self._event_counts[index]

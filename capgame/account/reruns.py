@@ -117,5 +117,8 @@ async def _play_rest(script: _Script, session: Session) -> Rerun:
     runner = ScriptRunner(session, moves, list(clean_up_hooks(script.without)))
     await runner.advance(min(script.until_us, script.shift.stop))
     if script.until_us > script.shift.stop:
-        await session.settle()
+        for until in session.settle_steps():
+            await session.timeline.advance(min(until, script.until_us))
+            if until > script.until_us:
+                break
     return Rerun.of(read_harms(session, script.shift), script.until_us, session.timeline.events)

@@ -10,11 +10,12 @@ from capgame.account import reasons
 from capgame.account.evidence import RunEvidence
 from capgame.account.harms import Harm
 from capgame.account.reasons import Explanation, Reason
-from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.sim.evidence import Sighting
 
 MAX_EXAMINED = 60  # of an item's charges, evenly spaced
 DIRTY_READ = "dirty-read"
+NO_SEAT_LEFT = "no-seat-left"
 MINOR_NODE_ONE_IN = 5
 
 
@@ -41,6 +42,9 @@ def explain_wrong_answers(evidence: RunEvidence, harms: Sequence[Harm]) -> Expla
 def _match(evidence: RunEvidence, anomaly: Anomaly) -> tuple[str, Sighting] | None:
     if dirty := evidence.dirty_reads.get(anomaly):
         return DIRTY_READ, Sighting(DIRTY_READ, dirty.read.at, dirty.read.node or "", anomaly.key)
+    if anomaly.kind is AnomalyKind.LOST_SEAT and anomaly.operations[0] in evidence.service.judge.ledger.refundable:
+        seller = evidence.involved(anomaly)[0].node or ""
+        return NO_SEAT_LEFT, Sighting(NO_SEAT_LEFT, anomaly.at, seller, anomaly.key)
     if match := evidence.explain(anomaly):
         mechanism, sighting = match
         return mechanism.name, sighting
@@ -51,6 +55,8 @@ def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:
     nodes = _main_nodes(sighting.node for sighting in sightings)
     if name == DIRTY_READ:
         return reasons.DirtyReads(nodes)
+    if name == NO_SEAT_LEFT:
+        return reasons.NoSeatLeft(nodes)
     # The commonest details, since a knob may have been tuned on the way.
     candidates = [tuple(sighting.details.items()) for sighting in sightings if sighting.node == nodes[0]]
     return reasons.MechanismSeen(name, nodes, max(candidates, key=candidates.count))

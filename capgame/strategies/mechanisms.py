@@ -32,6 +32,7 @@ class RareState(StrEnum):
     SHARE_OVERDRAWN = "share-overdrawn"
     # These are read from the history, the faults and the moves.
     SUPERSEDED_READ_WITH_DRIFT = "superseded-read-with-drift"
+    FAILED_WRITE_READ = "failed-write-read"
     DISK_LOST = "disk-lost"
     UPDATE_RESENT = "update-resent"
     ACKNOWLEDGED_AFTER_TAKEOVER = "acknowledged-after-takeover"
@@ -87,6 +88,7 @@ STAND_INS = Mechanism("stand-ins", RareState.STAND_IN_COUNTED, OLD_ANSWERS)
 NO_WRITE_BACK = Mechanism(
     "no-write-back", RareState.UNFINISHED_WRITE_MISSED, (AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.WENT_BACK)
 )
+FAILED_WRITES = Mechanism("failed-writes", RareState.FAILED_WRITE_READ, NO_WRITE_BACK.kinds)
 SKEWED_TIMESTAMPS = Mechanism("skewed-timestamps", RareState.STAMPED_TOO_EARLY, OLD_OR_LOST, Scope.WRITE)
 OUTLIVED_LEASE = Mechanism("outlived-lease", RareState.SUPERSEDED_READ_WITH_DRIFT, OLD_ANSWERS)
 DEPOSED_READER = Mechanism("deposed-reader", RareState.SUPERSEDED_READ, OLD_ANSWERS)
@@ -101,7 +103,7 @@ REPEATED_WRITE = Mechanism("repeated-retry", RareState.UPDATE_RESENT, OLD_ANSWER
 OVERWRITTEN = Mechanism("overwritten", RareState.UPDATE_OVERWRITTEN, (*OLD_OR_LOST, *OVERSPENDING), Scope.KEY)
 MERGED_SIBLINGS = Mechanism("merged-siblings", RareState.SIBLINGS_KEPT, (AnomalyKind.RESURRECTED_ITEM,), Scope.KEY)
 OVERDRAWN_SHARE = Mechanism("overdrawn-share", RareState.SHARE_OVERDRAWN, OVERSPENDING, Scope.KEY)
-UNCOORDINATED = Mechanism("uncoordinated", RareState.SPENT_AT_SEVERAL_NODES, OVERSPENDING)
+UNCOORDINATED = Mechanism("uncoordinated", RareState.SPENT_AT_SEVERAL_NODES, (*OVERSPENDING, AnomalyKind.NO_SEAT))
 OWN_COPY = Mechanism("own-copy", RareState.READ_OWN_COPY, OLD_ANSWERS)
 STALE_MODE = Mechanism("stale-mode", RareState.TOLD_TO_READ_STALE, OLD_ANSWERS)
 

@@ -44,8 +44,9 @@ def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None) -
         for row, line in enumerate(block.lines):
             canvas.put(block.indent, y + row, line, block.colour)
         if block.heads:
+            index = report.items.index(block.heads)
             _decorate_heading(canvas, y, block.heads, block.lines[0])
-            canvas.set_click_target(Rect(0, y, canvas.width, len(block.lines)), ("item", str(items.index(block.heads))))
+            canvas.set_click_target(Rect(0, y, canvas.width, len(block.lines)), ("item", str(index)))
         y += len(block.lines)
     # The picture waits for the causes, which would push it down.
     if outcome is not None and y < canvas.height and not report.is_account_pending:

@@ -15,6 +15,7 @@ from capgame.sim.machine import Machine
 from capgame.strategies.knob import SWITCH_VALUES, FailureMode
 from capgame.strategies.latency import BaselineLatency, mean_latency
 from capgame.strategies.mechanisms import (
+    FAILED_WRITES,
     LOST_DISK,
     MERGED_SIBLINGS,
     NO_OVERLAP,
@@ -117,6 +118,7 @@ class Quorum(Strategy):
         SKEWED_TIMESTAMPS.at(conflict="lww"),
         STAND_INS,
         NO_OVERLAP,
+        FAILED_WRITES,
         NO_WRITE_BACK,
         MERGED_SIBLINGS.at(conflict="siblings"),
         REPEATED_WRITE,

@@ -26,6 +26,8 @@ def describe_causes(item: Item, topology: Topology, start_us: int) -> str:
     phrases = list(dict.fromkeys(phrases))
     if len(phrases) > 1:
         return tr("account.each-enough", causes=join_names(phrases, "or"))
+    if item.basis is Basis.ENOUGH and len(item.alternatives) == 1:
+        return tr("account.one-enough", causes=phrases[0])
     if all(isinstance(cause, MoveCause) for cause in item.causes):
         return tr("account.price-of", moves=phrases[0])
     return phrases[0]

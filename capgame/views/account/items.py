@@ -7,10 +7,14 @@ from dataclasses import dataclass
 from decimal import Decimal
 from string import ascii_uppercase
 
+from capgame.account.causes import FaultCause
+from capgame.account.failures import SWITCHES
 from capgame.account.items import Account, Basis, Item, Meter
+from capgame.account.reasons import Refusal
 from capgame.game.config import build_topology
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr
+from capgame.i18n.reasons import reason_code
 from capgame.levels.level import Level
 from capgame.values.units import format_clock
 from capgame.views.account.causes import describe_causes
@@ -20,6 +24,7 @@ from capgame.views.wording.correctness import ANY_KIND, format_cost
 
 MAX_REGIONS_NAMED = 3
 MAX_LEADING_ITEMS = 3
+NOTABLE_SHARE = 0.02  # of a limit
 POOL_MARK = "·"
 
 
@@ -64,7 +69,7 @@ def item_views(account: Account, level: Level, unit_price: Decimal = ONE) -> tup
             harm=describe_harm(item, unit_price),
             cause=describe_causes(item, topology, account.start_us) if account.is_complete else tr("account.pending"),
             place=_describe_place(item, account.start_us),
-            why=describe_explanation(item.explanation, account.start_us),
+            why="" if _repeats_cause(item) else describe_explanation(item.explanation, account.start_us),
             failover=describe_failover(item.failover, account.start_us),
         )
         views.append(view)
@@ -73,7 +78,9 @@ def item_views(account: Account, level: Level, unit_price: Decimal = ONE) -> tup
 
 def leading_items(items: Sequence[ItemView]) -> list[ItemView]:
     """Return the few that a result shows."""
-    return [view for view in items if view.item.basis is not Basis.POOLED][:MAX_LEADING_ITEMS]
+    named = [view for view in items if view.item.basis is not Basis.POOLED]
+    notable = [view for view in named[1:] if view.item.share >= NOTABLE_SHARE or view.item.broken_contracts]
+    return [*named[:1], *notable][:MAX_LEADING_ITEMS]
 
 
 def count_harm(item: Item) -> str:
@@ -96,6 +103,13 @@ def describe_theorem(items: Sequence[ItemView]) -> str:
     if not items or not items[0].item.needs_partition:
         return ""
     return tr("account.theorem-answered" if items[0].is_wrong_answer else "account.theorem-refused")
+
+
+def _repeats_cause(item: Item) -> bool:
+    """Return whether the reason is only the error of a move that is named anyway, such as "n1 is frozen"."""
+    reason = item.reason
+    names_move = any(not isinstance(cause, FaultCause) for cause in item.causes)
+    return names_move and isinstance(reason, Refusal) and reason_code(reason.error) in SWITCHES
 
 
 def _describe_place(item: Item, start_us: int) -> str:

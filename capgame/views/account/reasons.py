@@ -50,6 +50,8 @@ def _describe_reason(reason: Reason, start_us: int) -> str:
             return tr("account.error", error=tr_reason(error))
         case reasons.MechanismSeen():
             return _describe_mechanism(reason, start_us)
+        case reasons.NoSeatLeft(nodes):
+            return tr("account.no-seat-left", by=name_nodes(nodes))
         case reasons.DirtyReads(nodes):
             return tr("account.dirty-reads", by=name_nodes(nodes))
         case _:
@@ -114,6 +116,8 @@ def _describe_peers(troubles: tuple[tuple[str, Trouble], ...]) -> str:
 
 def _describe_share(reason: reasons.ShareExhausted) -> str:
     who = tr("diagnosis.node-in", node=reason.node, region=region_name(reason.region))
+    if reason.wiped:
+        return tr("account.share-wiped", who=who, nodes=join_names(reason.wiped), count=len(reason.wiped))
     if not reason.elsewhere:
         return tr("account.share-none", who=who)
     return tr("account.share-money" if reason.is_money else "account.share-seats", who=who, count=reason.elsewhere)
