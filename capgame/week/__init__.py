@@ -7,8 +7,9 @@ replaying them. `docs/week.md` has the rules as a player meets them.
 - `editions`: the incidents and improvements, and how a seed draws them.
 - `lifecycle`: `Week`, which runs each night from dusk to dawn and records its result.
 - `session`, `night`, `debts`: the simulation, one night's faults and pages, and what a night leaves unrepaired.
+- `fault_origins`: which trouble, move or debt each fault comes from.
 - `names`, `record`, `codes`, `rival`: week names, saved weeks, share codes and the score to beat.
-- `narration`, `night_view`, `night_diagnosis`, `counterfactuals`, `json_report`: what is shown and reported.
+- `narration`, `night_view`, `night_account`, `counterfactuals`, `json_report`: what is shown and reported.
 - `desk`, `policy`, `policies`: playing a week from a program.
 - `measurement`: checks many weeks for balance.
 

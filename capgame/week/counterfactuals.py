@@ -18,15 +18,21 @@ from capgame.week.troubles import NodeRoles
 MIN_NOTICEABLE_DAMAGE = 10  # in unserved requests; a smaller saving is not reported
 
 
-@gc.gc_paused()
-def runbook_costs(seed: str, results: tuple[NightResult, ...]) -> list[tuple[str, NightCost]]:
-    """Return (moves, cost) for each runbook play on the last of these nights, the safe play first."""
+def replay_to_last_dusk(seed: str, results: tuple[NightResult, ...]) -> Week:
+    """Return the week as it was when the last of these nights began."""
     week = Week(seed, fair=False)
     for night in results[:-1]:
         week.begin_night(night.pick)
         week.play(night.moves)
         week.end_night()
     week.begin_night(results[-1].pick)
+    return week
+
+
+@gc.gc_paused()
+def runbook_costs(seed: str, results: tuple[NightResult, ...]) -> list[tuple[str, NightCost]]:
+    """Return (moves, cost) for each runbook play on the last of these nights, the safe play first."""
+    week = replay_to_last_dusk(seed, results)
 
     def cost_of_play(moves: NightMoves, copy: Week) -> tuple[str, NightCost]:
         copy.play(moves)

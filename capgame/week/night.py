@@ -27,6 +27,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.shift.pager import read_page
 from capgame.week.debts import CLOCK_DEBT, HINTS_DEBT, Debt, count_hints_by_holder, find_debts, queue_hints
 from capgame.week.editions import KIT_FIELDS, TROUBLE_ENDED_BY, improvement_effects
+from capgame.week.fault_origins import NightFaults, Origin, SideEffect, TroublePart
 from capgame.week.session import WeekSession
 from capgame.week.troubles import (
     MORNING_US,
@@ -73,6 +74,7 @@ class LiveNight:
         self.averted: list[str] = []  # troubles that a kit prevented
         self.second_aim: NodeRoles | None = None  # the roles for a second trouble, if the primary had changed
         self.called_debt: Debt | None = None
+        self.faults = NightFaults(session.nemesis)
         self._page_facts: dict[int, str] = {}  # extra lines for the next page, by session time
         self._runaway_query: Fault | None = None  # follows whichever node is primary
         self._inherited_fixes = [debt.fix for debt in find_debts(session.profiles)]
@@ -81,7 +83,7 @@ class LiveNight:
         self.par = tuple((uptime, truth + excused) for uptime, truth in night.par)
         self.booting = ("", 0)  # the last restarted machine, and when it finishes replaying its log
         self._debt_faults: dict[str, Fault] = {}  # the fault that a called debt causes, by the move that ends it
-        self._faults: dict[str, list[Fault]] = {}  # the faults of each ongoing trouble
+        self._trouble_faults: dict[str, list[Fault]] = {}  # the faults of each ongoing trouble
         self._kit_fields_used: set[str] = set()
         session.set_internet(lossy="edge" not in owned)
         session.open_night(more=EXTRA_ATTENTION * (night.is_last + ("colleague" in owned)), fog=self.fog)
@@ -159,7 +161,7 @@ class LiveNight:
     def neglect_clocks(self) -> None:
         """Make one clock in each region jump, and count both as debts."""
         for name in (self.aim.beside, self.aim.far):
-            self._add_fault({CLOCK_DEBT: name, "jump": self._session.edition.clock_jump}, self.now + 1)
+            self._add_fault(SideEffect.LOAN, {CLOCK_DEBT: name, "jump": self._session.edition.clock_jump}, self.now + 1)
             self._inherited_fixes.append(f"{CLOCK_DEBT} {name}")
 
     def use_kit(self, kit: str) -> None:
@@ -173,7 +175,7 @@ class LiveNight:
         ended = started if started and started[0].id in session.edition.improvements[kit] else []
         for trouble in ended:
             self._kit_fields_used.add(trouble.field)
-            for fault in self._faults.pop(trouble.id, ()):
+            for fault in self._trouble_faults.pop(trouble.id, ()):
                 session.nemesis.lift(fault)
             if RUNAWAY_QUERY in trouble.faults and self._runaway_query:
                 session.nemesis.lift(self._runaway_query)
@@ -209,11 +211,12 @@ class LiveNight:
     def _schedule_trouble(self, at: int, trouble: Trouble) -> None:
         ender = TROUBLE_ENDED_BY.get(trouble.id, "")
         ended_us = self._session.edition.auto_recovery_us
-        for keys in trouble.faults:
+        for index, keys in enumerate(trouble.faults):
             if "loss" not in keys or "edge" not in self._owned:
                 aimed = {key: (self.second_aim or self.aim).fill(text) for key, text in keys.items()}
-                fault = self._add_fault(aimed, at, ended_us if ender in self._owned else trouble.lasts_s * SECOND_US)
-                self._faults.setdefault(trouble.id, []).append(fault)
+                for_us = ended_us if ender in self._owned else trouble.lasts_s * SECOND_US
+                fault = self._add_fault(TroublePart(trouble.id, index), aimed, at, for_us)
+                self._trouble_faults.setdefault(trouble.id, []).append(fault)
                 if keys is RUNAWAY_QUERY:
                     self._runaway_query = fault
         if trouble.page == "silent":
@@ -234,7 +237,7 @@ class LiveNight:
 
     def _credit_recovery(self, improvement: str, trouble: Trouble) -> None:
         """Credit the improvement that ends a trouble now, unless a move or a kit had already dealt with it."""
-        session, faults = self._session, self._faults.get(trouble.id, ())
+        session, faults = self._session, self._trouble_faults.get(trouble.id, ())
         lasted = any(active.fault in faults for active in session.nemesis.holding(session.now - 1))
         was_bypassed = self.booting[0] == self.aim.primary or session.primary != self.aim.primary
         if lasted and not (improvement == "watchdog" and was_bypassed):
@@ -258,10 +261,10 @@ class LiveNight:
     def _page_delay_us(self) -> int:
         return self._session.edition.pager_us if "pager" in self._owned else PAGE_DELAY_US
 
-    def _add_fault(self, keys: dict[str, str], at: int, for_us: int = 0) -> Fault:
+    def _add_fault(self, origin: Origin, keys: dict[str, str], at: int, for_us: int = 0) -> Fault:
         """Add a fault that lasts `for_us`, or until the morning if that is 0. A clock fault never ends by itself."""
         fault = build_fault(keys, self._dusk + at, None if CLOCK_DEBT in keys else for_us or NIGHT_US + MORNING_US - at)
-        self._session.nemesis.add(fault)
+        self.faults.add(fault, origin)
         return fault
 
     def _add_page(self, at: int, alert: str, text: str) -> None:
@@ -321,7 +324,8 @@ class LiveNight:
             self.record_help("robot")
         if (query := self._runaway_query) and query.target != session.primary and "watchdog" not in self._owned:
             session.nemesis.lift(query)
-            self._runaway_query = self._add_fault({**RUNAWAY_QUERY, "slow": session.primary}, self.now + 1)
+            origin = self.faults.origins[query]
+            self._runaway_query = self._add_fault(origin, {**RUNAWAY_QUERY, "slow": session.primary}, self.now + 1)
         if "checks" in self._owned:
             self._check_health()
         if "time" in self._owned and not self.now % SECOND_US:
@@ -336,21 +340,30 @@ class LiveNight:
 
     def _on_move_done(self, move: Move) -> None:
         if move.verb == MoveKind.RESTART and (dark_us := self._outage_left_us(move.args[0])):
-            self._add_fault({"crash": move.args[0]}, self.now + 1, dark_us)
+            self._add_fault(self._outage_origin, {"crash": move.args[0]}, self.now + 1, dark_us)
             text = tr("week.page.dark", node=move.args[0], region=region_name(self.aim.here))
             self._add_page(self.now + TICK_US, "dark", text)
         elif move.verb == MoveKind.RESTART and self.now < NIGHT_US:
             self.booting = move.args[0], self.now + self.boot_us
             self._session.boots[self._session.now + 1] = move.args[0]
-            self._add_fault({"pause": move.args[0]}, self.now + 1, min(self.boot_us, NIGHT_US + MORNING_US - self.now))
+            for_us = min(self.boot_us, NIGHT_US + MORNING_US - self.now)
+            self._add_fault(SideEffect.BOOT, {"pause": move.args[0]}, self.now + 1, for_us)
         if self._runaway_query and move.text == f"restart {self._runaway_query.target}":
             self._session.nemesis.lift(self._runaway_query)
             self._runaway_query = None
         if fault := self._debt_faults.pop(move.text, None):
             self._session.nemesis.lift(fault)
 
+    @property
+    def _outage_origin(self) -> Origin:
+        """A power cut is always the night's first trouble, and has one fault."""
+        _, trouble = self.night.troubles[0]
+        return TroublePart(trouble.id, 0)
+
     def _outage_left_us(self, node: str) -> int:
         """Return how much longer the machine is without power; 0 if it has power."""
+        if self._outage_origin in self.faults.left_out:
+            return 0
         (at, trouble) = self.night.troubles[0]
         here = (self.aim.primary, self.aim.beside) * (not self._kit_fields_used)
         return max(0, at + trouble.lasts_s * SECOND_US - self.now - 1) if trouble.cuts_power and node in here else 0
@@ -387,6 +400,7 @@ class LiveNight:
             ):
                 continue
             fault = self._add_fault(
+                SideEffect.DEBT,
                 {"disk-full": victim}
                 if debt.kind == HINTS_DEBT
                 else {"slow": victim, "factor": OVERDUE_REPAIR_SLOWDOWN},

@@ -1,4 +1,4 @@
-"""A night's diagnosis and pages, and a week beside a rival and the built-in policies."""
+"""A night's pages, and a week beside a rival and the built-in policies."""
 
 from functools import cache, partial
 
@@ -9,7 +9,6 @@ from hypothesis import strategies as st
 from players import playing
 
 from capgame import week as weeks
-from capgame.game.scoring.refusals import IN_TIME, response_status
 from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.render.flow import Flow
@@ -18,10 +17,8 @@ from capgame.tui.week.comparison import describe_rival
 from capgame.tui.week.dawn import describe_night_details
 from capgame.tui.week.screens import DayScreen, opening_screen
 from capgame.values.units import SECOND_US
-from capgame.views.analysis.claims import UnservedDuring
 from capgame.week import NightCost, Week, WeekRecord
 from capgame.week.editions import EDITIONS
-from capgame.week.night_diagnosis import diagnose_night
 from capgame.week.par_rows import par_table, with_runbook_par
 from capgame.week.rival import RIVALS_SAVE_KEY, NightScore, WeekStanding, load_rival, save_rival
 from capgame.week.troubles import NightPlan, dusk_us
@@ -56,18 +53,6 @@ def standing(who, *scores):
     return WeekStanding(who, tuple(NightScore("✓", score, NightCost(7, 3)) for score in scores))
 
 
-def test_diagnosis_counts_only_the_last_night_and_both_products():
-    week = two_nights()
-    (claim,) = (claim for claim in diagnose_night(week).text.claims if isinstance(claim, UnservedDuring))
-    unserved = [
-        op
-        for service in week.session.services
-        for op in service.judge.history.operations
-        if (op.at - dusk_us(1)) // SECOND_US in claim.seconds and response_status(op) is not IN_TIME
-    ]
-    assert claim.count == sum(op.group in claim.groups for op in unserved) > 50
-
-
 @pytest.mark.parametrize(("restarts", "helped"), [(False, ("watchdog",)), (True, ())])
 def test_watchdog_gets_no_credit_for_a_query_that_a_restart_ended(monkeypatch, restarts, helped):
     week = night_with(monkeypatch, ["watchdog"], (2, "query"))
@@ -88,7 +73,7 @@ def test_dawn_accounts_for_every_request_when_errors_cost_less_than_their_number
     week.begin_night()
     week.play(week.tonight.runbook_scripts[1])
     week.end_night()
-    text = Flow(describe_night_details(week.results[-1], [], "")).plain
+    text = Flow(describe_night_details(week.results[-1], [], [])).plain
     assert tr("week.requests", offered=503, served=440, uptime=45, answers=18) in text
     assert tr("week.priced", cost=17) in text
 
@@ -157,7 +142,8 @@ async def test_pasted_week_is_taken_on_and_skipping_stops_at_the_page_and_then_a
         assert any("Ada" in line and tr("week.row.made-par") in line for line in player.text.splitlines())
         assert not player.app.screen.body.max_scroll_y
         await player.press("d")
-        assert diagnose_night(week).text[:40] in player.text
+        await player.until(lambda: f"{week.tonight.aim.primary} slow at 0:05" in " ".join(player.text.split()))
+        assert tr("week.account.pending") not in player.text
 
 
 @pytest.mark.soak

@@ -37,7 +37,7 @@ def after_failover():
 
 
 def dawn_text(week):
-    return QuotableText(Flow(describe_night_details(week.results[-1], [], "")).plain)
+    return QuotableText(Flow(describe_night_details(week.results[-1], [], [])).plain)
 
 
 def preview_text(week, move):

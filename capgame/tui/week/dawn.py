@@ -50,7 +50,8 @@ def describe_dawn(week: Week, record: WeekRecord, plays: RunbookCosts) -> Styled
     )
 
 
-def describe_night_details(night: NightResult, plays: RunbookCosts, diagnosis: str) -> StyledText:
+def describe_night_details(night: NightResult, plays: RunbookCosts, causes: Sequence[str]) -> StyledText:
+    """`causes` has a paragraph for each item of the night's account, or one that says why there are none yet."""
     night = with_runbook_par(night, [cost for _, cost in plays])
     debts = tr("words.semicolon").join(punctuate("{} ({})", debt.description, debt.fix) for debt in night.debts)
     helped = (tr(f"week.acts.{name}") for name in night.helped if name not in weeks.KIT_FIELDS)
@@ -61,7 +62,7 @@ def describe_night_details(night: NightResult, plays: RunbookCosts, diagnosis: s
         (tr("week.label.helped"), join_sentences(*helped), "ok"),
         (tr("week.label.par"), join_sentences(_describe_par(night), _describe_missed_par(night), out_of_reach), "text"),
         (tr("week.label.cost"), _explain_cost(night), "text"),
-        (tr("week.label.largest"), diagnosis, "text"),
+        *_cause_notes(causes),
         (tr("week.label.debts"), debts, "data"),
         separator="\n\n",
     )
@@ -80,6 +81,12 @@ def _notes(*notes: _Note, separator: str = "\n") -> StyledText:
 def _runbook_moves(plays: RunbookCosts) -> Iterator[_Note]:
     for (name, _), (moves, _) in zip(play_labels(len(plays)), plays, strict=True):
         yield name, moves or tr("week.no-moves"), "data"
+
+
+def _cause_notes(causes: Sequence[str]) -> Iterator[_Note]:
+    for index, text in enumerate(causes):
+        label = "" if index else tr("week.label.causes")
+        yield label, text, "text"
 
 
 def _is_out_of_reach(night: NightResult, plays: RunbookCosts) -> bool:

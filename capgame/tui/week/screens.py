@@ -63,7 +63,7 @@ from capgame.views.share_code import CodeState, CodeView
 from capgame.views.shift.view import Headline, KeySuggestion
 from capgame.week import ImprovementEffect, NightCost, Week, WeekRecord, day_name
 from capgame.week.codes import ReplayedWeekView
-from capgame.week.night_diagnosis import diagnose_night
+from capgame.week.night_account import measure_night, night_item_views
 from capgame.week.policy import SHIPPED_POLICIES, policy_standing
 from capgame.week.rival import WeekStanding, load_rival, save_rival
 
@@ -492,14 +492,23 @@ class DayScreen(WidgetScreen):
         self._show_page(dawn=bool(self.week_attempt.week.results))
 
     def action_details(self) -> None:
-        week, largest_harm = self.week_attempt.week, ""
+        week = self.week_attempt.week
         night = week.results[-1]
-        with contain_errors(Extra.ANALYSIS):
-            if diagnosis := diagnose_night(week):
-                largest_harm = diagnosis.text
+        past = week.seed, tuple(week.results)
+        causes = [tr("week.account.pending")]
+
+        async def find_causes(page: TextPageScreen) -> None:
+            nonlocal causes
+            measured = await self.game.analysis.run_cached(past, measure_night, *past)
+            causes = [tr("week.account.failed")]
+            if measured is not None:
+                with contain_errors(Extra.ANALYSIS):
+                    causes = [view.text for view in night_item_views(measured)]
+            page.repaint()
+
         title = f"{self.page_title()} · {day_name(night.day)}"
         self._details = TextPageScreen(
-            "night-details", title, lambda: describe_night_details(night, self._runbook_costs, largest_harm)
+            "night-details", title, lambda: describe_night_details(night, self._runbook_costs, causes), find_causes
         )
         self.app.push_screen(self._details)
 

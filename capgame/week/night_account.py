@@ -1,0 +1,175 @@
+"""The account of a week's last night, for both products. Every rerun starts from that night's dusk.
+
+1. The faults of one origin are one cause. The pause after a `restart` is none: it comes and goes with the move.
+2. A rerun without the loan has right clocks but keeps the attention, so that the other moves are still accepted.
+3. A kit only ends troubles, so it is no suspect and every rerun uses it.
+4. A debt that was not called in is not called in a rerun either.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import partial
+
+from capgame.account.causes import Cause, Causes, FaultCause, MoveCause
+from capgame.account.comparison import Rerun
+from capgame.account.harms import read_harms
+from capgame.account.investigation import Investigation
+from capgame.account.items import Account, Basis, Item
+from capgame.account.obstacles import Trouble
+from capgame.account.reasons import Blocked
+from capgame.account.recording import Recording
+from capgame.account.reruns import clean_up_hooks
+from capgame.checkers.contracts import NO_LOST_WRITES
+from capgame.game.headless import ScriptRunner, SessionHook
+from capgame.game.session import Session
+from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.moves import Move
+from capgame.nemesis.faults import Fault
+from capgame.nemesis.runner import ActiveFault, Nemesis
+from capgame.runtime import gc
+from capgame.sim.stepped import run_stepped
+from capgame.views.account.items import ItemView, item_views
+from capgame.week.counterfactuals import replay_to_last_dusk
+from capgame.week.desk import run_on_copy
+from capgame.week.fault_origins import Origin, SideEffect
+from capgame.week.lifecycle import USE_KIT_PREFIX, NightResult, Week
+from capgame.week.narration import describe_called_debt
+from capgame.week.night import BORROW, NightMoves
+from capgame.week.troubles import NIGHT_US, base_level, dusk_us
+
+# Without fork, each rerun first replays the earlier nights. The budget is the same everywhere, so the account is too.
+NIGHT_EVENT_BUDGET = 150_000
+
+Origins = Mapping[Fault, Origin]
+
+
+@dataclass(frozen=True, slots=True)
+class NightAccount:
+    account: Account
+    night: NightResult
+    origins: Origins
+
+
+@gc.gc_paused()
+def measure_night(seed: str, results: tuple[NightResult, ...]) -> NightAccount:
+    """Return the account of the last of these nights."""
+    night = results[-1]
+    at_dusk = replay_to_last_dusk(seed, results)
+    played = at_dusk.copy()
+    recording = Recording(played.session, _shift(night))
+    samples = [(at, recording.sample) for at in recording.sample_times]
+    _play(played, night.moves, samples, recording.shift.stop)
+    played.end_night()
+    if night.cost.split:  # even one such order ends the week, so it must rank first and never be pooled
+        played.session.tally.contracts[NO_LOST_WRITES] = False
+    origins = played.tonight.faults.origins
+    # The investigation takes its suspects from the nemesis, and this session is not advanced again.
+    played.session.nemesis = _one_fault_per_origin(played.session.nemesis, origins)
+
+    def play_again(without: Causes, until_us: int) -> Rerun:
+        return run_on_copy(at_dusk, partial(_rerun, night, origins, without, until_us))
+
+    products = [service.name for service in played.session.services]
+    account = Investigation(recording, products, play_again, NIGHT_EVENT_BUDGET).finish()
+    return NightAccount(account, night, origins)
+
+
+def night_item_views(measured: NightAccount) -> tuple[ItemView, ...]:
+    """Word the items, each with its product. Times count from dusk."""
+    items = tuple(_with_loan_as_move(item, measured.origins) for item in measured.account.items)
+    views = item_views(replace(measured.account, items=items), base_level())
+    return tuple(_in_terms_of_week(view, measured) for view in views)
+
+
+def _shift(night: NightResult) -> range:
+    dusk = dusk_us(night.day)
+    return range(dusk, dusk + NIGHT_US)
+
+
+def _play(week: Week, moves: NightMoves, hooks: Iterable[tuple[int, SessionHook]], until_us: int) -> None:
+    """Play from dusk. The moves' times count from there, and the others are on the session's clock."""
+
+    def submit(text: str, _session: Session) -> None:
+        week.submit(text)
+
+    submissions = [(dusk_us(week.day) + at, partial(submit, text)) for at, text in moves]
+    runner = ScriptRunner(week.session, (), [*submissions, *hooks])
+    run_stepped(runner.advance(until_us))
+
+
+def _rerun(night: NightResult, origins: Origins, without: Causes, until_us: int, week: Week) -> Rerun:
+    left_out = [origins[cause.fault] for cause in without if isinstance(cause, FaultCause)]
+    if night.called_debt is None:
+        left_out.append(SideEffect.DEBT)
+    week.tonight.faults.leave_out(left_out)
+    shift = _shift(night)
+    moves = tuple(_remaining_moves(night.moves, without))
+    _play(week, moves, clean_up_hooks(without), min(until_us, shift.stop))
+    if until_us > shift.stop:
+        week.end_night()
+    return Rerun.of(read_harms(week.session, shift), until_us, week.session.timeline.events)
+
+
+def _remaining_moves(moves: NightMoves, without: Causes) -> Iterator[tuple[int, str]]:
+    dropped = [cause.index for cause in without if isinstance(cause, MoveCause)]
+    index = 0  # among the operator's records, which have neither the loan nor kits
+    for at, text in moves:
+        if text == BORROW or text.startswith(USE_KIT_PREFIX):
+            yield at, text
+            continue
+        if index not in dropped:
+            yield at, text
+        index += 1
+
+
+def _one_fault_per_origin(nemesis: Nemesis, origins: Origins) -> Nemesis:
+    """Return a record of tonight in which each origin's first fault lasts until its last one ended."""
+    merged: dict[Origin, ActiveFault] = {}
+    for active in nemesis.begun:
+        origin = origins.get(active.fault)
+        if origin is None or origin is SideEffect.BOOT:
+            continue
+        first = merged.setdefault(origin, replace(active))
+        if first.ended is None or active.ended is None:
+            first.ended = None
+        else:
+            first.ended = max(first.ended, active.ended)
+    begun = list(merged.values())
+    return Nemesis(nemesis.cluster, nemesis.topology, (), nemesis.whois, begun=begun, changes=nemesis.changes)
+
+
+def _comes_from(cause: Cause, origin: Origin, origins: Origins) -> bool:
+    return isinstance(cause, FaultCause) and origins[cause.fault] == origin
+
+
+def _with_loan_as_move(item: Item, origins: Origins) -> Item:
+    def rename(cause: Cause) -> Cause:
+        if _comes_from(cause, SideEffect.LOAN, origins):
+            return MoveCause(cause.at_us, cause.until_us, Move(BORROW, ()), index=-1)  # it has no record
+        return cause
+
+    return replace(item, alternatives=tuple(tuple(map(rename, causes)) for causes in item.alternatives))
+
+
+def _in_terms_of_week(view: ItemView, measured: NightAccount) -> ItemView:
+    item = view.item
+    view = replace(view, place=punctuate("{}, {}", item.product, view.place))
+    if item.basis is Basis.STRATEGY:  # it may as well come from what earlier nights left behind
+        view = replace(view, cause=tr("week.account.without-tonight"))
+    if nodes := _booting_nodes(item, measured.origins):
+        view = replace(view, why=tr("week.account.booting", nodes=join_names(nodes), count=len(nodes)))
+    if any(_comes_from(cause, SideEffect.DEBT, measured.origins) for cause in item.causes):
+        view = replace(view, why=join_sentences(describe_called_debt(measured.night), view.why))
+    return view
+
+
+def _booting_nodes(item: Item, origins: Origins) -> list[str]:
+    """Return the nodes that the item's reason would call paused, although they were replaying their logs."""
+    reason = item.explanation.reason if item.explanation else None
+    if not isinstance(reason, Blocked):
+        return []
+    boots = [fault for fault, origin in origins.items() if origin is SideEffect.BOOT]
+    restarted = [boot.target for boot in boots if boot.at <= item.median_us]
+    return [node for node, trouble in reason.obstacle.troubles if trouble is Trouble.PAUSED and node in restarted]
