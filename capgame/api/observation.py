@@ -52,12 +52,16 @@ def observe(session: Session, product: str | None = None) -> Observation:
     """Return what the screen shows of a product, by default the first. Raises BadInput for an unknown product."""
     from capgame.views.shift.aftermath import visible_ledger
     from capgame.views.shift.builder import build_shift_view  # imported late: a scripted run needs no views
+    from capgame.views.shift.pager import pager_lines
     from capgame.views.shift.visibility import VisibilityFilter
 
     names = [service.name for service in session.services]
     session.shown = product_index(names, product)
     view = build_shift_view(session, pictures=False)
     leading = sorted((node for node in view.nodes if node.leads), key=lambda node: -node.epoch)
+    visibility = VisibilityFilter(session)
+    as_of_us = session.now if view.uptime.as_of is None else view.uptime.as_of
+    log = pager_lines(session, visibility, as_of_us, for_script=True)
     return Observation(
         now=view.now / SECOND_US,
         leader=leading[0].name if leading else None,
@@ -66,7 +70,7 @@ def observe(session: Session, product: str | None = None) -> Observation:
         nodes={node.name: node for node in view.nodes},
         groups={group.name: group for group in view.groups},
         pages=tuple(read_page(session, call) for call in session.pages_between(-1, session.now)),
-        log=tuple(line.text for line in reversed(view.log)),
+        log=tuple(line.text for line in reversed(log)),
         headline=view.headline.sentence,
         verbs=tuple(str(verb.verb) for verb in view.verbs),
         attention=view.attention.have,
@@ -74,14 +78,14 @@ def observe(session: Session, product: str | None = None) -> Observation:
         correctness_left=view.truth.left_ppm / WHOLE_PPM,
         products=tuple(filter(None, names)),
         forecast=observe_forecast(session.level, session.now),
-        ledger=visible_ledger(session, VisibilityFilter(session)),
+        ledger=visible_ledger(session, visibility),
     )
 
 
 def read_page(session: Session, call: PageCall) -> Page:
     from capgame.views.shift.pager import read_page as read_lines  # imported late, like the builder
 
-    return Page(call.at / SECOND_US, "\n".join(read_lines(session, call)))
+    return Page(call.at / SECOND_US, "\n".join(read_lines(session, call, for_script=True)))
 
 
 def product_index(names: list[str], product: str | None) -> int:

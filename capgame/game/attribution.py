@@ -43,9 +43,16 @@ class DiskLoss(NamedTuple):
     at: int
 
 
+class Circumstances(NamedTuple):
+    """A clause in two wordings. Results call every disk loss a crash, and a screen names the player's `replace`."""
+
+    stored: str
+    shown: str
+
+
 def describe_circumstances(
     service: Service, nemesis: Nemesis, node: str, at: int, is_undone: Callable[[ActiveFault], bool]
-) -> str:
+) -> Circumstances:
     """Return a clause on the node's faults at time `at`, and on a disk loss before or after; empty if it had none."""
     by_effect = {
         entry.effect: entry for entry in reversed([*_attributions(service, node, nemesis.holding(at), is_undone)])
@@ -53,15 +60,25 @@ def describe_circumstances(
     losses = [loss for loss in disk_losses(nemesis) if loss.node == node and loss.since <= at]
     # A later loss is known only to the final reads.
     loss = next((loss for loss in losses if loss.at >= at), losses[-1] if losses else None)
-    return _describe(tuple(by_effect.values()), loss, current_language())
+    attributions = tuple(by_effect.values())
+    stored = _describe(attributions, loss, "mechanisms.disk-lost-at", current_language())
+    if loss is None or _is_from_crash(nemesis, loss):
+        return Circumstances(stored, stored)
+    return Circumstances(stored, _describe(attributions, loss, "faults.replaced-at", current_language()))
+
+
+def _is_from_crash(nemesis: Nemesis, loss: DiskLoss) -> bool:
+    return any(active.began == loss.at and loss.node in active.crashed_nodes for active in nemesis.begun)
 
 
 @lru_cache(maxsize=64)  # hundreds of wrong answers share their circumstances
-def _describe(attributions: tuple[Attribution, ...], loss: DiskLoss | None, _language: str) -> str:
+def _describe(
+    attributions: tuple[Attribution, ...], loss: DiskLoss | None, loss_message_id: str, _language: str
+) -> str:
     clauses = [entry.clause for entry in sorted(attributions, key=lambda entry: entry.since)]
     if loss:
-        clauses.append(timed_text.tr("mechanisms.disk-lost-at", node=loss.node, at=timed_text.format_seconds(loss.at)))
-    return timed_text.tr("mechanisms.circumstances", clauses=timed_text.join_names(clauses)) if clauses else ""
+        clauses.append(timed_text.tr(loss_message_id, node=loss.node, at=timed_text.format_seconds(loss.at)))
+    return str(timed_text.tr("mechanisms.circumstances", clauses=timed_text.join_names(clauses))) if clauses else ""
 
 
 def disk_losses(nemesis: Nemesis) -> list[DiskLoss]:

@@ -98,6 +98,7 @@ class Service:
         self.probe_reports: dict[str, str] = {}  # the latest probe report for each machine
         self.reported_links: set[tuple[int, str]] = set()  # node-to-node link measurements that were already reported
         self._live_ledger: tuple[tuple[int, int], LiveLedger] | None = None  # the latest, after its instant
+        self.shown_clauses: dict[str, str] = {}  # by `Anomaly.because`: what a screen says instead, if that differs
         self.forks = ForkLog(self)
         self.move_tracker = MoveTracker(self)
         self._log_growth = LogGrowthMeter(self)

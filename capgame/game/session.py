@@ -288,7 +288,7 @@ class Session:
 
     def read(self, page: PageCall) -> tuple[str, ...]:
         """Return a page's translated lines. Released for scripts; the screens use `views.shift.pager.read_page`."""
-        return tuple(moved("views.shift.pager", "read_page")(self, page))
+        return tuple(moved("views.shift.pager", "read_page")(self, page, for_script=True))
 
     def page_events(self, page: PageCall) -> tuple[events.Event, ...]:
         """Return an event for each line of a page."""
@@ -320,7 +320,10 @@ class Session:
             reset_at = self.clock_reset_at(active, (node,))
             return reset_at is not None and reset_at <= at
 
-        return str(describe_circumstances(service, self.nemesis, node, at, is_undone))
+        clause = describe_circumstances(service, self.nemesis, node, at, is_undone)
+        if clause.shown != clause.stored:
+            service.shown_clauses[clause.stored] = clause.shown
+        return clause.stored
 
     def clock_reset_at(self, active: ActiveFault, nodes: Sequence[str]) -> int | None:
         """Return when the operator finished resetting these nodes' clocks.

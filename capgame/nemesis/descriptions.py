@@ -11,7 +11,7 @@ from functools import lru_cache
 from itertools import permutations
 from typing import TYPE_CHECKING
 
-from capgame.i18n import current_language, group_names, join_names, punctuate, tr
+from capgame.i18n import current_language, group_names, join_names, punctuate, tr, tr_capitalized
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import TargetKind
 from capgame.nemesis.message_target import parse_message_target
@@ -29,7 +29,7 @@ from capgame.nemesis.partitions.syntax import (
 )
 from capgame.nemesis.partitions.topology import Topology
 from capgame.sim.requests import CLIENT_PREFIX, MONITOR_PREFIX
-from capgame.values.units import format_seconds
+from capgame.values.units import SECOND_US, format_ms, format_seconds
 
 if TYPE_CHECKING:
     from capgame.nemesis.runner import ActiveFault
@@ -143,6 +143,26 @@ def describe_fault_end(active: ActiveFault, *, still_cut: bool = False) -> str:
         if isinstance(cut, OneWayCut | SymmetricCut)
         else tr("faults.any-cut-over")
     )
+
+
+def describe_ended_fault(active: ActiveFault) -> str:
+    """Return the default sentence for a fault that is already over: `n3 was down for 1 s.`"""
+    assert active.ended is not None, "the fault must have ended"
+    clause = describe_past_fault(active, tell=tr_capitalized)
+    time = _format_length(active.ended - active.began)
+    if active.crashed_nodes:
+        clause = tr("faults.crash-lasted", target=join_names(active.machines), count=len(active.machines), time=time)
+    elif active.fault.spec.lasts:
+        clause = tr("faults.any-lasted", fault=clause, time=time)
+    return punctuate("{}.", clause)
+
+
+def _format_length(us: int) -> str:
+    if us < SECOND_US:
+        return format_ms(us)
+    if us % SECOND_US:
+        return format_seconds(us)
+    return f"{us // SECOND_US} s"
 
 
 def describe_unmet(fault: Fault) -> str:

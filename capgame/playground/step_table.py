@@ -25,6 +25,7 @@ from capgame.sim.stepped import run_headless
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 from capgame.views.experiment.steps import Step, list_steps
+from capgame.views.wording.anomalies import shown_report
 
 AFTERMATH_US = 12 * SECOND_US  # for the last request's timeouts and replication
 
@@ -88,7 +89,7 @@ def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
     recovery_us = max(part.strategy.recovers_us(part.knobs) for part in config.parts)
 
     def reports() -> StepReports:
-        return tuple(filter(None, map(session.request_report, positions)))
+        return tuple(filter(None, (shown_report(session, position) for position in positions)))
 
     async def main() -> StepReports:
         await runner.advance(last_us + recovery_us + AFTERMATH_US)

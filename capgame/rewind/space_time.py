@@ -11,6 +11,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.sequence.messages import proof_operations, record_messages
 from capgame.views.sequence.view import MessageLog
 from capgame.views.shift.visibility import VisibilityFilter
+from capgame.views.wording.anomalies import as_shown
 
 WINDOW_US = SECOND_US // 2
 MAX_OPERATIONS = 500  # only the latest operations are scanned for keys
@@ -41,6 +42,7 @@ async def _build_space_time(session: Session, shown: int, moves: TimedMoves, exp
     record = partial(record_messages, session.config, moves, product=shown, for_player=True)
     if explains and anomalies:
         proof = proof_operations(operations, anomalies[0])
-        return SpaceTimeView(record(proof[0].at, anomalies[0].at).explain(anomalies[0], proof), keys)
+        anomaly = as_shown(session.services[shown], anomalies[0])
+        return SpaceTimeView(record(proof[0].at, anomaly.at).explain(anomaly, proof), keys)
     # Recording starts earlier, so that the messages of operations that were already under way are attributed.
     return SpaceTimeView(record(now - 3 * WINDOW_US, now).everything(now - WINDOW_US, key), keys)

@@ -26,6 +26,7 @@ from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.views.experiment.answers import describe_verdict, is_seen_lost
 from capgame.views.shift.view import ShiftView
+from capgame.views.wording.anomalies import shown_report
 
 
 @dataclass(slots=True)
@@ -62,7 +63,7 @@ class RequestSelection:
         if self.index is None:
             return None
         level = session.level
-        number, report = _indexes_by_time(session).index(self.index) + 1, session.request_report(self.index)
+        number, report = _indexes_by_time(session).index(self.index) + 1, shown_report(session, self.index)
         service = next(own for own in session.services if own.name == level.requests[self.index].product)
         verdict = describe_verdict(report, service.judge.history.operations) if report else ""
         own_view = shift if service is session.service and not shift.is_experiment else None

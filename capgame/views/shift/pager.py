@@ -1,4 +1,7 @@
-"""Puts the session's events into words for the pager."""
+"""Puts the session's events into words for the pager.
+
+Policies search these lines, so `for_script` keeps the released words where a screen has more exact ones.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ from capgame.i18n import (
     tr_term,
 )
 from capgame.levels.paging import PageCall
-from capgame.nemesis.descriptions import describe_fault, describe_fault_end, fault_label
+from capgame.nemesis.descriptions import describe_ended_fault, describe_fault, describe_fault_end, fault_label
 from capgame.nemesis.runner import NOBODY, ActiveFault
 from capgame.values.units import format_clock
 from capgame.views.claims import ErrorReceived, FaultActive, TookOver
@@ -29,18 +32,27 @@ from capgame.views.wording.anomalies import describe_anomaly
 from capgame.views.wording.regions import capitalize_regions, describe_error
 
 
-def pager_lines(session: Session, visibility: VisibilityFilter, as_of_us: int) -> tuple[PagerLine, ...]:
+def pager_lines(
+    session: Session, visibility: VisibilityFilter, as_of_us: int, *, for_script: bool = False
+) -> tuple[PagerLine, ...]:
     """Return the visible lines, newest first, with anomalies described by their effect on a customer."""
     regions, language = tuple(session.nemesis.topology.regions), current_language()
-    lines = (_cached_line(event, regions, language) for event in reversed(session.log.events))
+    lines = []
+    for event in reversed(session.log.events):
+        line = _cached_line(event, regions, language)
+        lines.append(line if for_script else _in_past_tense_if_over(session, event, line))
     known = (visibility.visible_log_line(line, as_of_us) for line in lines)
-    return tuple(_with_customer_effect(session, line) for line in known if line is not None)
+    return tuple(_with_customer_effect(session, line, for_script=for_script) for line in known if line is not None)
 
 
-def read_page(session: Session, page: PageCall) -> tuple[str, ...]:
+def read_page(session: Session, page: PageCall, *, for_script: bool = False) -> tuple[str, ...]:
     """Return a page's translated lines, with placeholders such as `leader` replaced by the actual nodes."""
     regions = tuple(session.nemesis.topology.regions)
-    return tuple(describe_event(event, regions).text for event in session.page_events(page))
+    lines = []
+    for event in session.page_events(page):
+        line = describe_event(event, regions)
+        lines.append(line if for_script else _in_past_tense_if_over(session, event, line))
+    return tuple(line.text for line in lines)
 
 
 def describe_event(event: events.Event, regions: Sequence[str] = ()) -> PagerLine:
@@ -78,6 +90,22 @@ def describe_discovery(faults: Sequence[ActiveFault], regions: Sequence[str] = (
     began, *others = {format_clock(active.began, tenths=False) for active in faults}  # used only if there is one time
     since = "" if others else tr("console.found-since", at=began)
     return tr("console.found", fault=join_sentences(*descriptions, since))
+
+
+def _in_past_tense_if_over(session: Session, event: events.Event, line: PagerLine) -> PagerLine:
+    match event:
+        case events.PageRang(line=ActiveFault() as active) if _was_over(session, active, event.at):
+            regions = tuple(session.nemesis.topology.regions)
+            return line._replace(text=capitalize_regions(describe_ended_fault(active), active.target, regions))
+    return line
+
+
+def _was_over(session: Session, active: ActiveFault, at: int) -> bool:
+    """Return whether a fault had taken effect and ended by `at`, and no other was doing the same to its target."""
+    if active.ended is None or active.ended > at or active.in_vain or active.target == NOBODY:
+        return False
+    alike = (other for other in session.nemesis.holding(at) if other.fault.word == active.fault.word)
+    return all(other.target != active.target for other in alike)
 
 
 @lru_cache(maxsize=2 * events.MAX_EVENTS)
@@ -133,11 +161,12 @@ def _describe_completed_move(event: events.MoveCompleted) -> str:
     return tr(message_id, text=event.move.text, node=event.move.args[0], far=join_names(event.unreachable, "or"))
 
 
-def _with_customer_effect(session: Session, line: PagerLine) -> PagerLine:
+def _with_customer_effect(session: Session, line: PagerLine, *, for_script: bool) -> PagerLine:
     if line.anomaly is None:
         return line
     service = next(service for service in session.services if service.name == line.product)
-    return line._replace(text=_prefix(line.product, describe_anomaly(service, line.anomaly)))
+    text = describe_anomaly(service, line.anomaly, for_script=for_script)
+    return line._replace(text=_prefix(line.product, text))
 
 
 def _prefix(product: str, text: str) -> str:

@@ -7,10 +7,13 @@ debrief. Each workload declares its nouns in a `WorkloadVocabulary`.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.game.requests import RequestReport
 from capgame.game.service import Service
+from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.i18n import join_names, punctuate, region_name, tr, tr_term
 from capgame.values import sequential
@@ -28,8 +31,27 @@ def anomaly_name(kind: str, count: int) -> str:
     return tr(f"harm.{kind}.name", count=count)
 
 
-def describe_anomaly(service: Service, anomaly: Anomaly) -> str:
+def as_shown(service: Service, anomaly: Anomaly) -> Anomaly:
+    """Return the anomaly, with the pager's sentence if the checker's would call a `replace` a crash."""
+    if service.shown_clauses.get(anomaly.because) is None:
+        return anomaly
+    return replace(anomaly, sentence=describe_anomaly(service, anomaly))
+
+
+def shown_report(session: Session, index: int) -> RequestReport | None:
+    """Like `Session.request_report`, with its anomaly `as_shown`."""
+    report = session.request_report(index)
+    if report is None or report.anomaly is None:
+        return report
+    service = next(service for service in session.services if service.name == report.request.product)
+    return replace(report, anomaly=as_shown(service, report.anomaly))
+
+
+def describe_anomaly(service: Service, anomaly: Anomaly, *, for_script: bool = False) -> str:
     """Return a sentence such as `A customer in EU opened cart 9, and it was as it had been before (n4).`"""
+    because = anomaly.because
+    if not for_script:
+        because = service.shown_clauses.get(because, because)
     operation = service.judge.history.operations[anomaly.operations[0] - 1]
     params = {
         "group": region_name(operation.group),
@@ -51,8 +73,8 @@ def describe_anomaly(service: Service, anomaly: Anomaly) -> str:
     ):
         description = _describe_stale_value(service, operation)
     # A leak is not blamed on the fault: that only delays data, and showing it out of order is the strategy's choice.
-    if anomaly.because and anomaly.kind is not AnomalyKind.LEAK:
-        return punctuate("{}: {}.", description, anomaly.because)
+    if because and anomaly.kind is not AnomalyKind.LEAK:
+        return punctuate("{}: {}.", description, because)
     return (
         tr("trouble.did-at", did=description, node=operation.node) if operation.node else punctuate("{}.", description)
     )
