@@ -39,9 +39,6 @@ from capgame.week.narration import describe_called_debt
 from capgame.week.night import BORROW, NightMoves
 from capgame.week.troubles import NIGHT_US, base_level, dusk_us
 
-# Without fork, each rerun first replays the earlier nights. The budget is the same everywhere, so the account is too.
-NIGHT_EVENT_BUDGET = 150_000
-
 Origins = Mapping[Fault, Origin]
 
 
@@ -72,7 +69,7 @@ def measure_night(seed: str, results: tuple[NightResult, ...]) -> NightAccount:
         return run_on_copy(at_dusk, partial(_rerun, night, origins, without, until_us))
 
     products = [service.name for service in played.session.services]
-    account = Investigation(recording, products, play_again, NIGHT_EVENT_BUDGET).finish()
+    account = Investigation(recording, products, play_again).finish()
     return NightAccount(account, night, origins)
 
 

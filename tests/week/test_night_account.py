@@ -1,5 +1,7 @@
 """The account of a week's last night."""
 
+from dataclasses import replace
+
 import pytest
 
 from capgame.account.causes import FaultCause
@@ -33,8 +35,9 @@ def by_runbook(seed, nights):
     return week
 
 
-def week_of(monkeypatch, trouble):
-    plan = NightPlan(((2 * SECOND_US, EDITIONS[2].troubles[trouble]),), (0, 0, 0), 8 * SECOND_US)
+def week_of(monkeypatch, name, **changes):
+    trouble = replace(EDITIONS[2].troubles[name], **changes)
+    plan = NightPlan(((2 * SECOND_US, trouble),), (0, 0, 0), 8 * SECOND_US)
     monkeypatch.setattr("capgame.week.lifecycle.nights_of", lambda _: [plan] * 7)
     return Week("KIWI", fair=False)
 
@@ -121,6 +124,6 @@ def test_wrong_clocks_are_the_price_of_the_loan_and_then_inherited(monkeypatch):
 
 
 def test_orders_lost_to_a_split_brain_come_first(monkeypatch):
-    week = play(week_of(monkeypatch, "isolated"), "tune orders.replication async", "promote {far}")
+    week = play(week_of(monkeypatch, "isolated", replication="async", faults=({"cut": "us | eu"},)), "promote {far}")
     assert week.results[-1].cost.split
     assert measure(week).account.main_item.broken_contracts
