@@ -21,8 +21,7 @@ from capgame.game.results.takeovers import list_takeovers
 from capgame.history.operation import OK
 
 SMALL_PART = 0.05  # of what its meter shows
-CHANCE_COUNT = 3  # so few harms are an item only if they are a large part of their meter
-LARGE_PART = 0.3
+CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
 PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEERS)
 
 
@@ -100,7 +99,8 @@ class AccountBuilder:
             operations = [harm.operation for harm in harms]
             return self._recording.failures.explain(item.product, operations, is_inherent=item.basis is Basis.STRATEGY)
         if item.product not in self._evidence:
-            self._evidence[item.product] = RunEvidence(self._recording.session, self._services[item.product])
+            service = self._services[item.product]
+            self._evidence[item.product] = RunEvidence(self._recording.session, service, self._recording.shift.start)
         if item.basis is Basis.STRATEGY:  # during a fault, the same harm may have come about in another way
             harms = [harm for harm in harms if not self._recording.session.nemesis.holding(harm.key.sent_us)]
         return explain_wrong_answers(self._evidence[item.product], harms) if harms else None
@@ -109,11 +109,26 @@ class AccountBuilder:
 def _pool_small(findings: Sequence[Finding]) -> Iterator[Finding]:
     for meter in Meter:
         own = [finding for finding in findings if finding.harms[0].meter is meter]
-        shares = [total_share(finding.harms) for finding in own]
-        for finding, share in zip(own, shares, strict=True):
-            least_part = SMALL_PART if len(finding.harms) > CHANCE_COUNT else LARGE_PART
-            is_large = share > 0 and share >= min(least_part * sum(shares), max(shares))
-            yield finding if is_large or _breaks_contract(finding) else Finding(finding.harms, Basis.POOLED)
+        for finding in own:
+            is_pooled = _is_small(finding, own) or _may_be_chance(finding, own)
+            yield Finding(finding.harms, Basis.POOLED) if is_pooled else finding
+
+
+def _is_small(finding: Finding, of_meter: Sequence[Finding]) -> bool:
+    """A meter's largest finding is never small, unless it is free."""
+    if _breaks_contract(finding):
+        return False
+    share = total_share(finding.harms)
+    shares = [total_share(other.harms) for other in of_meter]
+    return not share or share < min(SMALL_PART * sum(shares), max(shares))
+
+
+def _may_be_chance(finding: Finding, of_meter: Sequence[Finding]) -> bool:
+    """Where the strategy does such harm anyway, any change of timing spares a few requests."""
+    if not finding.alternatives or len(finding.harms) > CHANCE_COUNT:
+        return False
+    family = finding.harms[0].key.family
+    return any(other.basis is Basis.STRATEGY and other.harms[0].key.family == family for other in of_meter)
 
 
 def _breaks_contract(finding: Finding) -> bool:

@@ -25,9 +25,9 @@ from capgame.values.sequential import READ_OPERATIONS, TRANSFER
 
 
 class RunEvidence:
-    """What one service of a finished run is known to have gone through."""
+    """What one service of a finished run is known to have gone through. A week's night counts from `since_us`."""
 
-    def __init__(self, session: Session, service: Service) -> None:
+    def __init__(self, session: Session, service: Service, since_us: int = 0) -> None:
         self.service = service
         self.nemesis = session.nemesis
         self.operations = self.service.judge.history.operations
@@ -40,6 +40,8 @@ class RunEvidence:
         self._by_identity: dict[tuple[str, int], Sighting] = {}
         self._by_key = defaultdict[tuple[str, str], list[Sighting]](list)
         for sighting in self.service.cluster.evidence.sightings:
+            if sighting.at < since_us:
+                continue
             self._by_identity.setdefault((sighting.state, sighting.identity), sighting)
             self._by_key[sighting.state, sighting.key].append(sighting)
 

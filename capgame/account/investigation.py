@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from contextlib import closing
 from dataclasses import replace
 
@@ -19,6 +19,7 @@ from capgame.account.suspects import list_omissions, list_suspects
 from capgame.errors import CapgameError
 from capgame.game.headless import HeadlessRun
 from capgame.game.outlook.run import can_replay_run
+from capgame.nemesis.runner import ActiveFault
 
 # Plays the night without some causes, up to a time. It returns None if that run crashes.
 PlayAgain = Callable[[Causes, int], Rerun | None]
@@ -58,16 +59,22 @@ class _TurnOver(Exception):
 
 
 class Investigation:
-    """The search for the causes of some products' harms in a recorded night."""
+    """The search for the causes of some products' harms in a recorded night. `faults` limits those that it tries."""
 
     def __init__(
-        self, recording: Recording, products: Collection[str], play_again: PlayAgain, events: int = EVENT_BUDGET
+        self,
+        recording: Recording,
+        products: Collection[str],
+        play_again: PlayAgain,
+        events: int = EVENT_BUDGET,
+        faults: Sequence[ActiveFault] | None = None,
     ) -> None:
         self._recording = recording
         self._play_again = play_again
         self._events = events
         self._builder = AccountBuilder(recording)
-        self._suspects = list_suspects(recording.session, recording.shift)
+        begun = recording.session.nemesis.begun if faults is None else faults
+        self._suspects = list_suspects(recording.session, recording.shift, begun)
         self._omissions = list_omissions(recording.session, recording.shift, self._suspects)
         harms = read_harms(recording.session, recording.shift)
         boundaries = [at for suspect in self._suspects for at in (suspect.at_us, suspect.until_us)]

@@ -14,15 +14,15 @@ from capgame.game.session import Session
 from capgame.moves import Move, MoveKind
 from capgame.moves.verbs import RepeatEffect
 from capgame.nemesis.faults import Fault
-from capgame.nemesis.runner import NOBODY
+from capgame.nemesis.runner import NOBODY, ActiveFault
 from capgame.values.units import SECOND_US
 
 REACTION_US = 3 * SECOND_US  # to notice a heal and clean up
 
 
-def list_suspects(session: Session, shift: range) -> Causes:
+def list_suspects(session: Session, shift: range, begun: Sequence[ActiveFault]) -> Causes:
     """Return the faults and moves that had an effect, earliest first."""
-    suspects: Causes = (*_faults(session, shift), *_moves(session, shift))
+    suspects: Causes = (*_faults(session, shift, begun), *_moves(session, shift))
     return tuple(sorted(suspects, key=lambda suspect: suspect.at_us))
 
 
@@ -47,9 +47,9 @@ def list_omissions(session: Session, shift: range, suspects: Causes) -> list[Omi
     return omissions
 
 
-def _faults(session: Session, shift: range) -> Iterator[FaultCause]:
+def _faults(session: Session, shift: range, begun: Sequence[ActiveFault]) -> Iterator[FaultCause]:
     cluster = session.services[0].cluster
-    for active in session.nemesis.begun:
+    for active in begun:
         if active.in_vain or active.target == NOBODY or active.began not in shift:
             continue
         leaders = [takeover.node for takeover in cluster.takeovers if takeover.at <= active.began]

@@ -62,14 +62,13 @@ def measure_night(seed: str, results: tuple[NightResult, ...]) -> NightAccount:
     if night.cost.split:  # even one such order ends the week, so it must rank first and never be pooled
         played.session.tally.contracts[NO_LOST_WRITES] = False
     origins = played.tonight.faults.origins
-    # The investigation takes its suspects from the nemesis, and this session is not advanced again.
-    played.session.nemesis = _one_fault_per_origin(played.session.nemesis, origins)
+    faults = _one_fault_per_origin(played.session.nemesis, origins)
 
     def play_again(without: Causes, until_us: int) -> Rerun:
         return run_on_copy(at_dusk, partial(_rerun, night, origins, without, until_us))
 
     products = [service.name for service in played.session.services]
-    account = Investigation(recording, products, play_again).finish()
+    account = Investigation(recording, products, play_again, faults=faults).finish()
     return NightAccount(account, night, origins)
 
 
@@ -121,8 +120,8 @@ def _remaining_moves(moves: NightMoves, without: Causes) -> Iterator[tuple[int, 
         index += 1
 
 
-def _one_fault_per_origin(nemesis: Nemesis, origins: Origins) -> Nemesis:
-    """Return a record of tonight in which each origin's first fault lasts until its last one ended."""
+def _one_fault_per_origin(nemesis: Nemesis, origins: Origins) -> list[ActiveFault]:
+    """Return each origin's first fault of tonight, lasting until its last one ended."""
     merged: dict[Origin, ActiveFault] = {}
     for active in nemesis.begun:
         origin = origins.get(active.fault)
@@ -133,8 +132,7 @@ def _one_fault_per_origin(nemesis: Nemesis, origins: Origins) -> Nemesis:
             first.ended = None
         else:
             first.ended = max(first.ended, active.ended)
-    begun = list(merged.values())
-    return Nemesis(nemesis.cluster, nemesis.topology, (), nemesis.whois, begun=begun, changes=nemesis.changes)
+    return list(merged.values())
 
 
 def _comes_from(cause: Cause, origin: Origin, origins: Origins) -> bool:
@@ -164,7 +162,7 @@ def _in_terms_of_week(view: ItemView, measured: NightAccount) -> ItemView:
 
 def _booting_nodes(item: Item, origins: Origins) -> list[str]:
     """Return the nodes that the item's reason would call paused, although they were replaying their logs."""
-    reason = item.explanation.reason if item.explanation else None
+    reason = item.reason
     if not isinstance(reason, Blocked):
         return []
     boots = [fault for fault, origin in origins.items() if origin is SideEffect.BOOT]

@@ -8,7 +8,7 @@ from capgame.account import reasons
 from capgame.account.obstacles import ObstacleKind, Trouble
 from capgame.account.reasons import Explanation, NoFailover, Reason
 from capgame.game.results.schema import Takeover
-from capgame.i18n import join_names, region_name, tr, tr_reason, tr_term
+from capgame.i18n import join_clauses, join_names, region_name, tr, tr_reason, tr_term
 from capgame.values.declined_failover import Obstacle
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import format_clock, format_duration, format_ms
@@ -111,7 +111,7 @@ def _describe_peers(troubles: tuple[tuple[str, Trouble], ...]) -> str:
         tr("account.which-was", nodes=join_names(peers), count=len(peers), state=tr(f"account.state-{trouble}"))
         for trouble, peers in by_trouble.items()
     ]
-    return join_names(clauses)
+    return join_clauses(clauses)
 
 
 def _describe_share(reason: reasons.ShareExhausted) -> str:
