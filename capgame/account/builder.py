@@ -34,7 +34,15 @@ class AccountBuilder:
     def build(self, findings: Sequence[Finding]) -> Account:
         joined = self._join(list(_pool_small(self._join(findings))))
         joined.sort(key=self._rank, reverse=True)
-        return Account(tuple(map(self._item, joined)), self._recording.shift.start)
+        return Account(tuple(map(self._item, self._with_both_limits_first(joined))), self._recording.shift.start)
+
+    def _with_both_limits_first(self, ranked: Sequence[Finding]) -> Sequence[Finding]:
+        """If the other meter's limit broke too, its largest finding comes second."""
+        for finding in ranked[1:]:
+            is_other_meter = finding.harms[0].meter is not ranked[0].harms[0].meter
+            if is_other_meter and self._is_over_limit(finding) and finding.basis is not Basis.POOLED:
+                return [ranked[0], finding, *(other for other in ranked[1:] if other is not finding)]
+        return ranked
 
     def _join(self, findings: Sequence[Finding]) -> list[Finding]:
         harms = defaultdict[Hashable, list[Harm]](list)
@@ -55,10 +63,14 @@ class AccountBuilder:
         return harm.kind, finding.alternatives
 
     def _rank(self, finding: Finding) -> tuple[bool, bool, bool, float]:
+        is_named = finding.basis is not Basis.POOLED
+        return is_named, _breaks_contract(finding), self._is_over_limit(finding), total_share(finding.harms)
+
+    def _is_over_limit(self, finding: Finding) -> bool:
         first = finding.harms[0]
         tally = self._services[first.key.product].judge.meters.tally
         limit = tally.uptime if first.meter is Meter.UPTIME else tally.truth
-        return finding.basis is not Basis.POOLED, _breaks_contract(finding), not limit.kept, total_share(finding.harms)
+        return not limit.kept
 
     def _item(self, finding: Finding) -> Item:
         harms = finding.harms

@@ -16,14 +16,12 @@ from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass
 
-from capgame.account.harms import Harm, HarmKey, decided_by, total_share
-from capgame.checkers.anomaly import AnomalyKind
+from capgame.account.harms import NIGHTLY_FAMILIES, Harm, HarmKey, total_share
 
 SIGNIFICANT_DEVIATIONS = 2.5
+NOTABLE_PART = 0.2
 NEARLY_ALL = 0.8
 AS_GOOD_AS_ALL = 0.95  # the rest of such a group is not worth a search of its own
-# These fall on whoever comes first or last, so only the night's total can be compared.
-NIGHTLY_FAMILIES = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +72,6 @@ class HarmGroups:
     def __init__(self, harms: Sequence[Harm], boundaries: Iterable[int]) -> None:
         self._harms = harms
         self._boundaries = sorted(boundaries)
-        self._groups = self._by_group(harms)
 
     def split(self, harms: Iterable[Harm]) -> list[list[Harm]]:
         return list(self._by_group(harms).values())
@@ -88,18 +85,17 @@ class HarmGroups:
                 unmatched[harm.key] -= 1
             else:
                 spared.append(harm)
-        spared_by_group = self._by_group(spared)
+        decided = [harm for harm in self._harms if harm.decided_us <= until_us]
+        spared_by_group = self._by_group(harm for harm in spared if harm.decided_us <= until_us)
         substitutes = Counter(map(self._group_of, unmatched.elements()))
         differences = [
             _Difference(group, spared_by_group[name], substitutes[name])
-            for name, group in self._groups.items()
-            if decided_by(group) <= until_us
+            for name, group in self._by_group(decided).items()
         ]
-        decided = {harm for difference in differences for harm in difference.group}
         gone = {harm for difference in _beyond_chance(differences, changed) for harm in difference.gone}
         gain = total_share(self._harms) - sum(share for _, share in rerun.harms)
         broken = {name for harm in self._harms for name in harm.broken_contracts}
-        return Comparison(until_us, gone, decided - gone, gain, not rerun.broken_contracts <= broken, rerun.events)
+        return Comparison(until_us, gone, set(decided) - gone, gain, not rerun.broken_contracts <= broken, rerun.events)
 
     def _by_group(self, harms: Iterable[Harm]) -> defaultdict[Hashable, list[Harm]]:
         groups = defaultdict[Hashable, list[Harm]](list)
@@ -124,7 +120,7 @@ def _beyond_chance(differences: Sequence[_Difference], changed: range) -> Iterat
             meanwhile[key.product, key.family].append(difference)
     for family in meanwhile.values():
         if _is_significant(family):
-            yield from family
+            yield from (part for part in family if len(part.gone) >= NOTABLE_PART * len(part.group))
 
 
 def _is_significant(differences: Sequence[_Difference]) -> bool:

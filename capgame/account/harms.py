@@ -20,6 +20,8 @@ from capgame.values.units import SECOND_US
 
 AFTER_SETTLING = sys.maxsize  # the time by which the final reads have been judged
 FAILED = "failed"  # the family of all failed requests
+# These fall on whoever comes first or last, so only the night's total can be compared.
+NIGHTLY_FAMILIES = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
 ANSWER_MARGIN_US = SECOND_US  # in another run, the same wrong answer may come a little later
 
 
@@ -108,11 +110,19 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
             operation=op,
             cost=charge.price,
             share=float(charge.price) / limit,
-            decided_us=anomaly.at + ANSWER_MARGIN_US if anomaly.at < shift.stop else AFTER_SETTLING,
+            decided_us=_decided_us(anomaly, shift),
             anomaly=anomaly,
             broken_contracts=tuple(name for name in broken if name in judge.contracts_against(anomaly)),
             is_waived=charge.refunded,
         )
+
+
+def _decided_us(anomaly: Anomaly, shift: range) -> int:
+    if anomaly.at >= shift.stop:
+        return AFTER_SETTLING
+    if anomaly.kind in NIGHTLY_FAMILIES:
+        return shift.stop + ANSWER_MARGIN_US
+    return anomaly.at + ANSWER_MARGIN_US
 
 
 def _key(service: Service, family: str, op: Operation) -> HarmKey:

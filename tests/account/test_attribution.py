@@ -1,0 +1,119 @@
+"""The search for causes, on invented nights in which a function says which requests fail."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+import pytest
+
+from capgame.account.attribution import attribute
+from capgame.account.budget import EVENT_BUDGET, RerunBudget
+from capgame.account.causes import FaultCause, MoveCause, Omission
+from capgame.account.comparison import HarmGroups, Rerun
+from capgame.account.harms import FAILED, Harm, HarmKey
+from capgame.account.items import Basis
+from capgame.moves import Move
+from capgame.nemesis.faults import Fault
+
+TICK_US = 100_000  # one request each
+END = 600
+EVENTS_PER_TICK = 20
+
+
+def fault(name, tick):
+    return FaultCause(tick * TICK_US, END * TICK_US, Fault(tick * TICK_US, "crash", name), name)
+
+
+A, B, C = fault("a", 10), fault("b", 20), fault("c", 30)
+FREEZE = MoveCause(40 * TICK_US, END * TICK_US, Move("freeze", ("n1",)), 0)
+NO_THAW = Omission(300 * TICK_US, END * TICK_US, Move("thaw", ("n1",)), FREEZE)
+
+
+def harms_at(ticks):
+    times = [tick * TICK_US for tick in ticks]
+    return [Harm(HarmKey("", FAILED, "eu", False, at), None, Decimal(1), 0.01, at) for at in times]
+
+
+def events_by(at):
+    return min(at // TICK_US, END) * EVENTS_PER_TICK
+
+
+def findings(failing, suspects=(A, B, C), omissions=(), events=EVENT_BUDGET):
+    """`failing(present)` returns the ticks of the failed requests, or None for a crash."""
+    everything = {*suspects, *omissions}
+    harms = harms_at(failing(everything))
+    groups = HarmGroups(harms, [suspect.at_us for suspect in suspects])
+
+    def measure(without, until_us):
+        ticks = failing(everything - set(without))
+        if ticks is None:
+            return None
+        return groups.compare(Rerun.of(harms_at(ticks), until_us, events_by(until_us)), until_us, range(0))
+
+    found = attribute(groups.split(harms), suspects, omissions, RerunBudget(measure, events_by, events))
+    assert sum(len(finding.harms) for finding in found) == len(harms)
+    return {(finding.basis, finding.alternatives): len(finding.harms) for finding in found}
+
+
+def when(condition, first=100, last=200):
+    return list(range(first, last)) if condition else []
+
+
+def test_causes_that_are_needed_together_are_one_set():
+    assert findings(lambda present: when({A, C} <= present)) == {(Basis.NEEDED, ((A, C),)): 100}
+
+
+def test_causes_that_are_each_enough_are_alternatives():
+    assert findings(lambda present: when(A in present or C in present)) == {(Basis.ENOUGH, ((A,), (C,))): 100}
+
+
+def test_the_start_of_a_group_is_explained_although_its_end_has_another_cause():
+    found = findings(lambda present: when(A in present or C in present) + when(B in present, 200, 250))
+    assert found == {(Basis.ENOUGH, ((A,), (C,))): 100, (Basis.NEEDED, ((B,),)): 50}
+
+
+def test_an_alternative_may_be_a_pair():
+    assert findings(lambda present: when(A in present or {B, C} <= present)) == {(Basis.ENOUGH, ((A,), (B, C))): 100}
+
+
+def test_other_requests_failing_instead_make_no_cause():
+    found = findings(lambda present: range(101, 200, 2) if A in present else range(100, 200, 2))
+    assert found == {(Basis.STRATEGY, ()): 50}
+
+
+@pytest.mark.parametrize(("extra", "is_named"), [(6, False), (7, True)])
+def test_a_few_more_failures_than_the_strategy_has_anyway_are_chance(extra, is_named):
+    found = findings(lambda present: when(True) + when(B in present, 200, 200 + extra))
+    assert ((Basis.NEEDED, ((B,),)) in found) is is_named
+
+
+@pytest.mark.parametrize(("extra", "is_split"), [(30, False), (31, True)])
+def test_a_second_cause_gets_its_own_item_only_if_it_lasts_into_a_fourth_second(extra, is_split):
+    found = findings(lambda present: when(C in present) + when({A, C} <= present, 200, 200 + extra))
+    assert found[Basis.NEEDED, ((C,),)] == (100 if is_split else 100 + extra)
+
+
+def test_a_later_fault_is_never_named_for_earlier_harm():
+    late = fault("late", 100)
+    found = findings(lambda present: when(A in present, 90, 99) + when({A, late} <= present), (A, late))
+    assert found == {(Basis.NEEDED, ((A,),)): 9, (Basis.NEEDED, ((A, late),)): 100}
+
+
+@pytest.mark.parametrize("is_still_needed", [False, True])
+def test_a_move_is_left_on_only_if_undoing_it_does_no_other_harm(is_still_needed):
+    def failing(present):
+        if FREEZE in present and NO_THAW not in present:
+            return when(True, 200, 300) + when(is_still_needed, 0, 30)
+        return when(FREEZE in present, 200, 370)
+
+    found = findings(failing, (FREEZE,), (NO_THAW,))
+    assert found.get((Basis.NEEDED, ((NO_THAW,),))) == (None if is_still_needed else 70)
+
+
+def test_without_a_budget_only_harm_before_every_suspect_is_explained():
+    found = findings(lambda present: when(True, 0, 5) + when(A in present), events=0)
+    assert found == {(Basis.STRATEGY, ()): 5, (Basis.UNKNOWN, ()): 100}
+
+
+def test_a_rerun_that_crashes_names_no_cause():
+    assert findings(lambda present: when(True) if A in present else None) == {(Basis.UNKNOWN, ()): 100}
