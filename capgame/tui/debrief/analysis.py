@@ -53,7 +53,7 @@ from capgame.views.debrief.view import (
 )
 from capgame.views.debrief.what_if import WhatIf
 from capgame.views.rival import describe_race, rival_label
-from capgame.views.sequence.view import CauseDiagrams
+from capgame.views.sequence.view import SequenceView
 from capgame.views.spoilers import is_solved
 
 if TYPE_CHECKING:
@@ -101,6 +101,7 @@ class DebriefAnalysis:
         self._measuring = asyncio.Lock()  # the screen and `find_distinction` ask for the same plays
         self._product = weakest_product(result)
         self.account = Account(is_complete=False)
+        self._account_completed = asyncio.Event()
         self._luck = ""
         self._mistake: Mistake | None = None
         self._known: set[RunChoices] = set()  # the level's plays on this night
@@ -197,6 +198,12 @@ class DebriefAnalysis:
                 continue
             self.report = self._build_report()
             on_change()
+        self._account_completed.set()
+
+    async def wait_for_account(self) -> None:
+        """Wait until `load_account` has found the final items."""
+        if not self.account.is_complete:
+            await self._account_completed.wait()
 
     def _is_same_run(self, progress: AccountProgress) -> bool:
         """A strategy of the user's may not be deterministic. The digest of a stopped run ends before its settling."""
@@ -294,6 +301,7 @@ class DebriefAnalysis:
 
     def retranslate(self) -> None:
         self.account = Account(is_complete=False)
+        self._account_completed.clear()
         self._luck = ""
         self.outcome = self.other_causes = None
         self.report = self._build_report()
@@ -315,20 +323,18 @@ class DebriefAnalysis:
         if self.report.other_causes and self.other_causes is None:
             self.other_causes = await self._worker.run_on_level(rerun_with_each_cause, self.level, self.result) or ()
 
-    async def case_options(self) -> tuple[CaseOption, ...] | None:
-        from capgame.views.case.story import list_cases  # imported late, so that the debrief opens at once
+    async def rivals(self) -> tuple[CaseOption, ...]:
+        from capgame.views.case.example import list_rivals  # imported late, so that the debrief opens at once
 
-        return await self._worker.run_on_level(list_cases, self.level, self.result, tuple(sorted(self._unlocked)))
+        unlocked = tuple(sorted(self._unlocked))
+        return await self._worker.run_on_level(list_rivals, self.level, self.result, unlocked) or ()
 
     async def case_steps(self, source: CaseSource) -> tuple[CaseStep, ...] | None:
         from capgame.views.case.story import build_case
 
         return await self._worker.run_on_level(build_case, self.level, self.result, source)
 
-    async def sequences(self) -> CauseDiagrams | None:
-        """Replay the run for its sequence diagrams, ordered like the report's causes."""
-        from capgame.views.sequence.story import build_cause_diagrams
+    async def diagram(self, source: CaseSource) -> SequenceView | None:
+        from capgame.views.case.story import build_diagram
 
-        sequences = await self._worker.run_on_level(build_cause_diagrams, self.level, self.result, self.cause_start_us)
-        shown = [cause.refusal_index for cause in self.report.unanswered]
-        return sequences and replace(sequences, unserved=tuple(sequences.unserved[index] for index in shown))
+        return await self._worker.run_on_level(build_diagram, self.level, self.result, source)

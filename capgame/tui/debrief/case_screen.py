@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.actions import GO_ON, WATCH
 from capgame.render.canvas import Canvas
 from capgame.render.debrief.case import CasePage, draw_case, draw_case_notice
-from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.debrief.examples import Examples
+from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints, bind
 from capgame.tui.widgets.animation_player import AnimationPlayer
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
-from capgame.views.case.view import CaseOption, CaseStep
+from capgame.views.case.view import CaseStep
 
 
 class CaseScreen(DrawingScreen, inherit_bindings=False):
@@ -27,12 +26,10 @@ class CaseScreen(DrawingScreen, inherit_bindings=False):
         Binding("escape", "dismiss", tr_lazy("keys.back"), id="case.close"),
     ]
 
-    def __init__(self, analysis: DebriefAnalysis, show_messages: Callable[[], None]) -> None:
+    def __init__(self, examples: Examples) -> None:
         super().__init__()
         self.animation = AnimationPlayer(self)
-        self._analysis, self._show_messages = analysis, show_messages
-        self._options: tuple[CaseOption, ...] = ()
-        self._option_index = 0
+        self._examples = examples
         self.steps: tuple[CaseStep, ...] = ()
         self.index = 0
         self._notice = "case.loading"  # the id of the message that is shown while there are no steps
@@ -48,11 +45,16 @@ class CaseScreen(DrawingScreen, inherit_bindings=False):
 
     def _load(self) -> None:
         async def fetch() -> None:
-            options = await self._analysis.case_options()
-            self._options = options or ()
-            if options:
-                self.steps = await self._analysis.case_steps(options[self._option_index].source) or ()
-            self._notice = "case.none" if options == () else "case.failed"
+            option = await self._examples.load_current()
+            if option is not None:
+                self.steps = await self._examples.analysis.case_steps(option.source) or ()
+            is_unaccounted = bool(self._examples.analysis.report.account_placeholder)
+            self._notice = "case.failed" if option or is_unaccounted else "case.none"
+            self.repaint()
+            self.run_worker(fetch_rivals(), group="rivals", exit_on_error=False)
+
+        async def fetch_rivals() -> None:
+            await self._examples.load_rivals()
             self.repaint()
 
         self.steps, self._notice = (), "case.loading"
@@ -60,21 +62,22 @@ class CaseScreen(DrawingScreen, inherit_bindings=False):
         self.run_worker(fetch(), exclusive=True, exit_on_error=False)
 
     def paint(self, size: ScreenSize) -> Canvas:
-        messages = (("m", tr("case.key-messages")),) if self._analysis.report.causes else ()
+        other = ((WATCH.key, tr("case.key-other")),) if self._examples.may_have_others else ()
         if not self.steps:
-            return draw_case_notice(size, tr(self._notice), self.render_state((BACK_KEY, *messages)))
+            return draw_case_notice(size, tr(self._notice), self.render_state((BACK_KEY, *other)))
         step = self.steps[self.index]
         actions = () if self.animation.is_playing else self._actions()
         page = CasePage(step, self.animation.frame_of(step.animation), self.index + 1, len(self.steps), actions)
         back = (("←", tr("tutorial.key-back")),) if self.index else ()
-        other = ((WATCH.key, tr("case.key-other")),) if len(self._options) > 1 else ()
-        return draw_case(size, page, self.render_state((BACK_KEY, *back, *other, *messages, HELP_KEY)))
+        messages = "m", tr("case.key-messages")
+        return draw_case(size, page, self.render_state((BACK_KEY, *back, *other, messages, HELP_KEY)))
 
     def _actions(self) -> KeyHints:
         if self.index + 1 < len(self.steps):
             return (("↵", self.steps[self.index + 1].action or tr("tutorial.do-next")),)
-        following = self._options[self._option_index + 1 : self._option_index + 2]
-        return (("↵", tr("case.do-close")), *((WATCH.key, option.title) for option in following))
+        close = "↵", tr("case.do-close")
+        following = self._examples.following
+        return (close, (WATCH.key, following.title)) if following else (close,)
 
     def action_next(self) -> None:
         if self.animation.is_playing:
@@ -90,10 +93,20 @@ class CaseScreen(DrawingScreen, inherit_bindings=False):
         self.animation.show_end()
 
     def action_messages(self) -> None:
-        if self._analysis.report.causes:
-            self._show_messages()
+        position = self._examples.position
+
+        def follow_diagram(_: None) -> None:
+            if self._examples.position != position:
+                self._restart()
+
+        if self.steps or self._notice == "case.loading":
+            self.app.push_screen(SequenceScreen(self._examples), follow_diagram)
 
     def action_other(self) -> None:
-        if len(self._options) > 1:
-            self._option_index, self.index = (self._option_index + 1) % len(self._options), 0
-            self._load()
+        if self._examples.may_have_others:
+            self._examples.position += 1
+            self._restart()
+
+    def _restart(self) -> None:
+        self.index = 0
+        self._load()

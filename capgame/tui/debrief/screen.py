@@ -27,6 +27,7 @@ from capgame.rewind.past import Moment, RewindableRun
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.details_page import DetailsPage, DetailsState
+from capgame.tui.debrief.examples import Examples
 from capgame.tui.debrief.result_page import ResultPage
 from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.tui.debrief.what_if_screen import WhatIfScreen, watch_run
@@ -69,6 +70,7 @@ class DebriefScreen(WidgetScreen):
         bind(WHAT_IF, "what_if", "debrief.what_if", aliases="i", tooltip=tr_lazy("whatif.help")),
         bind(WATCH, "watch", "debrief.watch", tooltip=tr_lazy("keyhelp.watch-play")),
         bind(WATCH, "case", "debrief.case", aliases="o", tooltip=tr_lazy("case.key")),
+        Binding("m", "messages", tr_lazy("case.key-messages"), id="debrief.messages"),
         Binding("left,backspace", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
         Binding("p", "choose_again", tr_lazy("tradeoff.choose-again"), id="debrief.plan"),
         Binding("n", "brief(True)", tr_lazy("keys.next-level-anyway"), id="debrief.next"),
@@ -252,7 +254,7 @@ class DebriefScreen(WidgetScreen):
     @property
     def _hinted(self) -> tuple[str, ...]:
         if self.shows_details:
-            return "down", "case", "hint", "servers", "back", "help"
+            return "down", "case", "messages", "hint", "servers", "back", "help"
         if self._selected_play is not None:
             return "go_on", "what_if", "watch", "help"
         enter_retries = self._returns_to_move and not self._hides_cause
@@ -323,6 +325,8 @@ class DebriefScreen(WidgetScreen):
         if action == "hint" and not self._hints_left and (self._findings.is_revealed or not self.report.is_finished):
             return False
         if action == "same_night" and not self._hides_cause:  # its key is then an alias of the retry
+            return False
+        if action == "messages" and not (self.shows_details and self.report.items):
             return False
         if action == "side_level":
             return parameters[0] in range(len(self._side_levels))
@@ -405,11 +409,21 @@ class DebriefScreen(WidgetScreen):
         return punctuate("{}.", self.report.items[0].heading)
 
     def action_case(self) -> None:
-        """Open the example. On the details page it starts with the messages of the selected cause."""
-        if self.shows_details and self.report.items:
-            self._show_messages()
-        else:
-            self.app.push_screen(CaseScreen(self._findings, self._show_messages))
+        """Play an example of the selected item. The result lists no free items, so only the details select those."""
+        is_selected = self.shows_details or self._selected_item > 0
+        examples = Examples(self._findings, self._selected_item if is_selected else None, with_rivals=True)
+        self.app.push_screen(CaseScreen(examples), lambda _: self._follow(examples))
+
+    def action_messages(self) -> None:
+        examples = Examples(self._findings, self._selected_item)
+        self.app.push_screen(SequenceScreen(examples), lambda _: self._follow(examples))
+
+    def _follow(self, examples: Examples) -> None:
+        """Move the selection in the details to the item that was viewed last."""
+        items = self._findings.account.items
+        if self.shows_details and examples.current and examples.current.source in items:
+            self._selected = items.index(examples.current.source)
+            self._update()
 
     def action_what_if(self) -> None:
         """Open the what-if on the selected play, or else on the player's decision with most to gain."""
@@ -469,16 +483,6 @@ class DebriefScreen(WidgetScreen):
         if isinstance(self._page, DetailsPage):
             self._selected = event.option_index
             self._update()
-
-    def _show_messages(self) -> None:
-        screen = SequenceScreen(self.report, self._selected_item, self._findings.sequences)
-
-        def on_close(_: None) -> None:
-            """Select the cause that was viewed last."""
-            self._selected = screen.cause_index
-            self._update()
-
-        self.app.push_screen(screen, on_close)
 
     def action_look_back(self, begin: Moment | None = None) -> None:
         """Open the look-back screen, by default at the decisive move, or else at the blamed cause's first page."""

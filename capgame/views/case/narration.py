@@ -12,17 +12,18 @@ from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.game.update_holders import Holding, find_holdings
 from capgame.history.operation import OK, Operation
-from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose, tr_reason
+from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose
 from capgame.nemesis.descriptions import describe_past_fault
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import client_endpoint
 from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import READ_OPERATIONS, RESERVE, WRITE
-from capgame.values.units import format_clock, format_ms
-from capgame.views.case.selection import Case, CaseFinder, is_overtaken_list
+from capgame.values.sequential import READ_OPERATIONS, WRITE
+from capgame.values.units import format_clock
+from capgame.views.case.product_run import ProductRun
+from capgame.views.case.requests import RequestNarrator
+from capgame.views.case.selection import UNDONE_UPDATE_KINDS, Case
 from capgame.views.case.sides import Side
 from capgame.views.case.view import CaseStep
-from capgame.views.case.wording import wording_for
 from capgame.views.replica_pair import (
     AnimatedMessage,
     Animation,
@@ -34,17 +35,15 @@ from capgame.views.replica_pair import (
 )
 from capgame.views.sequence.layout import SurroundingEvents, next_invocation_us
 from capgame.views.sequence.recording import sample_service, trace_requests
-from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US
+from capgame.views.sequence.view import SequenceStep
 from capgame.views.shift.workload_state import describe_key_share
-from capgame.views.wording.dirty_reads import summarize_dirty_reads
 from capgame.workloads.lock import WORK
 
 # Anomalies that the replicas show only when they have caught up, after the night.
-SHOWN_AT_THE_END = (*UNDONE_UPDATE_KINDS, AnomalyKind.OVERSOLD)
+SHOWN_AT_THE_END = (*UNDONE_UPDATE_KINDS, AnomalyKind.OVERSOLD, AnomalyKind.NO_SEAT)
 PAGE_FRESH_US = 3_000_000  # after its fault began; later, what a page forecasts may have happened already
 MAX_MOVES_NAMED = 3
-MAX_CONCLUSION_BEFORE_TALLY = 170  # characters; the checker's own sentences can fill the screen
 HALFWAY = 0.5
 
 
@@ -69,32 +68,40 @@ class _Journey:
 class CaseNarrator:
     """Narrates one case of one run. `title` names the run in each heading."""
 
-    def __init__(self, finder: CaseFinder, case: Case, title: str) -> None:
-        self._finder, self._case, self._title = finder, case, title
-        self._run, self._service, self._layout = finder.run, finder.service, finder.layout
-        self._wording = wording_for(finder.service, case)
-        self._sides = self._layout.sides(case.ops, case.focus)
+    def __init__(self, product: ProductRun, case: Case, title: str) -> None:
+        self._product, self._case, self._title = product, case, title
+        self._run, self._service, self._layout = product.run, product.service, product.layout
+        self._requests = RequestNarrator(product, case)
+        self._wording = self._requests.wording
+        self._sides = self._requests.sides
+        self._events = SurroundingEvents(product.run, product.index)
         last_us = max(op.ended or op.at for op in case.ops)
-        paths = trace_requests(self._run, finder.product, case.ops)
+        paths = trace_requests(self._run, product.index, case.ops)
         self._journeys = [self._journey(op, paths[op.id]) for op in case.ops]
         self._start_us = max(0, case.ops[0].at - 1)
-        self._later_faults = self._faults_after_start(min(last_us, finder.end_us))
+        self._later_faults = self._faults_after_start(min(last_us, product.end_us))
         times = [self._start_us, *(active.began for active in self._later_faults)]
+        self._later_moves = self._moves_after_start()
+        times += [move.at_us for move in self._later_moves]
         for journey in self._journeys:
             times += [journey.until_us, *(min(hop.sent_us, journey.until_us) for hop in journey.hops)]
-        self._snapshots = sample_service(self._run, finder.product, times, self._snapshot)
+        self._snapshots = sample_service(self._run, product.index, times, self._snapshot)
 
     def steps(self, opening: str = "", action: str = "") -> list[CaseStep]:
         """Return the steps. `opening` replaces the faults that came before, which an earlier run has already told."""
         sentence = join_sentences(opening or self._describe_background(), self._describe_moves())
         steps = [replace(self._still_step(self._start_us, {}, sentence), action=action)]
         exchanges: dict[str, Exchange] = {}
-        events: list[tuple[int, ActiveFault | _Journey]] = [(active.began, active) for active in self._later_faults]
+        events: list[tuple[int, ActiveFault | SequenceStep | _Journey]] = []
+        events += [(active.began, active) for active in self._later_faults]
+        events += [(move.at_us, move) for move in self._later_moves]
         events += [(journey.op.at, journey) for journey in self._journeys]
         for at, event in sorted(events, key=lambda pair: pair[0]):
             if isinstance(event, _Journey):
                 steps.append(self._request_step(event, exchanges))
                 exchanges = dict(steps[-1].animation.end.exchanges)
+            elif isinstance(event, SequenceStep):
+                steps.append(self._still_step(at, exchanges, event.sentence))
             elif (sentence := self._describe_fault(event, at)) not in ("", *(step.sentence for step in steps)):
                 steps.append(self._still_step(at, exchanges, sentence))
         return [*steps, self._closing_step(steps[-1])]
@@ -103,7 +110,7 @@ class CaseNarrator:
         nodes = [node for side in self._sides for node in side.nodes]
         nodes += [op.asked for op in self._case.ops if op.f == WORK and op.asked]  # the resource, which is not drawn
         ends = (*nodes, *(client_endpoint(op.group) for op in self._case.ops))
-        return SurroundingEvents(self._run).relevant_faults(ends, first_us, last_us, alone=True)
+        return self._events.relevant_faults(ends, first_us, last_us, alone=True)
 
     def _faults_after_start(self, last_us: int) -> list[ActiveFault]:
         """Return the faults that began during the requests, and a later crash that may have taken an update along."""
@@ -112,12 +119,20 @@ class CaseNarrator:
             node = self._case.focus.node or self._layout.node_of(self._case.focus)
             begun = self._run.judged.nemesis.begun
             faults += [active for active in begun if active.began > last_us and node in active.crashed_nodes][:1]
-        return [active for active in faults if self._start_us < active.began <= self._finder.end_us]
+        return [active for active in faults if self._start_us < active.began <= self._product.end_us]
+
+    def _moves_after_start(self) -> list[SequenceStep]:
+        """Return the moves between the requests, and a later one that may have wiped an update."""
+        last_us = self._case.ops[-1].at
+        moves = self._events.moves_between(self._start_us + 1, last_us)[-MAX_MOVES_NAMED:]
+        if self._case.kind in UNDONE_UPDATE_KINDS and self._case.anomaly:
+            later = self._events.moves_between(last_us + 1, self._product.end_us)
+            moves += [move for move in later if self._case.focus.node in move.participants][:1]
+        return moves
 
     def _journey(self, op: Operation, path: Sequence[RequestHop]) -> _Journey:
-        side = self._side_of(self._layout.node_of(op))
-        assert side is not None, "the sides were chosen for the case's operations"
-        end_us = self._finder.end_us
+        side = self._requests.side_of(op)
+        end_us = self._product.end_us
         ended = min(end_us, op.ended or end_us)
         limit_us = min(end_us, ended + REPLICATION_GRACE_US, next_invocation_us(op, self._case.ops) or end_us)
         other = self._other_side(side)
@@ -214,21 +229,12 @@ class CaseNarrator:
         unfinished = (frame.message for frame in frames if frame.message)
         for message in (message for message in unfinished if message.lost or message.stops_at < 1):
             end = replace(end, message=replace(message, progress=message.stops_at))
-        asks = self._wording.asks(op, journey.side)
-        parts = self._describe_outcome(op), self._describe_crossing(journey)
+        asks = self._requests.describe_request(op)
+        parts = self._requests.describe_answer(op), self._describe_crossing(journey)
         sentence = join_sentences(
             asks, *(parts if op.completion is OK else reversed(parts)), self._describe_replacement(journey)
         )
         return CaseStep(Animation(tuple(frames), end), self._heading(op.at), sentence)
-
-    def _outcome(self, op: Operation) -> ExchangeOutcome:
-        """An update that is undone later still looks right to its customer."""
-        charge, dirty = self._finder.charge_of(op), self._case.dirty
-        if dirty and op in (dirty.read, self._case.focus):
-            return ExchangeOutcome.WRONG if op is dirty.read else ExchangeOutcome.CORRECT
-        if charge and charge.anomaly.kind not in UNDONE_UPDATE_KINDS:
-            return ExchangeOutcome.WRONG
-        return ExchangeOutcome.CORRECT if op.in_time else ExchangeOutcome.REFUSED
 
     def _reply(self, op: Operation) -> str:
         status = response_status(op)
@@ -239,36 +245,19 @@ class CaseNarrator:
         exchange = Exchange(capitalize(self._wording.person(op)), self._wording.question(op))
         if not answered:
             return exchange
-        outcome = self._outcome(op)
+        outcome = self._requests.outcome(op)
         verdict = tr("tutorial.verdict-wrong") if outcome is ExchangeOutcome.WRONG else ""
         return replace(exchange, outcome=outcome, answer=self._reply(op), verdict=verdict)
 
     def _message(self, journey: _Journey, hop: RequestHop) -> AnimatedMessage:
         op, source, target = journey.op, self._side_of(hop.source), self._side_of(hop.target)
         if target is None:
-            return AnimatedMessage(journey.side.node, None, self._reply(op), self._outcome(op), hop.lost)
+            return AnimatedMessage(journey.side.node, None, self._reply(op), self._requests.outcome(op), hop.lost)
         label = tr("case.message-reply") if source and target is journey.side else self._wording.message_label(op)
         link = next((index for index, ends in enumerate(self._link_ends()) if hop.target in ends), 0)
         stops_at = HALFWAY if hop.arrives_us > journey.until_us and not hop.lost else 1.0
         source_node = None if source is None else source.node
         return AnimatedMessage(source_node, target.node, label, ExchangeOutcome.PENDING, hop.lost, 0, link, stops_at)
-
-    def _describe_outcome(self, op: Operation) -> str:
-        took_us = (op.ended or self._finder.end_us) - op.at
-        took = format_ms(took_us + -took_us % 1000)  # rounded up, or a late answer could seem to meet its limit
-        match response_status(op):
-            case ResponseStatus.LATE:
-                return tr("case.late", took=took, deadline=format_ms(op.deadline_us))
-            case ResponseStatus.REFUSED:
-                return tr("case.refused", why=tr_reason(op.why))
-            case ResponseStatus.UNANSWERED if op.why:
-                return tr("case.unconfirmed", why=tr_reason(op.why))
-            case ResponseStatus.UNANSWERED:
-                return tr("case.unanswered", took=took)
-            case _ if op.no or op.f in (*READ_OPERATIONS, RESERVE):
-                return tr("case.answered", took=took, answer=self._wording.answer(op))
-            case _:
-                return tr("case.confirmed-in", took=took)
 
     def _describe_crossing(self, journey: _Journey) -> str:
         """Say what the other side had to do with a request."""
@@ -332,8 +321,7 @@ class CaseNarrator:
         return tr("summary.fault", at=format_clock(active.began, tenths=False), fault=clause) if clause else ""
 
     def _describe_moves(self) -> str:
-        last_us = self._case.ops[-1].at
-        moves = [played for played in self._run.result.moves_done if played.at_us <= last_us][-MAX_MOVES_NAMED:]
+        moves = [played for played in self._run.result.moves_done if played.at_us <= self._start_us][-MAX_MOVES_NAMED:]
         timed = [tr("case.move-at", move=move.text, at=format_clock(move.at_us, tenths=False)) for move in moves]
         return tr("case.moves", count=len(timed), moves=join_names(timed)) if timed else ""
 
@@ -343,39 +331,20 @@ class CaseNarrator:
             exchanges = {**picture.exchanges, **self._belated_verdict()}
             picture = replace(self._snapshot(self._service).picture, exchanges=exchanges)
             heading = f"{self._title} · {tr('case.after-the-night')}"
-        conclusion = self._conclusion()
-        tally = self._tally() if len(conclusion) <= MAX_CONCLUSION_BEFORE_TALLY else ""
-        return CaseStep(Animation((), picture), heading, join_sentences(conclusion, tally))
+        return CaseStep(Animation((), picture), heading, join_sentences(self._requests.conclusion(), self._tally()))
 
     def _belated_verdict(self) -> dict[str, Exchange]:
         """Return the exchange of the case's focus, marked as wrong, if the checker blamed it."""
         journey = next(journey for journey in self._journeys if journey.op is self._case.focus)
-        if self._finder.charge_of(journey.op) is None:
+        if self._case.anomaly is None:
             return {}
         exchange = self._exchange(journey, answered=True)
         verdict = tr("tutorial.verdict-wrong")
         return {journey.side.node: replace(exchange, outcome=ExchangeOutcome.WRONG, verdict=verdict)}
 
-    def _conclusion(self) -> str:
-        focus = self._case.focus
-        who = self._wording.person(focus)
-        if dirty := self._case.dirty:
-            return tr("case.wrong-dirty-read", fact=summarize_dirty_reads([dirty]), node=focus.node)
-        if charge := self._finder.charge_of(focus):
-            return self._wording.conclusion(charge.anomaly)
-        if not focus.in_time:
-            return capitalize(tr("case.end-late" if focus.completion is OK else "case.end-unserved", who=who))
-        if self._case.kind in UNDONE_UPDATE_KINDS:
-            return tr("case.end-kept")
-        if self._case.kind and (unserved := next((op for op in self._case.ops if op.completion is not OK), None)):
-            return capitalize(tr("case.end-other-unserved", who=who, other=self._wording.person(unserved)))
-        if self._case.kind is AnomalyKind.LEAK and is_overtaken_list(self._case):
-            return tr("case.end-in-order", who=who, thing=self._wording.thing(self._case.ops[1]))
-        return capitalize(tr("case.end-served", who=who))
-
     def _tally(self) -> str:
         """Count both costs, so that one request does not stand for the whole run."""
-        result = self._finder.result
+        result = self._product.result
         wrong = tr("case.wrong-answers", count=len(standing_anomalies(result)))
         unserved = tr("case.unserved-requests", count=result.uptime.offered - result.uptime.in_time)
         return tr("case.tally", wrong=wrong, unserved=unserved)

@@ -11,10 +11,9 @@ from typing import ClassVar
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import is_disagreement
-from capgame.checkers.messages.timed_text import without_timestamps
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
-from capgame.i18n import capitalize, punctuate, region_name, tr, tr_prose, tr_term
+from capgame.i18n import capitalize, region_name, tr, tr_prose, tr_term
 from capgame.values import sequential as spec
 from capgame.values.sequential import READ_OPERATIONS, State
 from capgame.views.case.selection import Case, is_overtaken_list
@@ -22,14 +21,11 @@ from capgame.views.case.sides import Side
 from capgame.views.replica_pair import ReplicaBox
 from capgame.views.wording.values import displayed_number, format_feed, format_value, value_subject
 
-PLAIN_CONCLUSIONS = (AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION)
-
 
 class CaseWording:
     """What the data types have in common. The subclasses know what the values mean."""
 
     subject: ClassVar[str]
-    conclusions: ClassVar[tuple[AnomalyKind, ...]] = PLAIN_CONCLUSIONS  # other kinds use the checker's sentence
 
     def __init__(self, service: Service, case: Case) -> None:
         self._service, self._case = service, case
@@ -89,13 +85,19 @@ class CaseWording:
 
     def conclusion(self, anomaly: Anomaly) -> str:
         """Say what was wrong about the case's focus."""
-        is_lost_in_failover = anomaly.kind is AnomalyKind.DIVERGED_WRITE and not is_disagreement(anomaly)
-        kind = AnomalyKind.LOST_WRITE if is_lost_in_failover else anomaly.kind
-        if kind not in self.conclusions:
-            return punctuate("{}.", without_timestamps(anomaly.sentence))
         focus = self._case.focus
-        params = {"who": self.person(focus), "amount": anomaly.amount, **self._params(focus)}
-        return capitalize(tr(f"case.wrong-{kind}", **params))
+        node = focus.asked or focus.node
+        if anomaly.kind is AnomalyKind.SPLIT_BRAIN:
+            node = focus.node
+        params = {"who": self.person(focus), "node": node, "amount": anomaly.amount, **self._params(focus)}
+        return capitalize(tr(self._conclusion_id(anomaly), **params))
+
+    def _conclusion_id(self, anomaly: Anomaly) -> str:
+        if anomaly.kind not in tuple(AnomalyKind):  # a user's checker may have kinds of its own
+            return "case.wrong-answer"
+        if anomaly.kind is AnomalyKind.DIVERGED_WRITE and not is_disagreement(anomaly):
+            return "case.wrong-lost-write"
+        return f"case.wrong-{anomaly.kind}"
 
     def _person_of(self, f: str) -> str:
         return tr_prose(self._nouns.people[f]) if f in self._nouns.people else tr("case.a-customer")
@@ -117,7 +119,6 @@ class PlainWording(CaseWording):
     """For a data type without wording of its own: the operations' names, and the values as they are."""
 
     subject = "plain"
-    conclusions = ()
 
     def box(self, title: str, states: Sequence[State]) -> ReplicaBox:
         lines = tuple(str(state) for state in states if state is not None)
@@ -133,7 +134,6 @@ class PlainWording(CaseWording):
 
 class LockWording(CaseWording):
     subject = "lock"
-    conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.DOUBLE_EXECUTION)
 
     def box(self, title: str, states: Sequence[State]) -> ReplicaBox:
         (state,) = states
@@ -148,7 +148,6 @@ class LockWording(CaseWording):
 
 class RegisterWording(CaseWording):
     subject = "register"
-    conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.LOST_WRITE)
 
     def message_label(self, op: Operation) -> str:
         return super().message_label(op) if op.f in READ_OPERATIONS else self._argument(op)
@@ -202,7 +201,6 @@ class CounterWording(CaseWording):
 
 class BankWording(CaseWording):
     subject = "bank"
-    conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.OVERDRAFT, AnomalyKind.DOUBLE_CHARGE)
 
     def answer(self, op: Operation) -> str:
         if op.no:
@@ -215,6 +213,11 @@ class BankWording(CaseWording):
             return ReplicaBox(title, caption=self.thing(self._case.focus), lines=(self._value(balance),))
         return ReplicaBox(title, balance, "$", self.thing(self._case.focus))
 
+    def _conclusion_id(self, anomaly: Anomaly) -> str:
+        if anomaly.kind is AnomalyKind.OVERDRAFT and self._case.focus.f not in READ_OPERATIONS:
+            return "case.bank-wrong-overdraft"
+        return super()._conclusion_id(anomaly)
+
     def _argument(self, op: Operation) -> str:
         return self._value(op.value[1] if op.f == spec.TRANSFER else op.value)
 
@@ -226,14 +229,18 @@ class TicketsWording(CaseWording):
     """Seats have no identity in the simulation, so a sale is numbered by how many seats are taken with it."""
 
     subject = "tickets"
-    conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.OVERSOLD, AnomalyKind.LOST_SEAT)
 
     @property
     def _seats(self) -> int:
         seats: int = self._service.workload.demand.parameters["seats"]
         return seats
 
+    def person(self, op: Operation) -> str:
+        return tr("case.you") if self._is_refund(op) else super().person(op)
+
     def answer(self, op: Operation) -> str:
+        if self._is_refund(op) and not op.no:
+            return tr("case.tickets-refunded")
         if op.f != spec.RESERVE:
             return super().answer(op)
         if op.no:
@@ -245,10 +252,21 @@ class TicketsWording(CaseWording):
         return ReplicaBox(title, abs(left), caption=tr("case.tickets-left" if left >= 0 else "case.tickets-oversold"))
 
     def conclusion(self, anomaly: Anomaly) -> str:
-        focus = self._case.focus
-        if anomaly.kind is AnomalyKind.OVERSOLD and not (focus.f == spec.RESERVE and self._is_too_many(focus)):
-            return punctuate("{}.", without_timestamps(anomaly.sentence))
+        if anomaly.kind is not AnomalyKind.REFUND and self._is_refund(self._case.focus):
+            return tr("case.tickets-wrong-refund-missing")
         return super().conclusion(anomaly)
+
+    def _conclusion_id(self, anomaly: Anomaly) -> str:
+        focus = self._case.focus
+        if anomaly.kind is AnomalyKind.OVERSOLD and focus.f == spec.RESERVE and self._is_too_many(focus):
+            return "case.tickets-wrong-oversold"
+        return super()._conclusion_id(anomaly)
+
+    def _message_of(self, op: Operation) -> str:
+        return "case.tickets-refund" if self._is_refund(op) else super()._message_of(op)
+
+    def _is_refund(self, op: Operation) -> bool:
+        return op.id in self._service.judge.ticket_refunds
 
     def _is_too_many(self, sale: Operation) -> bool:
         return self._seat_number(sale) > self._seats
@@ -273,7 +291,6 @@ class CartWording(CaseWording):
     """One item of the cart has a name: the one that the case is about."""
 
     subject = "cart"
-    conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.LOST_ADD, AnomalyKind.RESURRECTED_ITEM)
 
     @property
     def _named_update(self) -> Operation | None:
@@ -293,6 +310,11 @@ class CartWording(CaseWording):
         if named is None:
             return ReplicaBox(title, len(items), caption=caption)
         return _presence_box(title, self.thing(named), is_present=named.value in items, caption=caption)
+
+    def _conclusion_id(self, anomaly: Anomaly) -> str:
+        if anomaly.kind in (AnomalyKind.LOST_ADD, AnomalyKind.RESURRECTED_ITEM):
+            return f"case.cart-wrong-{anomaly.kind}"
+        return super()._conclusion_id(anomaly)
 
     def _value(self, value: State) -> str:
         return tr("case.cart-items", count=len(value)) if isinstance(value, tuple) else ""
@@ -335,7 +357,7 @@ class FeedWording(CaseWording):
         if anomaly.kind is not AnomalyKind.LEAK or not is_overtaken_list(self._case):
             return super().conclusion(anomaly)
         post = self._case.ops[1]
-        return tr("case.wrong-leak", who=self.person(self._case.focus), thing=self.thing(post))
+        return tr("case.feed-wrong-leak", who=self.person(self._case.focus), thing=self.thing(post))
 
     def _has_updates(self, feed: tuple[int, int]) -> tuple[bool, bool]:
         """Return whether a feed has the case's post and its list change, or later ones."""

@@ -2,16 +2,18 @@
 
 A fault is shown if it was active and affected a node or link that the operations used. A fault of a lock worker is
 shown if it began during them. A takeover is shown with the move that ordered it, if any; of many takeovers only the
-first and last appear. Of the player's other moves, the last one that names a participant is shown.
+first and last appear. Of the player's other moves, the last one that names a participant is shown, and
+any that wiped the disk of one.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from capgame.checkers.messages.phrases import session_name
 from capgame.game.headless import HeadlessRun
+from capgame.game.results.schema import MoveResult
 from capgame.history.operation import Operation
 from capgame.i18n import punctuate, tr, tr_capitalized
 from capgame.nemesis.descriptions import describe_past_fault
@@ -23,12 +25,15 @@ from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, Seq
 
 
 class SequenceBuilder:
-    """Builds diagrams from a run and the trails recorded in it."""
+    """Builds diagrams from a run and the trails recorded in it. `sender` names the lifeline of a request."""
 
-    def __init__(self, run: HeadlessRun, trails: Mapping[int, OperationTrail]) -> None:
+    def __init__(
+        self, run: HeadlessRun, product: int, trails: Mapping[int, OperationTrail], sender: Callable[[Operation], str]
+    ) -> None:
+        self._sender = sender
         self._trails = trails
-        self._context = SurroundingEvents(run)
-        self._members = tuple(run.service.cluster.machines)
+        self._context = SurroundingEvents(run, product)
+        self._members = tuple(run.judged.services[product].cluster.machines)
 
     def build(
         self,
@@ -58,11 +63,11 @@ class SequenceBuilder:
         takeovers = self._context.takeover_steps(since, last)
         others = self._context.move_steps((*nodes, *(op.group for op in ops)), since, last, takeovers)
         all_steps = sorted(
-            [*self._context.fault_steps(faults, ops), *operation_steps, *takeovers, *others],
+            [*self._context.fault_steps(faults, ops), *others, *operation_steps, *takeovers],
             key=lambda step: step.at_us,
         )
         nodes += [name for step in all_steps for name in step.participants]
-        step_indices = {op.id: _step_index(op, all_steps) for op in ops}
+        step_indices = {op.id: _step_index(op, self._sender(op), all_steps) for op in ops}
         return SequenceView(
             ops[0].key,
             tuple(all_steps),
@@ -83,7 +88,7 @@ class SequenceBuilder:
 
         At a step that is a request, a node is shown with what it held when the request was sent.
         """
-        customers = list(dict.fromkeys(map(session_name, ops)))
+        customers = list(dict.fromkeys(map(self._sender, ops)))
         trail = None if write is None else self._trails[write.id]
         asked = {step_indices[op.id]: op.at for op in ops if op is not write}
         begins = [asked.get(index, step.at_us) for index, step in enumerate(steps)]
@@ -118,11 +123,9 @@ def first_hops(trail: OperationTrail, until: int | None = None) -> list[Sequence
     return list(first.values())
 
 
-def _step_index(op: Operation, steps: Sequence[SequenceStep]) -> int:
+def _step_index(op: Operation, sender: str, steps: Sequence[SequenceStep]) -> int:
     """Return the operation's first step. Its session may have earlier ones."""
-    return next(
-        index for index, step in enumerate(steps) if step.at_us >= op.at and session_name(op) in step.participants
-    )
+    return next(index for index, step in enumerate(steps) if step.at_us >= op.at and sender in step.participants)
 
 
 def _fault_step_range(faults: Sequence[ActiveFault], steps: Sequence[SequenceStep]) -> tuple[int, int | None] | None:
@@ -146,10 +149,10 @@ MAX_TAKEOVER_DELAY_US = 4 * SECOND_US  # a takeover this soon after a move is at
 class SurroundingEvents:
     """The faults, takeovers and moves of one run."""
 
-    def __init__(self, run: HeadlessRun) -> None:
+    def __init__(self, run: HeadlessRun, product: int) -> None:
         self._run = run
-        self._members = tuple(run.service.cluster.machines)
-        self._takeovers = run.service.cluster.takeovers[1:]
+        self._members = tuple(run.judged.services[product].cluster.machines)
+        self._takeovers = run.judged.services[product].cluster.takeovers[1:]
         self._moves = run.result.moves_done
 
     def relevant_faults(
@@ -208,6 +211,7 @@ class SurroundingEvents:
 
     def _takeover_step(self, node: str, at: int) -> SequenceStep:
         recent_moves = [played.move for played in self._moves if 0 <= at - played.at_us <= MAX_TAKEOVER_DELAY_US]
+        recent_moves = [move for move in recent_moves if not move.row.wipes]  # a wipe has a step of its own
         player_move = next((move.text for move in reversed(recent_moves) if node in move.args), "")
         if player_move:
             return SequenceStep(
@@ -217,13 +221,22 @@ class SurroundingEvents:
 
     def move_steps(
         self, names: Collection[str], since: int, last: int, shown_steps: Sequence[SequenceStep]
-    ) -> Iterator[SequenceStep]:
-        """Yield the last move that mentions one of the names and is not already shown as a takeover."""
-        shown_moves = {step.move for step in shown_steps}  # membership tests only
-        matching = [
-            played
-            for played in self._moves
-            if since <= played.at_us <= last and any(arg in names for arg in played.move.args)
-        ]
-        for move in [move for move in matching if move.text not in shown_moves][-1:]:
-            yield SequenceStep(move.at_us, StepKind.MOVE, tr("story.move", move=move.text))
+    ) -> list[SequenceStep]:
+        """Return the wipes of the named nodes, and the last move that mentions a name and is not already shown."""
+        relevant = {played.text for played in self._moves if any(arg in names for arg in played.move.args)}
+        relevant -= {step.move for step in shown_steps}
+        steps = [step for step in self.moves_between(since, last) if step.move in relevant]
+        return [step for step in steps if step.participants or step is steps[-1]]
+
+    def moves_between(self, first: int, last: int) -> list[SequenceStep]:
+        """Return a step for each move. One that wiped a disk has the time of that, and the node as its participant."""
+        return [step for step in map(self._move_step, self._moves) if first <= step.at_us <= last]
+
+    def _move_step(self, played: MoveResult) -> SequenceStep:
+        if not played.move.row.wipes:
+            return SequenceStep(played.at_us, StepKind.MOVE, tr("story.move", move=played.text), move=played.text)
+        node = played.move.args[0]
+        wipes = (change.at for change in self._run.judged.nemesis.changes if node in change.wiped)
+        wiped_us = next((at for at in wipes if at >= played.at_us), played.at_us)
+        sentence = tr("story.wipe", move=played.text, node=node)
+        return SequenceStep(wiped_us, StepKind.MOVE, sentence, (node,), move=played.text)

@@ -12,7 +12,6 @@ from dataclasses import dataclass, field
 
 from capgame.game.headless import HeadlessRun
 from capgame.game.request_path import RequestHop
-from capgame.game.results.schema import worst_product_index
 from capgame.game.service import Service
 from capgame.game.update_holders import Holding, find_holdings
 from capgame.history.operation import Operation
@@ -72,14 +71,15 @@ class OperationTrail:
 
 
 def trace_operations(
-    run: HeadlessRun, operations: Sequence[Operation], follow_until: Mapping[int, int]
+    run: HeadlessRun, product: int, operations: Sequence[Operation], follow_until: Mapping[int, int]
 ) -> dict[int, OperationTrail]:
-    """Return the trails of operations of the run's weakest product, by id.
+    """Return the trails of one product's operations, by id.
 
     Holders are recorded only for the updates in `follow_until`, up to their times. `NEVER` includes the settled
     replicas.
     """
-    product, reader = worst_product_index(run.result.products), run.service.workload.reader
+    settled = run.judged.services[product]
+    reader = settled.workload.reader
     paths = trace_requests(run, product, operations) if operations else {}
     trails = {op.id: OperationTrail(op, paths[op.id], bool(reader.updates([op]))) for op in operations}
     followed = [trail for trail in trails.values() if trail.is_update and trail.operation.id in follow_until]
@@ -97,5 +97,5 @@ def trace_operations(
     times = [*range(0, last_us + 1, SAMPLE_INTERVAL_US)]
     times += [at for op in operations for at in (max(0, op.at - 1), op.at, op.ended or op.at)]
     sample_service(run, product, (at for at in times if at <= last_us), record_holders)
-    record_holders(run.service)
+    record_holders(settled)
     return trails

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 
@@ -59,6 +59,7 @@ class SequenceView:
     hops: tuple[SequenceHop, ...]
     # the indices of the steps at which the relevant fault began and ended
     fault_range: tuple[int, int | None] | None = None
+    conclusion: str = ""
 
 
 def format_step_times(steps: Sequence[SequenceStep]) -> list[str]:
@@ -68,14 +69,6 @@ def format_step_times(steps: Sequence[SequenceStep]) -> list[str]:
         if len({text[:-cut] for text in exact}) == len(set(exact)):
             return [text[:-cut] for text in exact]
     return exact
-
-
-@dataclass(frozen=True, slots=True)
-class CauseDiagrams:
-    """Diagrams of wrong answers by anomaly kind, and of unserved requests in the order of `result.refusals`."""
-
-    wrong: Mapping[str, SequenceView]
-    unserved: tuple[SequenceView | None, ...]
 
 
 class RowKind(Enum):

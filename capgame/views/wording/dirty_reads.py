@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.messages.register_anomalies import describe_write
@@ -32,13 +32,10 @@ def describe_dirty_read(dirty: DirtyRead) -> str:
     return timed_text.tr("mechanisms.dirty-example", answer=answer, update=request)
 
 
-def summarize_dirty_reads(causes: Collection[DirtyRead]) -> str:
+def summarize_dirty_read(dirty: DirtyRead) -> str:
     """Return a clause such as "A read at n2 showed a write that was never confirmed"."""
-    reads = {dirty.read.id: dirty.read.node for dirty in causes}
-    updates = {dirty.update.id: dirty.update.f for dirty in causes}
-    are_writes = all(f in (WRITE, CAS) for f in updates.values())
-    what = tr("mechanisms.dirty-writes" if are_writes else "mechanisms.dirty-updates", count=len(updates))
-    return tr("mechanisms.dirty-reads", count=len(reads), by=name_nodes(reads.values()), what=what)
+    what = tr("mechanisms.dirty-writes" if dirty.update.f in (WRITE, CAS) else "mechanisms.dirty-updates", count=1)
+    return tr("mechanisms.dirty-reads", count=1, by=name_nodes([dirty.read.node]), what=what)
 
 
 def name_nodes(nodes: Iterable[str | None]) -> str:
