@@ -81,7 +81,7 @@ class SequenceScreen(WidgetScreen):
 
     def _subject(self) -> StyledText:
         if item := self._item:
-            return Span(f"{item.mark} {item.harm}", "wrong" if item.is_wrong_answer else "unanswered")
+            return Span(item.harm, "wrong" if item.is_wrong_answer else "unanswered")
         return self._option.title if self._option else ""
 
     def title_note(self) -> StyledText:

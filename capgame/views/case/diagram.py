@@ -55,7 +55,9 @@ class CaseDiagram:
         if case.anomaly is None:
             steps += self._recovery_steps(case.focus)
         builder = SequenceBuilder(self._product.run, self._product.index, self._trails, self._sender)
-        view = builder.build(case.ops, steps, is_wrong_answer=case.anomaly is not None, write=write)
+        view = builder.build(
+            case.ops, steps, is_wrong_answer=case.anomaly is not None, write=write, causes=case.causes or ()
+        )
         return replace(view, conclusion=self._requests.conclusion())
 
     def _trace(self) -> dict[int, OperationTrail]:

@@ -17,7 +17,7 @@ from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.results.schema import RunResult, worst_product_index
 from capgame.i18n import tr, tr_prose
 from capgame.levels.level import Level
-from capgame.values.sequential import REMOVE
+from capgame.values.sequential import READ_OPERATIONS, REMOVE
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.briefing.cards import offer_names_by_product
 from capgame.views.case.product_run import ProductRun
@@ -31,6 +31,8 @@ from capgame.views.case.selection import (
 )
 from capgame.views.case.view import CaseOption, CaseSource, Rival, is_costly
 from capgame.views.debrief.plays import best_known_play
+
+CLEAR_GAP_US = 200_000  # between two requests; by then the copy of the first has usually arrived
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,9 +98,16 @@ def _example_of_rival(rival: ProductRun, own: ProductRun) -> Example | None:
     item = _main_item(rival)
     if item is None:
         return None
-    case, same_requests = _best_contrast(cases_of_item(rival, item), own)
+    cases = [_without_later_reads(case) for case in cases_of_item(rival, item)]
+    case, same_requests = _best_contrast(cases, own)
     counterpart = Example(own, same_requests, _own_title(own)) if same_requests else None
     return Example(rival, case, _title(rival, own.run.result), item, counterpart)
+
+
+def _without_later_reads(case: Case) -> Case:
+    """Drop the read that missed a lost update. Customers look for what was confirmed, which differs between runs."""
+    ops = tuple(op for op in case.ops if op.at <= case.focus.at or op.f not in READ_OPERATIONS)
+    return replace(case, ops=ops) if case.kind in UNDONE_UPDATE_KINDS else case
 
 
 def _rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> Iterator[ProductRun]:
@@ -128,8 +137,9 @@ def _best_contrast(cases: list[Case], own: ProductRun) -> tuple[Case, Case | Non
         is_visible = case.kind not in UNDONE_UPDATE_KINDS or not focus.in_time or own.survives(focus)
         # Customers remove only what they have seen, so the same request may be about another item.
         same_item = focus.f != REMOVE or focus.value == case.focus.value
-        in_turn = all((earlier.ended or 0) <= later.at for earlier, later in pairwise(counterpart.ops))
-        return is_better, is_visible, same_item, case.kind in LIMIT_KINDS or in_turn
+        gaps = [later.at - (earlier.ended or 0) for earlier, later in pairwise(counterpart.ops)]
+        gap_us = CLEAR_GAP_US if case.kind in LIMIT_KINDS else min(gaps, default=CLEAR_GAP_US)
+        return is_better, is_visible, same_item, gap_us >= 0, gap_us >= CLEAR_GAP_US
 
     return max(((case, find_counterpart(own, case)) for case in cases), key=contrast)
 

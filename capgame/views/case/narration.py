@@ -113,9 +113,12 @@ class CaseNarrator:
         return self._events.relevant_faults(ends, first_us, last_us, alone=True)
 
     def _faults_after_start(self, last_us: int) -> list[ActiveFault]:
-        """Return the faults that began during the requests, and a later crash that may have taken an update along."""
+        """Return the faults that began during the requests, and later ones that may have taken an update along."""
         faults = self._faults_between(self._start_us, last_us)
-        if self._case.kind in UNDONE_UPDATE_KINDS:
+        if self._case.causes is not None:
+            until_us = self._product.end_us if self._case.kind in SHOWN_AT_THE_END else last_us
+            faults += [active for active in self._case.causes if active not in faults and active.began <= until_us]
+        elif self._case.kind in UNDONE_UPDATE_KINDS:
             node = self._case.focus.node or self._layout.node_of(self._case.focus)
             begun = self._run.judged.nemesis.begun
             faults += [active for active in begun if active.began > last_us and node in active.crashed_nodes][:1]
@@ -298,13 +301,14 @@ class CaseNarrator:
         return tr("case.replaced") if any((other.f, other.key) == (op.f, op.key) for other in later) else ""
 
     def _describe_background(self) -> str:
-        """Describe the fault that the first picture shows, or else the latest one that may matter."""
+        """Describe a blamed fault, or else the one that the first picture shows, or the latest that may matter."""
         nodes = [node for side in self._sides for node in side.nodes]
 
         def visibility(active: ActiveFault) -> tuple[bool, bool, int]:
             return any(node in active.stopped_nodes for node in nodes), self._cuts_the_link(active), active.began
 
-        active = max(self._faults_between(self._start_us, self._start_us), key=visibility, default=None)
+        blamed = [active for active in self._case.causes or () if active.began <= self._start_us]
+        active = max(blamed or self._faults_between(self._start_us, self._start_us), key=visibility, default=None)
         return (active and self._describe_fault(active, self._start_us)) or tr("case.no-fault")
 
     def _cuts_the_link(self, active: ActiveFault) -> bool:

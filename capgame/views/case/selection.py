@@ -7,14 +7,16 @@ Arrivals depend only on the seed, so every run of a night has the same requests 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TypeVar
 
+from capgame.account.causes import FaultCause
 from capgame.account.items import Basis, Item, Meter
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.game.results.schema import DirtyRead
 from capgame.history.operation import OK, Operation
+from capgame.nemesis.runner import ActiveFault
 from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, REMOVE, SET_ACL
 from capgame.values.units import SECOND_US
 from capgame.views.case.product_run import ProductRun
@@ -29,7 +31,7 @@ UNDONE_UPDATE_KINDS = (*DATA_LOSS_KINDS, AnomalyKind.RESURRECTED_ITEM, AnomalyKi
 MAX_REQUESTS = 3
 MAX_LOCK_REQUESTS = 4  # two workers each take the lock and run a job
 MAX_CANDIDATES = 120  # bounds the search in a long night
-CONTEXT_WINDOW_US = 3 * SECOND_US  # how long before an unserved request an update on the other side may be
+CONTEXT_WINDOW_US = 3 * SECOND_US  # how far from the focus a request may be that only adds context
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +41,7 @@ class Case:
     kind: AnomalyKind | None = None  # the anomaly that it illustrates, even if `focus` is an innocent counterpart
     anomaly: Anomaly | None = None  # what `focus` is blamed for
     dirty: DirtyRead | None = None  # if `focus` was correct: the earlier read that it was charged for contradicting
+    causes: tuple[ActiveFault, ...] | None = None  # the faults that its item blames; None unless that was measured
 
 
 def cases_of_item(product: ProductRun, item: Item) -> list[Case]:
@@ -53,11 +56,13 @@ def cases_of_item(product: ProductRun, item: Item) -> list[Case]:
     if item.basis is Basis.STRATEGY:  # a fault in the picture would look like the cause
         ops = _prefer(ops, lambda op: not product.run.judged.nemesis.holding(op.at))
     ops = ops[:MAX_CANDIDATES] if item.kind in LIMIT_KINDS else _from_the_middle(ops)
+    causes = _blamed_faults(product, item)
     if item.meter is Meter.UPTIME:
-        return [_unserved_case(product, op) for op in ops]
+        return [replace(_unserved_case(product, op), causes=causes) for op in ops]
     anomalies = dict(zip(item.operations, item.anomalies, strict=True))
     cases = [case for op in ops if (case := case_of_anomaly(product, anomalies[op.id]))]
-    return _clearest(product, _prefer(cases, lambda case: case.kind is item.kind))
+    cases = _prefer(cases, lambda case: case.kind is item.kind)
+    return [replace(case, causes=causes) for case in _clearest(product, cases)]
 
 
 def case_of_anomaly(product: ProductRun, wanted: Anomaly) -> Case | None:
@@ -92,6 +97,13 @@ def is_overtaken_list(case: Case) -> bool:
     return [op.f for op in case.ops] == [SET_ACL, POST, FEED_READ]
 
 
+def _blamed_faults(product: ProductRun, item: Item) -> tuple[ActiveFault, ...] | None:
+    if item.basis in (Basis.UNKNOWN, Basis.POOLED):
+        return None
+    faults = [cause.fault for cause in item.causes if isinstance(cause, FaultCause)]
+    return tuple(active for active in product.run.judged.nemesis.begun if active.fault in faults)
+
+
 def _evidence(product: ProductRun, anomaly: Anomaly) -> list[Operation]:
     """Return the requests that explain the blamed one, the most important last."""
     blamed, *proof = map(product.operation, anomaly.operations)
@@ -102,7 +114,7 @@ def _evidence(product: ProductRun, anomaly: Anomaly) -> list[Operation]:
     if anomaly.kind is AnomalyKind.LEAK:
         return _overtaken_list(product, blamed) or proof
     if anomaly.kind in UNDONE_UPDATE_KINDS:
-        competing = _competing_update(product, blamed, lambda op: op.at > blamed.at, earliest=True)
+        competing = _competing_update(product, blamed, lambda op: _soon_after(op, blamed), earliest=True)
         return competing or _read_that_missed(product, blamed)
     if anomaly.kind in LIMIT_KINDS:
         return _competing_update(product, blamed, lambda op: op.f == blamed.f and op.at < blamed.at) or proof
@@ -127,8 +139,13 @@ def _begins_apart(layout: ClusterLayout, case: Case) -> bool:
 def _read_that_missed(product: ProductRun, update: Operation) -> list[Operation]:
     for charge in product.service.judge.charges:
         if charge.anomaly.kind is AnomalyKind.STALE_READ and update.id in charge.anomaly.operations[1:]:
-            return [product.operation(charge.anomaly.operations[0])]
+            read = product.operation(charge.anomaly.operations[0])
+            return [read] if _soon_after(read, update) else []
     return []
+
+
+def _soon_after(op: Operation, earlier: Operation) -> bool:
+    return 0 < op.at - earlier.at < CONTEXT_WINDOW_US
 
 
 def _overtaken_list(product: ProductRun, read: Operation) -> list[Operation]:

@@ -1,6 +1,6 @@
 """Assembles a sequence diagram from the steps of some operations and the events around them.
 
-A fault is shown if it was active and affected a node or link that the operations used. A fault of a lock worker is
+Unless the causes are known, a fault is shown if it affected a node or link in use. A fault of a lock worker is
 shown if it began during them. A takeover is shown with the move that ordered it, if any; of many takeovers only the
 first and last appear. Of the player's other moves, the last one that names a participant is shown, and
 any that wiped the disk of one.
@@ -42,8 +42,12 @@ class SequenceBuilder:
         *,
         is_wrong_answer: bool,
         write: Operation | None = None,
+        causes: Sequence[ActiveFault] = (),
     ) -> SequenceView:
-        """Build the diagram of these operations and their steps. `write` is the update whose copies are tracked."""
+        """Build the diagram of these operations and their steps. `write` is the update whose copies are tracked.
+
+        `causes` are the faults that were measured to matter. They are shown instead of those that merely were near.
+        """
         operation_steps = list(steps)
         hops = {
             op.id: first_hops(self._trails[op.id], next_invocation_us(op, ops))
@@ -56,9 +60,10 @@ class SequenceBuilder:
         last = max(step.at_us for step in operation_steps)
         # later faults cannot have affected the request
         until = last if is_wrong_answer else max(op.ended or op.at for op in ops)
-        faults = self._context.relevant_faults(
-            (*nodes, *(client_endpoint(op.group) for op in ops)), first, until, alone=not is_wrong_answer
-        )
+        faults = [active for active in causes if active.began <= until]
+        if not faults:
+            ends = (*nodes, *(client_endpoint(op.group) for op in ops))
+            faults = self._context.relevant_faults(ends, first, until, alone=not is_wrong_answer)
         since = min([first, *(active.began for active in faults)])
         takeovers = self._context.takeover_steps(since, last)
         others = self._context.move_steps((*nodes, *(op.group for op in ops)), since, last, takeovers)
