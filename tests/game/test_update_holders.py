@@ -6,6 +6,7 @@ from collections import Counter
 
 import pytest
 
+from capgame.account.investigation import observed_account
 from capgame.checkers.events import NEVER, took_effect
 from capgame.game.headless import run_level
 from capgame.game.ledger.entries import UpdateState
@@ -15,12 +16,10 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.values.units import SECOND_US
-from capgame.views.case.narration import CaseNarrator
-from capgame.views.case.selection import CaseFinder
 from capgame.views.sequence.recording import sample_service
-from capgame.views.sequence.story import build_cause_diagrams
 from capgame.views.sequence.tracing import Loss, OperationTrail, trace_operations
 from capgame.workloads import WORKLOADS
+from tests.item_examples import case_of, diagram_of, item_of
 from tests.quotes import QuotableText, quote
 from tests.strategies.test_strategy_workload_pairs import ASKED, PLAYED, level_of
 from tests.workloads.test_new_workload import FlagsWorkload
@@ -125,7 +124,7 @@ def test_a_trail_ends_in_a_loss_exactly_if_the_ledger_lost_the_update(workload):
     check_against_ledger(run)
     fates = run.service.judge.ledger.fates
     updates = [op for op in updates_of(run) if op.id in fates]
-    trails = trace_operations(run, updates, dict.fromkeys(fates, NEVER))
+    trails = trace_operations(run, 0, updates, dict.fromkeys(fates, NEVER))
     losses = {op_id: trail.loss for op_id, trail in trails.items() if trail.loss}
     assert losses or workload in (ASKED["register"], ASKED["config"], ASKED["feed"])
     assert losses.keys() == {op_id for op_id, fate in fates.items() if fate is UpdateState.LOST}
@@ -135,7 +134,7 @@ def test_a_trail_ends_in_a_loss_exactly_if_the_ledger_lost_the_update(workload):
 def test_an_overwritten_write_is_still_held_and_is_not_lost():
     run = cut_run("primary-backup: {replication: async}", HOT_REGISTER)
     write = next(op for op in updates_of(run) if took_effect(op) and op.at > 2 * SECOND_US)
-    trail = trace_operations(run, [write], {write.id: NEVER})[write.id]
+    trail = trace_operations(run, 0, [write], {write.id: NEVER})[write.id]
     assert trail.holdings_at(write.ended) == {"n1": SHOWN, "n2": MISSING}
     assert trail.holdings_at(5 * SECOND_US) == {"n1": REPLACED, "n2": MISSING}
     assert (trail.holders_at(NEVER), trail.loss) == (("n1", "n2"), None)
@@ -170,17 +169,16 @@ def test_nothing_is_said_about_the_copies_of_a_sum_without_a_usable_report(monke
     no_lost_messages = CUT_LEVEL.replace("cut: us | eu", "link: n1 <-> n2, duplicate: 10%%")
     run = run_level(load_text(no_lost_messages % ("crdt: {gossip: 1s}", COUNTER)), traced=False)
     assert {holding for op in updates_of(run) for holding in find_holdings(run.service, op).values()} == {UNKNOWN}
-    diagram = build_cause_diagrams(run.service.level, run.result).wrong["stale-read"]
+    diagram = diagram_of(run, item_of(run, "stale-read"))
     assert not any(any(line.holds_write) for line in diagram.lifelines)
-    finder = CaseFinder(run, 0)
-    steps = [*diagram.steps, *CaseNarrator(finder, finder.candidates()[0], "").steps()]
+    steps = [*diagram.steps, *case_of(run, item_of(run, "stale-read"))]
     text = QuotableText(" ".join(step.sentence for step in steps))
     assert not any(quote(name) in text for name in ("story.only-copy", "case.copy-missing", "case.copy-held-back"))
 
 
 def test_the_diagram_of_a_lost_transfer_ends_where_it_is_discarded():
     run = failover(TRANSFERS)
-    diagram, *_ = build_cause_diagrams(run.service.level, run.result).wrong.values()
+    diagram = diagram_of(run, next(item for item in observed_account(run).items if item.anomalies))
     assert diagram.steps[-1].sentence == quote("story.give-up", nodes="n1", count=1)
     held = {line.name: line.holds_write[-2:] for line in diagram.lifelines if line.is_node}
     assert held == {"n1": (True, False), "n2": (False, False)}
@@ -220,7 +218,7 @@ def test_a_replica_lacks_an_update_for_as_long_as_it_has_been_down_since_before_
 @pytest.mark.slow
 def test_no_replica_is_drawn_with_an_update_before_it_is_sent():
     run = failover(COUNTER)
-    diagram = build_cause_diagrams(run.service.level, run.result).wrong["lost-add"]
+    diagram = diagram_of(run, item_of(run, "lost-add"))
     add = next(index for index, step in enumerate(diagram.steps) if step.label == "add 1")
     held = next(line.holds_write for line in diagram.lifelines if line.name == "n1")
     assert held.index(True) == add > 0

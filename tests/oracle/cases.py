@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import re
 
+from capgame.account.investigation import observed_account
 from capgame.game.headless import RunChoices
 from capgame.values.units import SECOND_US
 from capgame.views.case.narration import CaseNarrator
-from capgame.views.case.selection import CaseFinder
+from capgame.views.case.product_run import ProductRun
+from capgame.views.case.selection import cases_of_item
 from tests.quotes import QuotableText, quote
 
 CASES_PER_RUN = 3
@@ -15,11 +17,12 @@ TENTH_US = 100_000  # a heading's precision
 
 
 def check_cases(level, run, report):
-    finder = CaseFinder(run, 0)
-    candidates = finder.candidates()
+    product = ProductRun(run, 0)
+    items = observed_account(run, product.service.name).items
+    candidates = [case for item in items for case in cases_of_item(product, item)]
     flights = _record_flights(level, run)
     for case in candidates[:: len(candidates) // CASES_PER_RUN + 1]:
-        *steps, closing = CaseNarrator(finder, case, "").steps()
+        *steps, closing = CaseNarrator(product, case, "").steps()
         for step in steps:
             text, nodes = QuotableText(step.sentence), list(step.animation.end.replicas)
             report.add("case: faults", text, _check_faults(run, text, nodes, _time_in(step.heading)))

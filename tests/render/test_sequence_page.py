@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+from decimal import Decimal
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from debriefs import screen_text, words
@@ -12,13 +14,16 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from quotes import quote
 
+from capgame.account.items import Account, Basis, Item, Meter
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import _STEP_GLYPHS, draw_sequence, sequence_height
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
+from capgame.tui.debrief.examples import Examples
 from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.views.debrief.view import DebriefView, debrief_view
-from capgame.views.sequence.view import CauseDiagrams, Lifeline, SequenceHop, SequenceStep, SequenceView
+from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView
 from tests.render.report_views import LEVEL, lost_by_truth
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
@@ -42,15 +47,23 @@ VIEW = SequenceView(
     ),
     hops=(SequenceHop(2, "n1", "n3", lost=True), SequenceHop(2, "n1", "n2", lost=False)),
     fault_range=(0, 4),
+    conclusion="That answer was out of date.",
 )  # fmt: skip
+STALE_READS = Item(
+    "", Meter.CORRECTNESS, AnomalyKind.STALE_READ, (1, 2, 3), Decimal(3), ("eu",), 14 * S, 15 * S, 30 * S, Basis.UNKNOWN
+)
+ACCOUNT = Account((STALE_READS,))
 
 
 def report() -> DebriefView:
-    return debrief_view(lost_by_truth(), LEVEL, None)
+    return debrief_view(lost_by_truth(), LEVEL, None, account=ACCOUNT)
 
 
-def page(size: tuple[int, int], fetch=lambda: asyncio.sleep(0, CauseDiagrams({report().causes[0].kind: VIEW}, ()))):
-    return screen_text(lambda: SequenceScreen(report(), 0, fetch), size)
+def page(size: tuple[int, int], fetch=lambda _: asyncio.sleep(0, VIEW)):
+    analysis = SimpleNamespace(
+        report=report(), account=ACCOUNT, wait_for_account=lambda: asyncio.sleep(0), diagram=fetch
+    )
+    return screen_text(lambda: SequenceScreen(Examples(analysis)), size)
 
 
 @pytest.mark.slow
@@ -65,10 +78,10 @@ def test_no_sentence_is_cut_on_a_small_screen() -> None:
 
 
 @pytest.mark.slow
-def test_cause_sentence_is_shown_while_the_replay_is_pending() -> None:
-    text = page((120, 40), lambda: asyncio.Event().wait())
+def test_the_item_is_shown_while_the_replay_is_pending() -> None:
+    text = page((120, 40), lambda _: asyncio.Event().wait())
     assert quote("report.sequence-waiting") in text
-    assert report().causes[0].sentence in words(text)
+    assert report().items[0].text in words(text)
 
 
 NAMES = st.sampled_from(["n1", "n2", "n3", "us1", "eu2", "\x1b[31m漢"])

@@ -1,56 +1,63 @@
-"""Opening a cause's sequence diagram from the debrief, and returning."""
+"""Opening an item's sequence diagram from the debrief, and returning."""
 
 from __future__ import annotations
 
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from players import idle_result, playing
-from quotes import QuotableText, quote
+from quotes import quote
+from result_screen import result_on_screen
 
+from capgame.game.headless import RunChoices
+from capgame.levels.catalogue import find_level
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.debrief.sequence_screen import SequenceScreen
 
 
 @pytest.mark.slow
-async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
-    """The anomaly is marked after its proof. The last cause viewed stays selected in the debrief's details."""
-    async with playing(tmp_path, size=(80, 24)) as player:
-        await player.end_with(idle_result(strategy="pb-async"))
-        await player.until(lambda: player.app.screen.report.summary)
-        await player.press("o", "m")
+async def test_m_in_the_details_shows_the_selected_item_and_keeps_the_last_one_selected(tmp_path: Path) -> None:
+    async with result_on_screen(tmp_path, find_level("closing-night"), RunChoices("escrow", "FEST")) as (
+        player,
+        analysis,
+    ):
+        await player.press("d", "down", "m")
         screen = player.app.screen
         assert isinstance(screen, SequenceScreen)
-        await player.until(lambda: screen.ready)
-        await player.look()
-        assert QuotableText(player.text.splitlines()[0]).startswith(
-            " "
-            + quote("report.show-me")
-            + " The First Cut "
-            + quote("harm.stale-read.name", count=178)
-            + ": "
-            + quote("report.one-of")
-        )
-        text = player.text
-        wrong = quote(
-            "judge.although", answer=quote("judge.read", who="eu2", value="k2=v91", when="…n3"), proof="v102…n1"
-        )
-        assert text.index(wrong) > text.index(quote("checkers.did-write", value="k2=v102"))
+        _, second, third = analysis.report.items
+        await player.until(lambda: screen.view and "south was cut off" in player.text)
+        assert second.harm in player.text.splitlines()[0]
         await player.press("right")
-        await player.look()
-        assert quote("harm.stale-read.name", count=178) not in QuotableText(player.text.splitlines()[0])
-        assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "." in player.text
-        await player.press("escape", "escape", "d")
+        await player.until(lambda: screen.view and "cut off from each other" in player.text)
+        await player.press("escape")
         assert isinstance(player.app.screen, DebriefScreen)
-        marked = next(line for line in player.text.splitlines() if "▸" in line)
-        assert "≠" not in marked
+        assert third.harm in next(line for line in player.text.splitlines() if "▸" in line)
+        await player.press("v")
+        await player.until(lambda: player.app.screen.steps)
+        assert "0:35" in player.app.screen.steps[0].heading
 
 
 @pytest.mark.slow
-async def test_sequence_screen_does_not_open_without_a_cause(tmp_path: Path) -> None:
-    async with playing(tmp_path) as player:
-        result = idle_result()
-        await player.end_with(replace(result, refusals=(), anomalies=()))
-        await player.press("o", "m")
-        assert not isinstance(player.app.screen, SequenceScreen)
+async def test_m_in_a_case_shows_the_same_example(tmp_path: Path) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.end_with(idle_result(strategy="pb-async"))
+        await player.press("v")
+        case = player.app.screen
+        await player.until(lambda: case.steps)
+        await player.press("m")
+        await player.until(lambda: player.app.screen.view)
+        assert player.app.screen.view.steps[-1].sentence == case.steps[-2].sentence
+        await player.press("escape")
+        assert player.app.screen is case
+
+
+@pytest.mark.slow
+async def test_a_win_without_items_has_no_diagram_and_its_case_is_a_rivals(tmp_path: Path) -> None:
+    async with result_on_screen(tmp_path, find_level("one-cart-two-phones"), RunChoices("crdt")) as (player, analysis):
+        assert not analysis.account.items
+        await player.press("d", "m")
+        assert isinstance(player.app.screen, DebriefScreen)
+        await player.press("v")
+        await player.until(lambda: quote("case.title-rival") in player.text)
+        await player.press("m")
+        await player.until(lambda: player.app.screen.view and quote("case.title-rival") in player.text)

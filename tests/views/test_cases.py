@@ -8,6 +8,8 @@ from functools import cache
 
 import pytest
 
+from capgame.account.investigation import account_of, observed_account
+from capgame.account.items import Basis
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr, using_language
@@ -18,10 +20,14 @@ from capgame.levels.nights import resolve_play
 from capgame.levels.template import load_template
 from capgame.render.debrief.case import CasePage, draw_case
 from capgame.render.state import RenderState
-from capgame.views.case.selection import CaseFinder, is_overtaken_list
-from capgame.views.case.story import build_case, list_cases
+from capgame.views.analysis.rerun import rerun_night
+from capgame.views.case.example import example_of_item, list_rivals
+from capgame.views.case.selection import is_overtaken_list
+from capgame.views.case.story import build_case, build_diagram
+from capgame.views.case.wording import wording_for
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.wording.values import format_value
+from tests.item_examples import case_of, diagram_of, item_of
 
 pytestmark = pytest.mark.slow
 
@@ -64,12 +70,22 @@ def reference_result(name):
     return RunChoices.of_play(resolve_play(level, play)).run(level).result
 
 
-def options_of(level, result):
-    return list_cases(level, result, tuple(offer.name for offer in level.offers))
+def rivals_of(level, result):
+    return [option.source for option in list_rivals(level, result, tuple(offer.name for offer in level.offers))]
+
+
+def items_of(level, result):
+    return observed_account(rerun_night(level, result)).items
 
 
 def first_case(level, result):
-    return build_case(level, result, options_of(level, result)[0].source)
+    return build_case(level, result, items_of(level, result)[0])
+
+
+def rival_case(name):
+    level = find_level(name)
+    result = reference_result(name)
+    return build_case(level, result, rivals_of(level, result)[0])
 
 
 def text_of(steps):
@@ -86,7 +102,7 @@ def assert_nothing_is_clipped(steps):
 
 def test_winner_of_sold_out_sees_seat_301_sold_and_then_their_own_refusal():
     level, result = find_level("sold-out"), reference_result("sold-out")
-    steps = first_case(level, result)
+    steps = rival_case("sold-out")
     theirs, yours = steps[:4], steps[4:]
     oversold = len(run_level(level, strategy="crdt").result.by_kind["oversold"])
     assert all(step.heading.startswith("If you had chosen crdt") for step in theirs)
@@ -109,7 +125,7 @@ def test_drum_kit_leaves_one_replica_and_returns_to_both():
 
 
 def test_winner_sees_the_post_overtake_the_list_and_causal_hold_it_back():
-    steps = first_case(find_level("not-for-the-boss"), reference_result("not-for-the-boss"))
+    steps = rival_case("not-for-the-boss")
     theirs, yours = steps[:5], steps[5:]
     assert [link.cut for link in theirs[0].animation.end.links] == [False, True]
     assert "new post, old list" in theirs[3].sentence
@@ -120,7 +136,8 @@ def test_winner_sees_the_post_overtake_the_list_and_causal_hold_it_back():
 
 @pytest.mark.parametrize("seed", ["BOSS", "MANGO", "KIWI", "PEAR"])
 def test_leak_is_told_through_one_authors_list_and_post_on_any_night(seed):
-    case = CaseFinder(run_level(find_level("not-for-the-boss"), strategy="eventual", seed=seed), 0).candidates()[0]
+    run = run_level(find_level("not-for-the-boss"), strategy="eventual", seed=seed)
+    case = example_of_item(run, observed_account(run).main_item).case
     assert case.kind is AnomalyKind.LEAK
     assert is_overtaken_list(case)
     change, post, read = case.ops
@@ -132,33 +149,36 @@ def test_loser_sees_only_their_own_run():
     level = find_level("two-out-of-three")
     result = run_level(level, strategy="majority").result
     assert not result.won
-    assert [option.source.choices for option in options_of(level, result)] == [None]
+    assert rivals_of(level, result) == []
 
 
 def test_locked_offer_is_not_shown():
     level, result = find_level("one-cart-two-phones"), reference_result("one-cart-two-phones")
-    assert [option.title for option in list_cases(level, result, ("raft", result.offer))] == ["If you had chosen raft"]
+    assert [option.title for option in list_rivals(level, result, ("raft", result.offer))] == ["If you had chosen raft"]
 
 
 def test_run_that_cost_nothing_and_has_no_rival_has_no_case():
     level = load_text(OWN_LEVEL % ("crdt", "{kind: counter, keys: 1, add: 100%}"), "mine.yaml")
-    assert options_of(level, run_level(level).result) == ()
+    result = run_level(level).result
+    assert not items_of(level, result)
+    assert not rivals_of(level, result)
 
 
-def test_run_whose_wrong_answers_are_free_is_not_called_correct():
+def test_a_pool_of_free_wrong_answers_has_an_example():
     text = OWN_LEVEL % ("crdt", "{kind: register, keys: 1}")
     free = "prices: {stale-read: 0, new-old-inversion: 0, lost-write: 0}"
     level = load_text(text.replace("uptime: 99%", f"uptime: 99%, {free}"), "mine.yaml")
     result = run_level(level).result
-    assert result.anomalies
-    assert options_of(level, result) == ()
-    assert "correct" not in tr("case.none")
+    (pool,) = items_of(level, result)
+    assert (pool.basis, pool.cost) == (Basis.POOLED, 0)
+    assert "out of date" in build_case(level, result, pool)[-1].sentence
+    assert "out of date" in build_diagram(level, result, pool).conclusion
 
 
 def test_job_that_ended_at_the_resource_asks_a_lock_server_for_the_lock():
     level = load_text(LOCK_LEVEL, "mine.yaml")
     run = run_level(level)
-    assert CaseFinder(run, 0).candidates()[0].focus.asked == "r1"
+    assert example_of_item(run, item_of(run, None)).case.focus.asked == "r1"
     steps = first_case(level, run.result)
     assert re.search(r"asks n\d for lock", text_of(steps))
     assert "r1 went down" in text_of(steps)
@@ -205,10 +225,7 @@ def test_own_levels_nouns_are_used_as_written():
 
 @pytest.mark.parametrize("name", MAIN_LEVELS)
 def test_every_main_level_shows_a_winner_another_choice(name):
-    level, result = find_level(name), reference_result(name)
-    options = options_of(level, result)
-    assert options[0].source.choices is not None
-    steps = build_case(level, result, options[0].source)
+    steps = rival_case(name)
     assert steps[-1].heading.startswith("Your run")
     assert_nothing_is_clipped(steps)
 
@@ -222,10 +239,9 @@ def test_every_case_of_every_play_fits_the_smallest_screen(name, language):
         for play in level.plays[:5]:
             choices = RunChoices.of_play(resolve_play(level, play))
             result = replace(choices, offer=choices.offer or level.offers[0].name).run(level).result
-            options = options_of(level, result)
-            assert options
-            for option in options if play.name == "reference" else options[-1:]:
-                assert_nothing_is_clipped(build_case(level, result, option.source))
+            rivals = rivals_of(level, result) if play.name == "reference" else []
+            for source in (*items_of(level, result), *rivals):
+                assert_nothing_is_clipped(build_case(level, result, source))
 
 
 def test_map_dates_a_post_and_a_friends_list_instead_of_numbering_them():
@@ -249,3 +265,65 @@ def test_a_write_that_a_failover_discards_is_told_in_the_levels_nouns():
     result = run_level(level, strategy="async", moves=["page 1 + 0s promote db2"]).result
     last = first_case(level, result)[-1].sentence
     assert re.match(r"A customer had a confirmation for order #\d+, but no replica has kept", last), last
+
+
+def test_each_items_example_is_from_its_own_region_and_time():
+    run = run_level(find_level("closing-night"), strategy="escrow", seed="FEST")
+    items = account_of(run).items
+    requests = [example_of_item(run, item).case.focus for item in items]
+    assert [op.group for op in requests] == ["north", "south", "south"]
+    assert 4_000_000 <= requests[0].at < 20_000_000
+    assert all(op.id in item.explanation.operations for op, item in zip(requests, items, strict=True))
+
+
+@cache
+def refunded_night():
+    run = run_level(find_level("volunteers-wanted"), strategy="crdt", seed="SEAT", moves=["39s refund 160"])
+    return run, account_of(run).items
+
+
+def test_a_refund_is_told_as_the_players_move_after_the_sale_that_it_takes_back():
+    run, (refunds, *_) = refunded_night()
+    sale, refund = example_of_item(run, refunds).case.ops
+    assert (sale.f, sale.value) == ("reserve", refund.value)
+    steps = case_of(run, refunds)
+    diagram = diagram_of(run, refunds)
+    assert steps[-1].sentence.startswith("You refunded this ticket.")
+    assert "cancel" not in text_of([*steps[:-1], *diagram.steps])
+    assert diagram.steps[-1].participants == ("you", "n1")
+    assert_nothing_is_clipped(steps)
+
+
+def test_a_ticket_without_a_seat_is_one_that_was_not_refunded():
+    run, (_, unseated, *_) = refunded_night()
+    sale = example_of_item(run, unseated).case.focus
+    assert sale.id in unseated.operations
+    assert sale.id not in run.service.judge.ticket_refunds.values()
+    assert "a ticket but no seat" in case_of(run, unseated)[-1].sentence
+
+
+def test_a_write_that_a_replace_wiped_is_lost_to_the_players_move():
+    text = OWN_LEVEL % ("crdt", "{kind: register, keys: fresh}") + "moves: {allow: [replace]}"
+    level = load_text(text.replace("duration: 6s", "duration: 16s").replace("for: 4s", "for: 14s"))
+    run = run_level(level, moves=["4s replace n3"])
+    item = item_of(run, "lost-write")
+    for steps in (case_of(run, item), diagram_of(run, item).steps):
+        assert tr("story.wipe", move="replace n3", node="n3") in text_of(steps)
+        assert not re.search("crash|went down", text_of(steps))
+
+
+def test_every_kind_of_anomaly_has_a_conclusion_of_its_own():
+    run = run_level(load_text(OWN_LEVEL % ("crdt", "{kind: register, keys: 1}")))
+    case = example_of_item(run, item_of(run, "stale-read")).case
+    wording = wording_for(run.service, case)
+    kinds = [*AnomalyKind, "a-users-own-kind"]
+    conclusions = {wording.conclusion(replace(case.anomaly, kind=kind, sentence=None)) for kind in kinds}
+    assert len(conclusions) == len(kinds)
+
+
+def test_an_item_of_any_product_is_shown_with_that_products_requests():
+    run = run_level(find_level("opening-night"), strategy="cart=raft,seats=crdt,wallet=raft")
+    for product, noun in (("cart", "cart"), ("seats", "seat")):
+        item = observed_account(run, product).main_item
+        assert noun in text_of(case_of(run, item))
+        assert noun in text_of(diagram_of(run, item).steps)

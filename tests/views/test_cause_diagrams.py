@@ -1,4 +1,4 @@
-"""The sequence diagram of a cause, from the fault to the affected client, traced from the run."""
+"""The sequence diagram of an item, from the fault to the affected client, traced from the run."""
 
 from __future__ import annotations
 
@@ -6,39 +6,33 @@ import pytest
 from quotes import QuotableText, quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
-from capgame.game.headless import run_level
-from capgame.game.results.schema import RunResult
-from capgame.i18n import tr, tr_term
+from capgame.account.investigation import account_of
+from capgame.game.headless import HeadlessRun, run_level
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.views.analysis.rerun import rerun_night
-from capgame.views.debrief.summary import summarize_run
-from capgame.views.sequence.story import build_cause_diagrams
+from capgame.views.case.example import example_of_item
 from capgame.views.sequence.tracing import trace_operations
-from capgame.views.sequence.view import CauseDiagrams, SequenceStep, StepKind, format_step_times
+from capgame.views.sequence.view import SequenceStep, StepKind, format_step_times
+from tests.item_examples import case_of, diagram_of, item_of
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
 
 @pytest.fixture(scope="module")
-def result() -> RunResult:
-    return run_level(find_level("two-rooms"), moves=["19s promote n2"]).result
-
-
-@pytest.fixture(scope="module")
-def diagrams(result: RunResult) -> CauseDiagrams:
-    return build_cause_diagrams(find_level("two-rooms"), result)
+def run() -> HeadlessRun:
+    return run_level(find_level("two-rooms"), moves=["19s promote n2"])
 
 
 @pytest.mark.slow
-def test_diverged_write_diagram_runs_from_the_cut_to_the_lost_write(diagrams: CauseDiagrams) -> None:
-    story = diagrams.wrong["diverged-write"]
+def test_diverged_write_diagram_runs_from_the_cut_to_the_lost_write(run: HeadlessRun) -> None:
+    story = diagram_of(run, item_of(run, "diverged-write"))
     assert [step.kind for step in story.steps] == ["fault", "move", "ok", "wrong", "lost"]
     assert story.steps[0].sentence == tr("faults.cut-off-from", side="north", other="south", count=1) + "."
     assert story.steps[1].sentence == tr("story.ordered-takeover", move="promote n2", node="n2")
     assert QuotableText(story.steps[2].sentence).endswith(
-        tr("checkers.acknowledged", when="by n1") + ". " + quote("story.message-was-lost", nodes="n2")
+        quote("case.confirmed-in") + " " + quote("story.message-is-lost", nodes="n2")
     )
-    assert story.steps[3].sentence == quote("judge.although")
+    assert quote("case.answered", answer=tr("case.record-not-found")) in QuotableText(story.steps[3].sentence)
     assert story.steps[4].sentence == tr("story.give-up", nodes="n1", count=1)
     assert story.steps[4].at_us - story.steps[0].at_us > 14_000_000  # it spans the cut, and not the write's 3 ms
     had = {line.name: line.holds_write for line in story.lifelines if line.is_node}
@@ -47,27 +41,32 @@ def test_diverged_write_diagram_runs_from_the_cut_to_the_lost_write(diagrams: Ca
 
 
 @pytest.mark.slow
-def test_unserved_request_diagram_ends_with_recovery(diagrams: CauseDiagrams) -> None:
-    story = diagrams.unserved[0]
-    assert story is not None
+def test_unserved_request_diagram_ends_with_recovery(run: HeadlessRun) -> None:
+    item = next(item for item in account_of(run).items if not item.anomalies)
+    story = diagram_of(run, item)
     assert [step.sentence for step in story.steps] == [
         tr("faults.crash-past", target="n1", count=1) + ".",
-        tr("story.asks", who="north3", node="n1", what="r f89"),
-        tr("story.gives-up", took="1.0 s"),
-        tr("story.served-again", group="NORTH", what=tr_term("reads"), node="n1"),
+        quote("case.record-write-asks"),
+        quote("case.unanswered"),
+        quote("story.served-again", node="n2"),
     ]
 
 
-def test_every_cause_has_a_diagram(diagrams: CauseDiagrams, result: RunResult) -> None:
-    assert list(diagrams.wrong) == list(dict.fromkeys(sorted(result.counts, key=list(diagrams.wrong).index)))
-    assert len(diagrams.unserved) == len(result.refusals)
+@pytest.mark.slow
+def test_every_items_diagram_and_case_tell_the_same_requests_in_the_same_words(run: HeadlessRun) -> None:
+    for item in account_of(run).items:
+        diagram = diagram_of(run, item)
+        steps = case_of(run, item)
+        drawn = [step.sentence.partition(". ")[0].rstrip(".") for step in diagram.steps if step.label]
+        played = [step.sentence.partition(". ")[0] for step in steps if step.animation.frames]
+        assert drawn == played != []
+        assert steps[-1].sentence.startswith(diagram.conclusion)
 
 
 @pytest.mark.slow
-def test_traced_operations_have_the_times_of_the_original_run(result: RunResult) -> None:
-    run = rerun_night(find_level("two-rooms"), result)
+def test_traced_operations_have_the_times_of_the_original_run(run: HeadlessRun) -> None:
     operations = run.service.judge.history.operations[100:110]
-    trails = trace_operations(run, operations, {op.id: op.ended for op in operations}).values()
+    trails = trace_operations(run, 0, operations, {op.id: op.ended for op in operations}).values()
     for trail in trails:
         assert trail.hops[0].sent_us == trail.operation.at
         assert trail.operation.ended in [hop.arrives_us for hop in trail.hops if hop.target is None]
@@ -80,17 +79,13 @@ def test_stale_read_diagram_uses_a_read_caused_by_the_blamed_cut(night: str) -> 
     """Not the run's first stale read, which only outran replication."""
     level = find_level("first-cut")
     run = run_level(level, strategy="pb-async", seed=night)
-    lines = summarize_run(level, run)
-    assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) in QuotableText(lines.happened)
-    story = build_cause_diagrams(level, run.result, lines.cause_start_us).wrong["stale-read"]
+    item = account_of(run).main_item
+    (cut,) = item.causes
+    story = diagram_of(run, item)
     assert [step.kind for step in story.steps] == ["fault", "ok", "wrong"]
-    assert story.steps[0].at_us == lines.cause_start_us
+    assert story.steps[0].at_us == cut.at_us
     assert story.steps[1].sentence.endswith(
-        tr("checkers.acknowledged", when="by n1")
-        + ". "
-        + tr("story.have-it", count=1, nodes="n2")
-        + " "
-        + tr("story.message-was-lost", nodes="n3")
+        tr("story.have-it", count=1, nodes="n2") + " " + tr("story.message-is-lost", nodes="n3")
     )
     assert {line.name: line.holds_write[-1] for line in story.lifelines if line.is_node} == {
         "n1": True,
@@ -103,10 +98,10 @@ def test_stale_replica_is_never_shown_holding_the_write() -> None:
     """Before any fault, the write is still in flight when it is read."""
     level = find_level("first-cut")
     run = run_level(level, strategy="pb-async", until_us=5_000_000)
-    story = build_cause_diagrams(level, run.result).wrong["stale-read"]
+    story = diagram_of(run, item_of(run, "stale-read"))
     write, read = story.steps
     assert "n3" not in write.sentence
-    assert quote("judge.from-undated", node="n3") in QuotableText(read.sentence)
+    assert read.participants[1] == "n3"
     assert not any(any(line.holds_write) for line in story.lifelines if line.name == "n3")
     assert all(hop.target != "n3" for hop in story.hops)
     assert len(set(format_step_times(story.steps))) == 2
@@ -121,6 +116,14 @@ def test_step_times_have_just_enough_decimals_to_differ() -> None:
 @pytest.mark.parametrize("seed", ["A", "B", "C"])
 def test_an_oversold_seat_is_shown_with_a_sale_from_the_other_side_of_the_cut(seed):
     level = find_level("overbooked")
-    diagram = build_cause_diagrams(level, run_level(level, strategy="crdt", seed=seed).result).wrong["oversold"]
+    run = run_level(level, strategy="crdt", seed=seed)
+    diagram = diagram_of(run, item_of(run, "oversold"))
     sellers = [step.participants[1] for step in diagram.steps if step.kind in (StepKind.OK, StepKind.WRONG)]
     assert sorted(seller == "n3" for seller in sellers) == [False, True]
+
+
+@pytest.mark.slow
+def test_a_later_crash_that_did_not_lose_a_write_is_left_out(run: HeadlessRun) -> None:
+    item = next(item for item in account_of(run).items if item.kind == "lost-write")
+    assert [active.target for active in example_of_item(run, item).case.causes] == ["north | south"]
+    assert not any("went down" in step.sentence for step in (*case_of(run, item), *diagram_of(run, item).steps))

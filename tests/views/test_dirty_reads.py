@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from capgame.account.investigation import observed_account
+from capgame.account.reasons import DirtyReads
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.culprit import with_one_culprit
 from capgame.checkers.explanation.witness import find_witness
@@ -18,15 +20,10 @@ from capgame.game.results.serialization import as_json, from_json
 from capgame.history.recorded import RecordedHistory
 from capgame.levels.loader import load_text
 from capgame.report.text import text_report
-from capgame.views.analysis.claims import DirtyReadsBehind
-from capgame.views.case.story import build_case
-from capgame.views.case.view import CaseSource
-from capgame.views.debrief.causes import wrong_answer_causes
-from capgame.views.debrief.diagnosis import diagnose
-from capgame.views.debrief.summary import summarize_run
+from capgame.views.account.items import item_views
 from capgame.views.replica_pair import ExchangeOutcome
-from capgame.views.sequence.story import build_cause_diagrams
 from capgame.views.sequence.view import StepKind
+from tests.item_examples import case_of, diagram_of, item_of
 from tests.oracle.cases import check_cases
 from tests.oracle.debriefs import check_debrief, check_ending
 from tests.oracle.report import Report
@@ -64,7 +61,16 @@ def assert_oracle_agrees(level, run):
     for check in (check_ending, check_debrief, check_cases):
         check(level, run, report)
     assert not report.findings, report.summary()
-    assert report.checked["DirtyReadsBehind"]
+    assert blames_dirty_reads(run)
+
+
+def blames_dirty_reads(run):
+    explanations = [item.explanation for item in observed_account(run).items if item.explanation]
+    return any(isinstance(explanation.reason, DirtyReads) for explanation in explanations)
+
+
+def why_wrong(level, run):
+    return next(view.why for view in item_views(observed_account(run), level) if view.is_wrong_answer)
 
 
 @pytest.mark.slow
@@ -88,35 +94,37 @@ def test_the_digest_the_charges_and_the_json_are_those_of_the_live_count():
 
 
 @pytest.mark.slow
-def test_the_first_line_the_summary_and_the_example_name_the_dirty_read():
+def test_the_item_and_the_report_name_the_dirty_read():
     level, run = play()
-    fact = "A read at n2 showed a write that was never confirmed"
-    assert diagnose(level, run.result).text == f"{fact}, and 3 later answers contradicted that."
+    assert item_of(run, "stale-read").explanation.reason == DirtyReads(("n2",))
     report = " ".join(text_report(run).split())
-    assert f"{fact}. 3 later answers from n1 and n3 missed nothing that was confirmed" in report
-    assert f"new-old-inversion: {EXAMPLE}" in report
+    assert why_wrong(level, run) in report
+    assert EXAMPLE in report
     assert "local copy" not in report
-    (cause,) = wrong_answer_causes(run.result)
-    assert (cause.attribution, EXAMPLE in cause.sentence) == ("by n2", True)
     assert_oracle_agrees(level, run)
 
 
 @pytest.mark.slow
 def test_the_case_and_the_diagram_mark_the_dirty_read_as_the_wrong_one():
-    level, run = play()
-    closing = build_case(level, run.result, CaseSource(0))[-1]
+    _, run = play()
+    item = item_of(run, "stale-read")
+    closing = case_of(run, item)[-1]
     outcomes = {node: exchange.outcome for node, exchange in closing.animation.end.exchanges.items()}
     assert outcomes == {"n1": ExchangeOutcome.CORRECT, "n2": ExchangeOutcome.WRONG}
     assert closing.sentence.startswith("A read at n2 showed a write that was never confirmed.")
-    steps = build_cause_diagrams(level, run.result).wrong["new-old-inversion"].steps
-    assert [step.sentence for step in steps if step.kind is StepKind.WRONG] == [EXAMPLE.replace(" at 7.0 s", "") + "."]
+    diagram = diagram_of(run, item)
+    assert [step.participants for step in diagram.steps if step.kind is StepKind.WRONG] == [("a2", "n2")]
+    assert closing.sentence.startswith(diagram.conclusion)
 
 
 @pytest.mark.slow
 def test_a_counter_that_goes_back_is_explained_by_the_unconfirmed_add():
     level, run = play(name="counter-goes-back", moves=["11s promote n3"])
     assert causes(run) == [("n2", 6)] * 2
-    assert "A read at n2 showed an update that was never confirmed." in summarize_run(level, run).happened
+    assert (
+        "A read at n2 showed an update that was never confirmed."
+        in case_of(run, item_of(run, "went-back"))[-1].sentence
+    )
     assert_oracle_agrees(level, run)
 
 
@@ -139,7 +147,7 @@ def test_each_key_has_its_own_dirty_read():
     requests = ["2s n1 write x 1", "6s n1 write x 2", "6.1s n1 write y 3", "7.5s n2 read x", "7.6s n2 read y"]
     level, run = play(requests=[*requests, "16s n3 read y", "17s n4 read x", "18s n5 read x"])
     assert causes(run) == [("n2", 3), ("n2", 2), ("n2", 2)]
-    assert diagnose(level, run.result).text.startswith("Reads at n2 showed writes that were never confirmed, and 3")
+    assert len(item_of(run, "stale-read").explanation.operations) == 3
     assert_oracle_agrees(level, run)
 
 
@@ -170,17 +178,17 @@ def test_without_a_leader_a_write_that_lasts_is_blamed_only_if_more_answers_cont
 def test_a_stale_read_of_a_confirmed_write_keeps_its_explanation():
     level, run = play((SYNC, MANUAL.replace("sync", "async")))
     assert causes(run) == [None]
-    assert "Reads at n3 were answered from a local copy" in summarize_run(level, run).happened
+    assert "Reads at n3 were answered from a local copy" in why_wrong(level, run)
 
 
 @pytest.mark.parametrize("strategy", [MANUAL.replace("sync", "async"), MANUAL.replace("sync", "semi-sync"), "crdt: {}"])
 def test_a_write_that_only_lost_its_reply_makes_no_dirty_read(strategy):
     requests = ["2s n1 write x 1", "6s n1 write x 2", "12s n1 read x", "13s n3 read x", "14s n4 read x"]
     lost_reply = CUT + "\n  - {at: 5.9s, for: 4s, link: n1 -> c:a, loss: 100%}"
-    level, run = play((SYNC, strategy), (CUT, lost_reply), requests=requests)
+    _, run = play((SYNC, strategy), (CUT, lost_reply), requests=requests)
     assert run.result.counts == {"new-old-inversion": 2}
     assert causes(run) == [None] * 2
-    assert not any(isinstance(claim, DirtyReadsBehind) for claim in summarize_run(level, run).claims)
+    assert not blames_dirty_reads(run)
 
 
 def test_a_later_confirmed_write_proves_that_a_backup_showed_a_committed_one():

@@ -1,0 +1,23 @@
+"""The cases and diagrams of a run's items."""
+
+from __future__ import annotations
+
+from capgame.account.investigation import observed_account
+from capgame.views.case.diagram import CaseDiagram
+from capgame.views.case.example import example_of_item
+from capgame.views.case.narration import CaseNarrator
+
+
+def item_of(run, kind):
+    """Return the observed item of a kind of anomaly or, for None, of the failed requests."""
+    items = observed_account(run).items
+    return next(item for item in items if item.kind == kind and bool(item.anomalies) == bool(kind))
+
+
+def diagram_of(run, item):
+    return CaseDiagram(example_of_item(run, item)).build()
+
+
+def case_of(run, item):
+    example = example_of_item(run, item)
+    return CaseNarrator(example.product, example.case, example.title).steps()
