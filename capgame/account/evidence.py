@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Container, Mapping
 from functools import cached_property
 
 from capgame.account.fallbacks import find_fallbacks
@@ -45,12 +45,12 @@ class RunEvidence:
             self._by_identity.setdefault((sighting.state, sighting.identity), sighting)
             self._by_key[sighting.state, sighting.key].append(sighting)
 
-    def explain(self, anomaly: Anomaly) -> tuple[Mechanism, Sighting] | None:
+    def explain(self, anomaly: Anomaly, ignored: Container[RareState] = ()) -> tuple[Mechanism, Sighting] | None:
         """Return the first of the strategy's mechanisms that applies to the anomaly, with its evidence."""
         if not anomaly.operations or is_disagreement(anomaly):
             return None  # no request is to blame for replicas that differ
         for mechanism in mechanisms_of(self.service.config.strategy):
-            if anomaly.kind not in mechanism.kinds:
+            if anomaly.kind not in mechanism.kinds or mechanism.state in ignored:
                 continue
             sighting = FINDERS.get(mechanism.state, RunEvidence.reported)(self, mechanism, anomaly)
             if sighting and mechanism.knobs.items() <= self.knobs_at(sighting.at).items():

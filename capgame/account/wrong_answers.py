@@ -12,20 +12,32 @@ from capgame.account.harms import Harm
 from capgame.account.reasons import Explanation, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.sim.evidence import Sighting
+from capgame.strategies.mechanisms import RareState
 
 MAX_EXAMINED = 60  # of an item's charges, evenly spaced
 DIRTY_READ = "dirty-read"
 NO_SEAT_LEFT = "no-seat-left"
 MINOR_NODE_ONE_IN = 5
+STATES_WITH_A_CAUSE = (
+    RareState.DISK_LOST,
+    RareState.RESTARTED_WITHOUT_WRITE,
+    RareState.FAILED_WRITE_READ,
+    RareState.SUPERSEDED_READ_WITH_DRIFT,
+    RareState.TOLD_TO_READ_STALE,
+)
 
 
-def explain_wrong_answers(evidence: RunEvidence, harms: Sequence[Harm]) -> Explanation | None:
-    """Return the commonest reason, if it is common enough."""
+def explain_wrong_answers(evidence: RunEvidence, harms: Sequence[Harm], *, is_inherent: bool) -> Explanation | None:
+    """Return the commonest reason, if it is common enough.
+
+    Harm that happens without any fault or move (`is_inherent`) is not explained by a fault that it also met.
+    """
+    ignored = STATES_WITH_A_CAUSE if is_inherent else ()
     sample = harms[:: math.ceil(len(harms) / MAX_EXAMINED)]
     by_name = defaultdict[str, list[tuple[Harm, Sighting]]](list)
     for harm in sample:
         assert harm.anomaly is not None
-        if match := _match(evidence, harm.anomaly):
+        if match := _match(evidence, harm.anomaly, ignored):
             name, sighting = match
             by_name[name].append((harm, sighting))
     name = max(by_name, key=lambda name: len(by_name[name]), default="")
@@ -39,13 +51,13 @@ def explain_wrong_answers(evidence: RunEvidence, harms: Sequence[Harm]) -> Expla
     )
 
 
-def _match(evidence: RunEvidence, anomaly: Anomaly) -> tuple[str, Sighting] | None:
+def _match(evidence: RunEvidence, anomaly: Anomaly, ignored: Sequence[RareState]) -> tuple[str, Sighting] | None:
     if dirty := evidence.dirty_reads.get(anomaly):
         return DIRTY_READ, Sighting(DIRTY_READ, dirty.read.at, dirty.read.node or "", anomaly.key)
     if anomaly.kind is AnomalyKind.LOST_SEAT and anomaly.operations[0] in evidence.service.judge.ledger.refundable:
         seller = evidence.involved(anomaly)[0].node or ""
         return NO_SEAT_LEFT, Sighting(NO_SEAT_LEFT, anomaly.at, seller, anomaly.key)
-    if match := evidence.explain(anomaly):
+    if match := evidence.explain(anomaly, ignored):
         mechanism, sighting = match
         return mechanism.name, sighting
     return None

@@ -42,9 +42,6 @@ class LockWorkload(Workload):
     words = WorkloadVocabulary(
         "lock",
         keys="locks",
-        harms={
-            AnomalyKind.DOUBLE_EXECUTION: "workloads.double-execution",
-        },
     )
     sequential = Lock()
 

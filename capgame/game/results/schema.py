@@ -288,11 +288,6 @@ def standing_counts(result: RunResult | ProductResult) -> dict[str, int]:
     return dict(Counter(result.counts) - Counter(result.waived))
 
 
-def standing_by_kind(result: RunResult) -> dict[str, list[WrongAnswer]]:
-    """Like `RunResult.by_kind`, but without the waived reads."""
-    return replace(result, anomalies=tuple(standing_anomalies(result))).by_kind
-
-
 def strip_details(result: RunResult) -> RunResult:
     """Return the result without its long lists, to save memory when keeping many."""
     return replace(result, products=(), anomalies=(), refusals=(), timeline=(), digests=(), declined_failovers=())

@@ -7,7 +7,7 @@ B 44 failed requests: DOOR cut off from WEB at 0:04
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from capgame.i18n import join_sentences, punctuate, tr
@@ -75,7 +75,7 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> li
     width = min(canvas.width, MAX_TEXT_WIDTH)
     items = leading_items(report.items)
     headings = [_Block(_wrap(view.heading, width - INDENT), palette.text, INDENT, view) for view in items]
-    details = [_Block(_wrap(view.detail, width - INDENT), palette.data, INDENT) for view in items]
+    details = [_Block(_wrap(text, width - INDENT), palette.data, INDENT) for text in _details_once(items)]
     counts = _Block(_wrap(report.account_placeholder, width), palette.muted)
     revealed = tr("account.revealed", cause=report.cause) if report.cause and report.is_finished else ""
     hidden_cause = _Block(_wrap(revealed, width), palette.text)
@@ -95,6 +95,14 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> li
     for heading, detail in zip(headings, details, strict=True):
         in_order += [heading, detail]
     return [block for block in (*in_order, theorem) if block in chosen]
+
+
+def _details_once(items: Sequence[ItemView]) -> Iterator[str]:
+    """Yield each item's detail, or "" if the item above has the same."""
+    previous = ""
+    for view in items:
+        yield "" if view.detail == previous else view.detail
+        previous = view.detail
 
 
 def _wrap(text: str, width: int) -> list[str]:

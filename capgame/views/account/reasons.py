@@ -28,12 +28,12 @@ def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> 
         return ""
     if isinstance(failover, Takeover):
         at = _clock(failover.at_us - start_us)
-        return tr("diagnosis.failover", at=at, node=failover.node, previous=failover.previous)
+        return tr("account.failover", at=at, node=failover.node, previous=failover.previous)
     first = failover.first
     detail = tr_reason(first.detail) if first.obstacle is Obstacle.OTHER else first.detail
-    why = tr(f"diagnosis.declined-{first.obstacle}", primary=first.primary, detail=detail)
+    why = tr(f"account.declined-{first.obstacle}", primary=first.primary, detail=detail)
     since = _clock(first.at_us - start_us)
-    return tr("diagnosis.declined", since=since, until=_clock(failover.until_us - start_us), why=why)
+    return tr("account.declined", since=since, until=_clock(failover.until_us - start_us), why=why)
 
 
 def _describe_reason(reason: Reason, start_us: int) -> str:
@@ -115,7 +115,7 @@ def _describe_peers(troubles: tuple[tuple[str, Trouble], ...]) -> str:
 
 
 def _describe_share(reason: reasons.ShareExhausted) -> str:
-    who = tr("diagnosis.node-in", node=reason.node, region=region_name(reason.region))
+    who = tr("account.node-in", node=reason.node, region=region_name(reason.region))
     if reason.wiped:
         return tr("account.share-wiped", who=who, nodes=join_names(reason.wiped), count=len(reason.wiped))
     if not reason.elsewhere:

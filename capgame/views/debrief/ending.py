@@ -151,10 +151,3 @@ def _describe_correctness_spent(level: Level, result: RunResult) -> str:
 def _describe_broken_contract(result: RunResult) -> str:
     broken = [name for name, state in result.contracts.items() if state == "broken"]
     return tr(f"causes.broke.{broken[0]}") if broken else tr("causes.broke-one")
-
-
-def format_score(result: RunResult) -> str:
-    """Return `733 points, ★★`. An unfinished shift shows its points so far and no stars."""
-    if result.outcome is RunOutcome.PENDING:
-        return tr("debrief.points-so-far", points=tr("common.points", count=result.score))
-    return punctuate("{}, {}", tr("common.points", count=result.score), "★" * result.stars or tr("debrief.no-star"))

@@ -37,6 +37,6 @@ def lane_marks(result: RunResult, duration_us: int) -> tuple[LaneMark, ...]:
     ]
     failovers = [change for change in result.takeovers if change.automatic]
     for index, change in enumerate(failovers):
-        label = tr("diagnosis.lane-failover", node=change.node) if index < NAMED_FAILOVERS_MAX else ""
+        label = tr("account.lane-failover", node=change.node) if index < NAMED_FAILOVERS_MAX else ""
         marks.append(LaneMark(change.at_us, label, is_automatic=True))
     return tuple(marks)

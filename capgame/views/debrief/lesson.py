@@ -37,7 +37,7 @@ def lesson_view(level: Level, result: RunResult, luck: str = "", omission: Omiss
         aha = tr_prose(ending.say).strip()
         with_rule = join_sentences(aha, _as_general(rule))
     elif omission and result.stars < 3:  # the level's own lesson is about a harder mistake
-        with_rule = tr("diagnosis.lesson-left-on" if omission.undoes else "diagnosis.lesson-not-replayed")
+        with_rule = tr("account.lesson-left-on" if omission.undoes else "account.lesson-not-replayed")
         aha = join_sentences(with_rule, _as_general(general))
     else:
         aha, with_rule = _as_general(general), _as_general(join_sentences(rule, general))

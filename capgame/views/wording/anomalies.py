@@ -6,7 +6,6 @@ debrief. Each workload declares its nouns in a `WorkloadVocabulary`.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -18,12 +17,6 @@ from capgame.history.operation import Operation
 from capgame.i18n import join_names, punctuate, region_name, tr, tr_term
 from capgame.values import sequential
 from capgame.views.wording.values import format_value, value_subject
-
-
-def name_operations(ops: Iterable[Operation], noun: Callable[[str], str], most: int = 1) -> str:
-    """Return a collective name such as "writes", or "requests" if there are more than `most` operation types."""
-    names = sorted({op.f for op in ops})
-    return join_names([noun(name) for name in names]) if 0 < len(names) <= most else tr("causes.requests")
 
 
 def anomaly_name(kind: str, count: int) -> str:
@@ -120,66 +113,36 @@ class AnomalyMessages(NamedTuple):
 
     incident: str  # one customer's experience; takes {group}, {where} (the key) and {amount}
     ongoing: str  # for the headline while it is happening; empty for merely stale answers
-    outcome: str  # for the debrief; takes {count} and {what}; kinds that share it form one family
     forecast: str  # what would happen if the run ended now
 
 
 ANOMALY_MESSAGES: dict[AnomalyKind, AnomalyMessages] = {
-    AnomalyKind.STALE_READ: AnomalyMessages("", "", "harm.stale-read.became", ""),
-    AnomalyKind.NEW_OLD_INVERSION: AnomalyMessages("", "", "harm.new-old-inversion.became", ""),
-    AnomalyKind.PHANTOM_READ: AnomalyMessages(
-        "harm.phantom-read.did", "harm.phantom-read.means", "harm.phantom-read.became", ""
-    ),
-    AnomalyKind.LOST_WRITE: AnomalyMessages(
-        "harm.lost-write.did", "harm.lost-write.means", "harm.lost-write.became", "harm.lost-write.will"
-    ),
-    AnomalyKind.DIVERGED_WRITE: AnomalyMessages(
-        "harm.lost-write.did", "harm.lost-write.means", "harm.lost-write.became", "harm.lost-write.will"
-    ),
-    AnomalyKind.LOST_ADD: AnomalyMessages(
-        "harm.lost-add.did", "harm.lost-write.means", "harm.lost-write.became", "harm.lost-write.will"
-    ),
-    AnomalyKind.LOST_SEAT: AnomalyMessages(
-        "harm.lost-seat.did", "harm.lost-seat.means", "harm.lost-write.became", "harm.lost-write.will"
-    ),
-    AnomalyKind.DOUBLE_ADD: AnomalyMessages(
-        "harm.double-add.did", "harm.double-add.means", "harm.double-add.became", "harm.double-add.will"
-    ),
+    AnomalyKind.STALE_READ: AnomalyMessages("", "", ""),
+    AnomalyKind.NEW_OLD_INVERSION: AnomalyMessages("", "", ""),
+    AnomalyKind.PHANTOM_READ: AnomalyMessages("harm.phantom-read.did", "harm.phantom-read.means", ""),
+    AnomalyKind.LOST_WRITE: AnomalyMessages("harm.lost-write.did", "harm.lost-write.means", "harm.lost-write.will"),
+    AnomalyKind.DIVERGED_WRITE: AnomalyMessages("harm.lost-write.did", "harm.lost-write.means", "harm.lost-write.will"),
+    AnomalyKind.LOST_ADD: AnomalyMessages("harm.lost-add.did", "harm.lost-write.means", "harm.lost-write.will"),
+    AnomalyKind.LOST_SEAT: AnomalyMessages("harm.lost-seat.did", "harm.lost-seat.means", "harm.lost-write.will"),
+    AnomalyKind.DOUBLE_ADD: AnomalyMessages("harm.double-add.did", "harm.double-add.means", "harm.double-add.will"),
     AnomalyKind.RESURRECTED_ITEM: AnomalyMessages(
         "harm.resurrected-item.did",
         "harm.resurrected-item.means",
-        "harm.resurrected-item.became",
         "harm.resurrected-item.will",
     ),
-    AnomalyKind.OVERSOLD: AnomalyMessages(
-        "harm.oversold.did", "harm.oversold.means", "harm.oversold.became", "harm.oversold.will"
-    ),
-    AnomalyKind.OVERDRAFT: AnomalyMessages("harm.overdraft.did", "harm.overdraft.means", "harm.overdraft.became", ""),
-    AnomalyKind.MONEY_MADE: AnomalyMessages(
-        "harm.money-made.did", "harm.money-made.means", "harm.money-made.became", "harm.books.will"
-    ),
-    AnomalyKind.MONEY_LOST: AnomalyMessages(
-        "harm.money-lost.did", "harm.money-lost.means", "harm.money-lost.became", "harm.books.will"
-    ),
+    AnomalyKind.OVERSOLD: AnomalyMessages("harm.oversold.did", "harm.oversold.means", "harm.oversold.will"),
+    AnomalyKind.OVERDRAFT: AnomalyMessages("harm.overdraft.did", "harm.overdraft.means", ""),
+    AnomalyKind.MONEY_MADE: AnomalyMessages("harm.money-made.did", "harm.money-made.means", "harm.books.will"),
+    AnomalyKind.MONEY_LOST: AnomalyMessages("harm.money-lost.did", "harm.money-lost.means", "harm.books.will"),
     AnomalyKind.DOUBLE_CHARGE: AnomalyMessages(
-        "harm.double-charge.did", "harm.double-charge.means", "harm.double-charge.became", "harm.double-charge.will"
+        "harm.double-charge.did", "harm.double-charge.means", "harm.double-charge.will"
     ),
-    AnomalyKind.DOUBLE_EXECUTION: AnomalyMessages(
-        "harm.double-execution.did", "harm.double-execution.means", "harm.double-execution.became", ""
-    ),
-    AnomalyKind.LEAK: AnomalyMessages("harm.leak.did", "harm.leak.means", "harm.leak.became", ""),
-    AnomalyKind.LOST_OWN_WRITE: AnomalyMessages(
-        "harm.lost-own-write.did", "harm.lost-own-write.means", "harm.lost-own-write.became", ""
-    ),
-    AnomalyKind.WENT_BACK: AnomalyMessages("harm.went-back.did", "harm.went-back.means", "harm.went-back.became", ""),
-    AnomalyKind.FALSE_DECLINE: AnomalyMessages(
-        "harm.false-decline.did", "harm.false-decline.means", "harm.false-decline.became", ""
-    ),
-    AnomalyKind.REFUND: AnomalyMessages("harm.refund.did", "harm.refund.means", "harm.refund.became", ""),
-    AnomalyKind.NO_SEAT: AnomalyMessages(
-        "harm.no-seat.did", "harm.oversold.means", "harm.no-seat.became", "harm.no-seat.will"
-    ),
-    AnomalyKind.SPLIT_BRAIN: AnomalyMessages(
-        "harm.split-brain.did", "harm.split-brain.means", "harm.split-brain.became", ""
-    ),
+    AnomalyKind.DOUBLE_EXECUTION: AnomalyMessages("harm.double-execution.did", "harm.double-execution.means", ""),
+    AnomalyKind.LEAK: AnomalyMessages("harm.leak.did", "harm.leak.means", ""),
+    AnomalyKind.LOST_OWN_WRITE: AnomalyMessages("harm.lost-own-write.did", "harm.lost-own-write.means", ""),
+    AnomalyKind.WENT_BACK: AnomalyMessages("harm.went-back.did", "harm.went-back.means", ""),
+    AnomalyKind.FALSE_DECLINE: AnomalyMessages("harm.false-decline.did", "harm.false-decline.means", ""),
+    AnomalyKind.REFUND: AnomalyMessages("harm.refund.did", "harm.refund.means", ""),
+    AnomalyKind.NO_SEAT: AnomalyMessages("harm.no-seat.did", "harm.oversold.means", "harm.no-seat.will"),
+    AnomalyKind.SPLIT_BRAIN: AnomalyMessages("harm.split-brain.did", "harm.split-brain.means", ""),
 }

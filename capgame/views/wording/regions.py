@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection
+from collections.abc import Collection
 
 from capgame.i18n import as_reason, region_name, tr, tr_reason
 
@@ -27,20 +27,3 @@ def capitalize_regions(text: str, target: str, regions: Collection[str]) -> str:
     if not named:
         return text
     return re.sub(r"[\w-]+", lambda word: region_name(word[0]) if word[0] in named else word[0], text, flags=re.ASCII)
-
-
-def with_region_names(regions: Collection[str], translate: Callable[..., str]) -> Callable[..., str]:
-    """Wrap a function like `tr` so that it capitalizes region names in its string arguments."""
-
-    def capitalize_region(match: re.Match[str]) -> str:
-        return region_name(match[0]) if match[0] in regions else match[0]
-
-    def wrapped(id_: str, /, **params: object) -> str:
-        texts = {
-            key: re.sub(r"[\w-]+", capitalize_region, value, flags=re.ASCII)
-            for key, value in params.items()
-            if isinstance(value, str)
-        }
-        return translate(id_, **(params | texts))
-
-    return wrapped
