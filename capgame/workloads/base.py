@@ -75,6 +75,7 @@ class WorkloadVocabulary:
     past: str = "workloads.past"  # describes a client group that gets stale answers
     # a stale answer, by operation; takes {group}, {where} and {value}
     old: Mapping[str, str] = field(default_factory=dict)
+    harms: Mapping[AnomalyKind, str] = field(default_factory=dict)  # describes a number of anomalies, by kind
     keys: str = "keys"  # the parameter that sets the number of keys
     held: str = ""  # a replica's total over all keys, if it can be summed
     free: str = ""  # a replica's remaining share of a divided stock

@@ -45,6 +45,10 @@ class FeedWorkload(Workload):
     weaker_anomalies = frozenset((AnomalyKind.LEAK,))
     words = WorkloadVocabulary(
         past="workloads.feed-past",
+        harms={
+            AnomalyKind.LEAK: "workloads.leak",
+            AnomalyKind.LOST_OWN_WRITE: "workloads.lost-own-write",
+        },
         keys="users",
         versions=True,
         subject="post",

@@ -42,6 +42,9 @@ class LockWorkload(Workload):
     words = WorkloadVocabulary(
         "lock",
         keys="locks",
+        harms={
+            AnomalyKind.DOUBLE_EXECUTION: "workloads.double-execution",
+        },
     )
     sequential = Lock()
 

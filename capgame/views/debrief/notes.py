@@ -12,6 +12,7 @@ from capgame.views.debrief.ending import correctness_usage, describe_weights, we
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import ANY_KIND, describe_free_harm
 from capgame.views.wording.dirty_reads import explain_wrong_answer
+from capgame.workloads import WORKLOADS
 
 
 def result_items(level: Level, result: RunResult, account: Account) -> tuple[ItemView, ...]:
@@ -29,6 +30,15 @@ def count_harms(level: Level, result: RunResult) -> str:
         unit = correctness_usage(level, result).unit
         counts.append(tr("briefing.so-many", number=wrong, kind=anomaly_name(unit.kind if unit else ANY_KIND, wrong)))
     return join_names(counts) if counts else ""
+
+
+def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
+    """Return what the details add to an item: what it meant to customers, and the checker's words."""
+    meanings = WORKLOADS[weakest_product_level(level, result).workload.kind].words.harms
+    meaning = punctuate("{}.", tr(meanings[item.kind], count=item.count)) if item.kind in meanings else ""
+    if level.show is not None:  # the checker names sessions and keys, which the simpler levels hide
+        return meaning
+    return join_sentences(meaning, quote_checker(result, item))
 
 
 def quote_checker(result: RunResult, item: Item) -> str:

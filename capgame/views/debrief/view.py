@@ -35,7 +35,7 @@ from capgame.views.debrief.ending import (
     weakest_product,
 )
 from capgame.views.debrief.lesson import LessonView, lesson_view
-from capgame.views.debrief.notes import count_harms, describe_hidden_costs, quote_checker, result_items
+from capgame.views.debrief.notes import count_harms, describe_hidden_costs, illustrate_item, result_items
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
 from capgame.views.wording.correctness import CorrectnessUsage
 from capgame.views.wording.cuts import FaultStart, timeline_labels
@@ -142,7 +142,7 @@ class DebriefView:
     ceilings: tuple[tuple[str, int], ...]  # the share that each bound could serve: ("a majority", 982_000)
     broken_limits: str  # the first line of a lost run
     items: tuple[ItemView, ...]  # of the account
-    examples: tuple[str, ...]  # for each item, the checker's words or ""
+    examples: tuple[str, ...]  # what the details add to each item
     account_placeholder: str  # the bare counts, while there are no items
     is_account_pending: bool
     hidden_costs: str
@@ -215,8 +215,7 @@ def debrief_view(
         ceilings=_availability_bounds(result.uptime),
         broken_limits=describe_broken_limits(level, result),
         items=result_items(level, result, account),
-        # The checker names sessions and keys, which the simpler levels hide.
-        examples=tuple(quote_checker(result, item) if level.show is None else "" for item in account.items),
+        examples=tuple(illustrate_item(level, result, item) for item in account.items),
         account_placeholder=_account_placeholder(level, result, account),
         is_account_pending=not account.is_complete,
         hidden_costs=describe_hidden_costs(level, result),
