@@ -107,14 +107,13 @@ class AccountBuilder:
         return replace(item, needs_partition=_needs_partition(item, harms))
 
     def _explain(self, item: Item, harms: Sequence[Harm]) -> reasons.Explanation | None:
-        is_inherent = item.basis is Basis.STRATEGY
         if item.meter is Meter.UPTIME:
             operations = [harm.operation for harm in harms]
-            return self._recording.failures.explain(item.product, operations, is_inherent=is_inherent)
+            return self._recording.failures.explain(item, operations)
         if item.product not in self._evidence:
             service = self._services[item.product]
             self._evidence[item.product] = RunEvidence(self._recording.session, service, self._recording.shift.start)
-        return explain_wrong_answers(self._evidence[item.product], harms, is_inherent=is_inherent)
+        return explain_wrong_answers(self._evidence[item.product], harms, is_inherent=item.basis is Basis.STRATEGY)
 
 
 def _pool_small(findings: Sequence[Finding]) -> Iterator[Finding]:

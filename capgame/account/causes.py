@@ -16,6 +16,7 @@ class FaultCause:
     target: str  # with placeholders such as `leader` resolved
     leader: str = ""  # when it began
     is_partition: bool = False  # it cut a link between two replicas
+    slowed_nodes: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

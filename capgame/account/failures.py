@@ -8,6 +8,8 @@ from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from capgame.account import reasons
+from capgame.account.causes import FaultCause
+from capgame.account.items import Basis, Item
 from capgame.account.obstacles import (
     STOPPED,
     ClusterState,
@@ -51,15 +53,12 @@ class FailureLog:
             if failed := self._newly_failed(service, since_us):
                 self._note_reasons(service, read_cluster(service, session.nemesis), failed)
 
-    def explain(self, product: str, operations: Sequence[Operation], *, is_inherent: bool) -> Explanation | None:
-        """Return the commonest reason, if it is common enough.
-
-        Requests that fail without any fault or move (`is_inherent`) are not explained by a fault that they also met.
-        """
+    def explain(self, item: Item, operations: Sequence[Operation]) -> Explanation | None:
+        """Return the commonest reason, if it is common enough and agrees with the item's causes."""
         alike = defaultdict[Hashable, dict[int, Reason]](dict)
         for op in operations:
-            for reason in self._candidates(product, op):
-                if not (is_inherent and _takes_a_cause(reason)):
+            for reason in self._candidates(item.product, op):
+                if not _is_ruled_out(reason, item):
                     alike[_likeness(reason)][op.id] = reason
                     break
         commonest = max(alike.values(), key=len, default={})
@@ -201,6 +200,18 @@ def _silent_peer(state: ClusterState, op: Operation) -> Iterator[Reason]:
     peer = error.params.get("node", "") if error else ""
     if op.asked and peer in state.nodes and peer != op.asked and (trouble := peer_trouble(state, op.asked, peer)):
         yield reasons.Blocked(Obstacle(ObstacleKind.AWAITED_PEERS, (op.asked,), ((peer, trouble),)))
+
+
+def _is_ruled_out(reason: Reason, item: Item) -> bool:
+    """Return whether the reruns showed that a request only happened to meet this."""
+    if item.basis is Basis.STRATEGY:
+        return _takes_a_cause(reason)
+    if not item.causes or not isinstance(reason, reasons.Blocked):
+        return False
+    # A slow node may still be quick enough.
+    faults = [cause for cause in item.causes if isinstance(cause, FaultCause)]
+    blamed = {node for cause in faults for node in cause.slowed_nodes}
+    return any(trouble is Trouble.SLOW and node not in blamed for node, trouble in reason.obstacle.troubles)
 
 
 def _takes_a_cause(reason: Reason) -> bool:

@@ -37,14 +37,20 @@ def list_omissions(session: Session, shift: range, suspects: Causes) -> list[Omi
             break
         at_us = healed_us + CLEAN_UP_DELAY_US
         next_fault_us = min((fault.at_us for fault in faults if fault.at_us >= healed_us), default=shift.stop)
+        healed = [fault for fault in faults if fault.until_us == healed_us]
         for cause in moves:
             undo = _undoing_move(session, cause.move)
             until_us = min(cause.until_us, next_fault_us)
-            if undo and cause.at_us < healed_us < until_us - REACTION_US:
+            if undo and _may_answer(cause, healed) and cause.at_us < healed_us < until_us - REACTION_US:
                 omissions.append(Omission(at_us, until_us, undo, cause))
         if _lacks_replay(session, moves, healed_us):
             omissions.append(Omission(at_us + REPLAY.row.takes_us, shift.stop, REPLAY))
     return omissions
+
+
+def _may_answer(move: MoveCause, faults: Sequence[FaultCause]) -> bool:
+    """Return whether a move can have been meant for one of these faults. Players prepare for an announced cut."""
+    return any(fault.is_partition or fault.at_us <= move.at_us + REACTION_US for fault in faults)
 
 
 def _faults(session: Session, shift: range, begun: Sequence[ActiveFault]) -> Iterator[FaultCause]:
@@ -60,6 +66,7 @@ def _faults(session: Session, shift: range, begun: Sequence[ActiveFault]) -> Ite
             target=active.target or active.fault.target,
             leader=leaders[-1] if leaders else cluster.members[0],
             is_partition=any(set(link) <= set(cluster.members) for link in severed_links(active)),
+            slowed_nodes=active.slowed_nodes,
         )
 
 

@@ -112,7 +112,7 @@ def fault_clause(fault: Fault, target: str = "") -> str:
     subject = target or fault.target
     kind = fault.spec.target
     if kind is TargetKind.LINK:
-        return tr("faults.link-say", target=_describe_link_text(subject))
+        return tr("faults.link-say", target=describe_link_text(subject))
     if kind is TargetKind.MACHINES:
         names = subject.split()
     elif kind is TargetKind.CUT:
@@ -133,7 +133,7 @@ def describe_fault_end(active: ActiveFault, *, still_cut: bool = False) -> str:
         return tr(f"faults.{word}-over", target=join_names(active.machines), count=len(active.machines))
     if active.fault.degrades_links:
         return tr(
-            "faults.link-over-still-cut" if still_cut else "faults.link-over", target=_describe_link_text(active.target)
+            "faults.link-over-still-cut" if still_cut else "faults.link-over", target=describe_link_text(active.target)
         )
     if still_cut:
         return tr("faults.cut-over-still-cut")
@@ -181,7 +181,7 @@ def _cached_label(fault: Fault, subject: str, _language: str) -> str:
         case TargetKind.CUT:
             return _cut_label(subject)
         case TargetKind.LINK:
-            return tr("faults.link-label", link=fault_tag(fault), road=_describe_link_text(subject))
+            return tr("faults.link-label", link=fault_tag(fault), road=describe_link_text(subject))
         case TargetKind.MACHINES:
             subject = _list_side(parse_machines(subject, fault.word))
         case TargetKind.MESSAGE:
@@ -271,7 +271,7 @@ def describe_past_fault(active: ActiveFault, called: Sequence[str] = (), tell: C
         case TargetKind.LINK:
             effects = link_effects(fault)
             effect = effects[0] if len(effects) == 1 else "suffered"
-            return tell(f"faults.messages-{effect}", road=_describe_link_text(active.target))
+            return tell(f"faults.messages-{effect}", road=describe_link_text(active.target))
         case TargetKind.MESSAGE:
             return tell(f"faults.{fault.word}-past", target=parse_message_target(active.target).label)
         case _:
@@ -281,7 +281,7 @@ def describe_past_fault(active: ActiveFault, called: Sequence[str] = (), tell: C
             )
 
 
-def _describe_link_text(target: str) -> str:
+def describe_link_text(target: str) -> str:
     return _describe_link(parse_link(target))
 
 

@@ -147,3 +147,29 @@ def test_replaced_node_is_not_said_to_have_crashed():
     assert any("crashed" in wrong.sentence for wrong in run.result.anomalies), "stored sentences keep their words"
     assert "your “replace db1”" in text
     assert "crash" not in text
+
+
+def small_level(strategy, *faults):
+    return load_text(f"""
+capgame: 1
+id: small
+cluster: {{regions: {{a: {{nodes: n1, clients: 10/s}}, b: {{nodes: [n2, n3]}}}}}}
+strategies: {{{strategy}: {{}}}}
+workload: {{kind: register, keys: 4, reads: 0%}}
+duration: 20s
+faults: [{", ".join(faults)}]
+moves: {{allow: [shed], budget: 2}}
+score: {{uptime: 90%, model: eventual}}
+""")
+
+
+def test_slow_node_that_does_no_harm_is_not_the_reason():
+    level = small_level("majority", "{at: 1s, slow: n1, factor: 2}", "{at: 5s, link: n1 <-> n2 n3, delay: 3s}")
+    main, *_ = items_of(level)
+    assert [cause.fault.word for cause in main.item.causes] == ["link"]
+    assert "slow" not in main.why
+
+
+def test_move_is_not_left_on_after_a_fault_that_it_did_not_answer():
+    [main] = items_of(small_level("crdt", "{at: 8s, crash: n3, for: 2s}"), moves=["1s shed a 50"])
+    assert main.cause.startswith("the price of")

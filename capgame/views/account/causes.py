@@ -5,9 +5,11 @@ from __future__ import annotations
 from capgame.account.causes import Cause, FaultCause, MoveCause, Omission
 from capgame.account.items import Basis, Item
 from capgame.i18n import join_names, tr
+from capgame.nemesis.descriptions import describe_link_text, link_effects
 from capgame.nemesis.partitions.topology import Topology
 from capgame.values.units import format_clock
 from capgame.views.wording.cuts import FaultStart, timeline_labels
+from capgame.views.wording.regions import capitalize_regions
 
 _WITHOUT_CAUSES = {
     Basis.STRATEGY: "account.by-strategy",
@@ -42,12 +44,20 @@ def _name_causes(item: Item, topology: Topology, start_us: int) -> dict[Cause, s
         at = format_clock(cause.at_us - start_us, tenths=False)
         match cause:
             case FaultCause():
-                name = tr("account.fault", fault=labels[cause], at=at)
+                name = tr("account.fault", fault=_describe_link(cause, topology) or labels[cause], at=at)
             case MoveCause():
                 name = tr("account.move", move=cause.move.text, at=at)
             case Omission(undoes=MoveCause() as earlier):
-                name = tr("account.left-on", move=earlier.move.text, undo=cause.move.text)
+                name = tr("account.left-on", move=earlier.move.text)
             case _:
                 name = tr("account.not-reconciled")
         names[cause] = name
     return names
+
+
+def _describe_link(cause: FaultCause, topology: Topology) -> str:
+    """Say that a link lost messages, where the timeline only calls it bad. Return "" for any other fault."""
+    if link_effects(cause.fault) != ["loss"]:
+        return ""
+    label = tr("account.lossy-link", road=describe_link_text(cause.target))
+    return capitalize_regions(label, cause.target, topology.regions)

@@ -86,6 +86,8 @@ def _describe_obstacle(reason: reasons.Blocked) -> str:
             return tr("account.no-leader", role=role)
         case ObstacleKind.AWAITED_PEERS:
             return tr("account.waited", node=obstacle.path[-1], peers=_describe_peers(obstacle.troubles))
+        case ObstacleKind.TROUBLED_NODE if len(obstacle.path) == 1:
+            return tr("account.went-to", node=_describe_peers(obstacle.troubles))
         case _:
             [(_, trouble)] = obstacle.troubles
             return tr("account.node-was", who=_name_troubled_node(reason), state=tr(f"account.state-{trouble}"))
@@ -98,9 +100,7 @@ def _name_troubled_node(reason: reasons.Blocked) -> str:
         return tr("trouble.with-lock", worker=node)
     if obstacle.kind is ObstacleKind.TROUBLED_RESOURCE:
         return tr("trouble.with-role", node=node, role=tr_term("resource"))
-    if len(obstacle.path) > 1:
-        return tr("trouble.with-role", node=node, role=tr_term(reason.leader_role))
-    return node
+    return tr("trouble.with-role", node=node, role=tr_term(reason.leader_role))
 
 
 def _describe_peers(troubles: tuple[tuple[str, Trouble], ...]) -> str:

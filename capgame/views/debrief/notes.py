@@ -35,7 +35,8 @@ def count_harms(level: Level, result: RunResult) -> str:
 def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
     """Return what the details add to an item: what it meant to customers, and the checker's words."""
     meanings = WORKLOADS[weakest_product_level(level, result).workload.kind].words.harms
-    meaning = punctuate("{}.", tr(meanings[item.kind], count=item.count)) if item.kind in meanings else ""
+    message_id = meanings.get(item.kind) if item.kind else None
+    meaning = punctuate("{}.", tr(message_id, count=item.count)) if message_id else ""
     if level.show is not None:  # the checker names sessions and keys, which the simpler levels hide
         return meaning
     return join_sentences(meaning, quote_checker(result, item))
