@@ -11,8 +11,10 @@ from players import FIRST_CUT, idle_result, playing
 from quotes import QuotableText
 from textual.screen import Screen
 
+from capgame.account.items import Account
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
+from capgame.views.case.view import CaseSource
 from capgame.views.debrief.view import DebriefView
 
 
@@ -20,10 +22,11 @@ class FixedAnalysis(DebriefAnalysis):
     def __init__(self, report: DebriefView) -> None:
         super().__init__(None, FIRST_CUT, idle_result(), best=report.best, unlocked=())
         self.report = report
+        self.account = Account(tuple(view.item for view in report.items))
         self.is_revealed |= report.stars == 3
 
-    async def load_outcome(self) -> None:
-        """Have no pictures."""
+    async def load_account(self, on_change: Callable[[], None]) -> None:
+        """Keep the given items, and have no picture."""
 
     async def load_rows(self) -> None:
         """Play nothing."""
@@ -31,13 +34,19 @@ class FixedAnalysis(DebriefAnalysis):
     async def load_advice(self) -> None:
         """Play nothing."""
 
-    async def load_summary(self) -> None:
+    async def load_luck(self) -> None:
         """Keep the given report."""
 
     async def load_other_causes(self) -> None:
         """Play nothing."""
 
-    async def sequences(self) -> None:
+    async def rivals(self) -> tuple[()]:
+        return ()
+
+    async def case_steps(self, source: CaseSource) -> None:
+        """Have no cases."""
+
+    async def diagram(self, source: CaseSource) -> None:
         """Have no diagrams."""
 
 

@@ -1,9 +1,9 @@
-"""Leaves each move out of each main level's reference, and prints the debrief's first line where that costs a star.
+"""Leaves each move out of each main level's reference, and prints the account's main item where that costs a star.
 
     python -m tests.bench.diagnosis [LEVEL...]
 
-A line points at the harm if most of what it counts is absent from the reference's run. It is false if the oracle
-refutes one of its claims.
+An item points at the harm if most of what it counts is absent from the reference's run. It is false if the oracle
+refutes its account.
 """
 
 from __future__ import annotations
@@ -14,18 +14,18 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
-from capgame.game.results.schema import RunResult, standing_counts
+from capgame.account.investigation import account_of
+from capgame.game.headless import HeadlessRun
 from capgame.levels.catalogue import find_level
 from capgame.lint.variations import play_per_cause, reference_play
 from capgame.trials.plays import trial_of_play
-from capgame.values.units import SECOND_US
-from capgame.views.analysis.claims import ChargedTotal, LedgerCount, UnservedDuring
-from capgame.views.claims import Claim
-from capgame.views.debrief.diagnosis import diagnose
-from tests.oracle.debriefs import CHECKS, Night
+from capgame.views.debrief.notes import result_items
+from tests.oracle.accounts import count_gone, list_harms
+from tests.oracle.debriefs import Night, check_account
+from tests.oracle.report import Report
 
 MAIN = Path(__file__).parents[2] / "levels" / "main"
-HELD_OUT = ("any-port", "rain-or-shine", "skeleton-crew")  # the first line was not tuned on these
+HELD_OUT = ("any-port", "rain-or-shine", "skeleton-crew")  # reported apart from the others
 
 
 class Omission(NamedTuple):
@@ -42,31 +42,20 @@ def omissions(level_id: str) -> Iterator[Omission]:
         trial = trial_of_play(level, play)
         if not trial.moves:
             continue
-        reference = trial.run(level, traced=False).result
+        reference = trial.run(level, traced=False)
         for move in trial.moves:
             run = replace(trial, moves=tuple(other for other in trial.moves if other != move)).run(level, traced=False)
-            if run.result.stars < reference.stars:
-                diagnosis = diagnose(level, run.result)
-                line, claims = (diagnosis.text, diagnosis.text.claims) if diagnosis else ("", ())
-                errors = [error for claim in claims for error in CHECKS[type(claim)](claim, Night(level, run))]
-                yield Omission(
-                    f"{level_id} {cause}", move, line, bool(claims) and is_new(claims[0], reference, move), errors
-                )
+            if run.result.stars < reference.result.stars:
+                yield _examine(f"{level_id} {cause}", move, Night(level, run), reference)
 
 
-def is_new(claim: Claim, reference: RunResult, move: str) -> bool:
-    if not isinstance(claim, ChargedTotal | LedgerCount | UnservedDuring):
-        return move.split()[2] == claim.args[0]  # a switch that the move would have undone
-    part = next((part for part in reference.products if part.name == claim.product), reference)
-    if isinstance(claim, ChargedTotal):
-        before = sum(standing_counts(part).get(kind, 0) for kind in claim.kinds)
-    elif isinstance(claim, LedgerCount):
-        before = getattr(part.ledger, claim.total)
-    else:
-        causes = (cause for cause in part.refusals if cause.group in claim.groups)
-        counts = (entry for cause in causes for entry in enumerate(cause.per_second, cause.first_us // SECOND_US))
-        before = sum(count for second, count in counts if second in claim.seconds)
-    return 2 * before < claim.count
+def _examine(name: str, move: str, night: Night, reference: HeadlessRun) -> Omission:
+    account = account_of(night.run)
+    report = Report()
+    check_account(account, night, report)
+    view = result_items(night.level, night.result, account)[0]
+    gone = max(count_gone(view.item, night, list_harms(reference.judged, view.item.product)))
+    return Omission(name, move, view.text, 2 * gone > view.item.count, [str(finding) for finding in report.findings])
 
 
 def main() -> None:

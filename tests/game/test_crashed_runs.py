@@ -133,9 +133,9 @@ def test_debrief_reports_a_background_run_and_keeps_the_others(path: str) -> Non
     worker = AnalysisWorker(InlinePool(), crashes.append)
     analysis = DebriefAnalysis(worker, level, run_level(level).result, best=None, unlocked=["raft", "majority"])
     asyncio.run(analysis.load_rows())
-    asyncio.run(analysis.load_outcome())
+    asyncio.run(analysis.load_account(lambda: None))
     asyncio.run(analysis.load_advice())
-    assert analysis.outcome.theorem
+    assert analysis.outcome.regions
     assert [crash.offer for crash in crashes] == list(analysis.trade_off.failed) == ["majority"]
     assert_repeats_crash(crashes[0].command)
 

@@ -11,6 +11,7 @@ import pytest
 from quotes import QuotableText, quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
+from capgame.account.items import Account
 from capgame.cli.app import run as run_command
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
@@ -22,6 +23,7 @@ from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, read_replay_or_code
 from capgame.records.verification import verify
 from capgame.report.text import debrief_text
+from capgame.views.debrief.summary import DebriefSummary
 
 LEVEL = load_file(Path(__file__).parent.parent / "levels" / "two-products.yaml")
 
@@ -157,7 +159,7 @@ def test_invalid_product_choice_is_rejected(choice: dict[str, object], complaint
 
 
 def test_text_report_lists_every_product() -> None:
-    page = QuotableText(debrief_text(played().result, LEVEL))
+    page = QuotableText(debrief_text(played().result, LEVEL, DebriefSummary(Account())))
     prices, bank = played().result.products
     assert (
         quote(

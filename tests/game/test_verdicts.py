@@ -2,14 +2,15 @@
 
 import pytest
 
+from capgame.account.investigation import account_of
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.sim.cluster import Leadership
-from capgame.views.debrief.summary import summarize_run
 from capgame.workloads import WORKLOADS
+from tests.account.reading import views_of
 from tests.checkers.recording import Recording
 
 CUT = "{at: 2s, for: 6s, cut: us | eu}"
@@ -52,9 +53,9 @@ def test_overwrites_do_not_hide_a_split_brain_and_the_summary_names_both_primari
     assert run.result.contracts == {"no-lost-writes": "kept", "no-split-brain": "broken"}
     assert (run.result.outcome, run.result.counts) == ("lost", {"split-brain": 1})
     assert run.result.anomalies[0].nodes == ("n1", "n3")
-    happened = summarize_run(shift, run).happened
-    assert "n1" in happened
-    assert "n3 took over" in happened
+    why = views_of(run)[0].why
+    assert "n1" in why
+    assert "n3 took over" in why
 
 
 def test_a_fork_breaks_the_contract_when_fences_stop_the_cluster():
@@ -136,7 +137,8 @@ def test_a_price_of_0_is_counted_and_costs_nothing():
     run = run_level(shift)
     assert run.result.counts["stale-read"] > 10
     assert (run.result.truth.spent, run.result.stars) == (0, 3)
-    assert summarize_run(shift, run).cost
+    (item,) = account_of(run).items
+    assert (item.count, item.cost) == (len(run.result.anomalies), 0)
 
 
 def test_lost_adds_are_blamed_on_the_replaced_primary():

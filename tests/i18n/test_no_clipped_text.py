@@ -168,7 +168,7 @@ async def debrief(player: Player) -> None:
     await rest(player)
     await player.press("down", "up", "d", *"h" * (len(player.app.screen.report.hints) + 1))
     await rest(player)
-    for _ in player.app.screen.report.causes:
+    for _ in player.app.screen.report.items:
         await player.press("down")
     for keys in ("?",), ("v", "right"), ("w", "tab", "down"), ("left", "home", "]", "]", "}"), ("y",):
         await look_at(player, *keys)

@@ -3,10 +3,11 @@
 import pytest
 
 import capgame
+from capgame.account.investigation import account_of, observed_account
 from capgame.game.headless import RunChoices, run_level
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.views.debrief.diagnosis import diagnose
-from capgame.views.debrief.ranking import ranked_impacts
+from capgame.views.debrief.notes import describe_hidden_costs
 from tests.ledger.test_cheats import case_level, fates, play, updates
 
 FORCE = "3s force n1"
@@ -102,7 +103,9 @@ def test_a_free_oversell_does_not_cancel_a_lost_seat():
 
 def test_the_debrief_counts_the_lost_write_that_also_showed_the_split_brain():
     run = play("two-counts")
-    assert "39 acknowledged writes were lost" in [impact.description for impact in ranked_impacts(run)]
+    assert (
+        sum(item.count for item in observed_account(run).items if item.kind in ("lost-write", "diverged-write")) == 39
+    )
     assert (run.result.ledger.lost, run.result.truth.spent, run.result.counts["split-brain"]) == (39, 39, 1)
 
 
@@ -134,9 +137,8 @@ def test_the_debrief_counts_keys_that_differ_in_unanswered_writes_apart_from_div
     lost_replies = ("faults: [", 'faults: [{at: 9s, for: 2s, cut: "[n3] -/> c:eu"}, ')
     run = play("never-repairs", keys=("keys: 2", "keys: fresh"), replies=lost_replies)
     diverged = sum(len(set(run.service.final_values[op.key].values())) > 1 for op in updates(run))
-    descriptions = [impact.description for impact in ranked_impacts(run)]
     assert run.result.ledger.diverged == diverged < run.result.counts["diverged-write"]
-    assert f"The replicas disagree on {diverged} updates" in descriptions
+    assert tr("summary.diverged", count=diverged) in describe_hidden_costs(run.config.level, run.result)
 
 
 @pytest.mark.parametrize(("moves", "seconds"), [((), 3), (("4s promote n2",), 30)])
@@ -190,4 +192,4 @@ def test_the_debrief_blames_a_missing_replay_only_for_writes_that_one_would_rest
     replayed = play("tune-away-fork", FORK, "14s tune old-primary steps-down", "20s reconcile all replay", **changes)
     count = replayed.result.ledger.replayed
     assert 1 < count < run.result.ledger.lost
-    assert diagnose(run.config.level, run.result).text.startswith(f"{count} writes were never reconciled")
+    assert sum(item.count for item in account_of(run).items if item.omission) == count

@@ -1,4 +1,4 @@
-"""Checks a dirty read with the models of `capgame check`, and a declined failover against the knobs and the faults."""
+"""Checks a dirty read with the models of `capgame check`, and a failover against the knobs and the faults."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ NEEDED_KNOB = {
 }
 
 
-def dirty_reads_behind(claim, night):
-    judge = Truth(night.run.judged).service(claim.product).judge
+def dirty_reads_behind(item, night):
+    judge = Truth(night.run.judged).service(item.product).judge
     operations = judge.history.operations
     model, initial = MODEL_AND_INITIAL.get(judge.workload.id, (None, None))
 
@@ -38,7 +38,12 @@ def dirty_reads_behind(claim, night):
         return MODELS[model].judge(recorded, CheckBudget()).verdict is Verdict.VALID
 
     charged_ids = {charge.anomaly.operations[0] for charge in judge.standing_charges}
-    for case in claim.cases[:: len(claim.cases) // 20 + 1]:
+    explained = [wrong for wrong in night.result.anomalies if wrong.operations[0] in item.explanation.operations]
+    dirty = [wrong for wrong in explained if wrong.dirty_read]
+    if not set(item.reason.nodes) <= {wrong.dirty_read.read.node for wrong in dirty}:
+        yield "there was no dirty read at some of these nodes"
+    for wrong in dirty[:: len(dirty) // 20 + 1]:
+        case = wrong.operations[0], wrong.dirty_read.read.id, wrong.dirty_read.update.id
         charged, read, update = (operations[number - 1] for number in case)
         if update.completion is OK or charged.id not in charged_ids:
             yield f"{case}: the update was confirmed, or the answer was not charged"
@@ -51,17 +56,30 @@ def dirty_reads_behind(claim, night):
             yield f"{case}: confirmed updates explain the read"
 
 
-def promoted_nobody(claim, night):
-    service = Truth(night.run.judged).service(claim.product)
-    takeovers = [each for each in service.cluster.takeovers if each.at < claim.until_us]
-    if takeovers[-1].node != claim.primary or takeovers[-1].at > claim.since_us:
+def promoted_nobody(item, night):
+    service = Truth(night.run.judged).service(item.product)
+    decline = item.failover.first
+    takeovers = [each for each in service.cluster.takeovers if each.at < item.failover.until_us]
+    if takeovers[-1].node != decline.primary or takeovers[-1].at > decline.at_us:
         yield f"{takeovers[-1].node} took over at {takeovers[-1].at}"
-    if not any(active.began < claim.since_us for active in night.run.judged.nemesis.begun) and not night.result.moves:
+    if not any(active.began < decline.at_us for active in night.run.judged.nemesis.begun) and not night.result.moves:
         yield "nothing had happened to the primary"
-    if claim.obstacle is Obstacle.RECOVERY_BLOCK and len(takeovers) < 2:
+    if decline.obstacle is Obstacle.RECOVERY_BLOCK and len(takeovers) < 2:
         yield "there had been no failover"
     tuned = [move.text for move in night.result.moves_done]
-    for name, value in filter(None, [("failover", "auto"), NEEDED_KNOB.get(claim.obstacle)]):
+    for name, value in filter(None, [("failover", "auto"), NEEDED_KNOB.get(decline.obstacle)]):
         name = service.config.begins + name
         if night.result.knobs[name] != value and f"tune {name} {value}" not in tuned:
             yield f"{name} was never {value}"
+
+
+def failed_over(item, night):
+    change = item.failover
+    reigns = Truth(night.run.judged).service(item.product).cluster.reigns
+    if (change.at_us, change.node) not in [(reign.at, reign.node) for reign in reigns]:
+        yield "it did not begin to lead then"
+    if change.previous not in [reign.node for reign in reigns if reign.at <= change.at_us]:
+        yield "the other had never led"
+    moves = [record.move.text for record in night.run.judged.operator.records if record.due == change.at_us]
+    if f"promote {change.node}" in moves:
+        yield "the player promoted it"

@@ -3,73 +3,86 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import cached_property
 from math import isclose
 
+from capgame.account import reasons
+from capgame.account.investigation import observed_account
 from capgame.game.headless import RunChoices
 from capgame.history.operation import OK
-from capgame.levels.nights import draw_night, freeze_night
 from capgame.strategies.cap import CapLabel
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
+from capgame.views.account.items import leading_items
 from capgame.views.analysis.claims import (
     ChargedTotal,
-    DirtyReadsBehind,
-    FailedOver,
-    FaultsSuffice,
-    LedgerCount,
-    LeftOn,
     LostOnOtherNights,
-    MechanismAtWork,
-    PromotedNobody,
     RivalScore,
-    UnservedDuring,
     UnservedTotal,
     claims_of,
     join_statements,
 )
 from capgame.views.debrief.cap_labels import run_label
-from capgame.views.debrief.cost import describe_cost
-from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import describe_ending
-from capgame.views.debrief.ranking import ranked_impacts
+from capgame.views.debrief.notes import result_items
 from capgame.views.debrief.summary import summarize_run
-from tests.oracle.causes import dirty_reads_behind, promoted_nobody
+from tests.oracle.accounts import CAUSE_CHECKS, ChangedNights, adds_up
+from tests.oracle.causes import dirty_reads_behind, failed_over, promoted_nobody
 from tests.oracle.facts import differs
-from tests.oracle.mechanisms import CASES, mechanism_at_work
-from tests.oracle.truth import SERVED, Truth
+from tests.oracle.mechanisms import mechanism_at_work
+from tests.oracle.truth import Truth
 from tests.quotes import QuotableText, quote
 
 # The messages that count, blame or advise, by the claim that must come with them.
 MESSAGES = {
-    UnservedTotal: "causes.missed causes.missed-weighed summary.groups-unserved",
-    ChargedTotal: "causes.cost causes.none-wrong summary.diverged",
-    FaultsSuffice: "summary.and-fault summary.faults-together summary.faults-not-needed",
-    MechanismAtWork: " ".join(f"mechanisms.{name}" for name in CASES),
-    DirtyReadsBehind: "diagnosis.dirty-read mechanisms.dirty-read",
-    PromotedNobody: "diagnosis.declined",
-    RivalScore: "whatif.better summary.without",
+    UnservedTotal: "causes.missed causes.missed-weighed",
+    ChargedTotal: "causes.cost causes.none-wrong",
+    RivalScore: "whatif.better",
     LostOnOtherNights: "lesson.lucky",
 }
 
 
 def check_ending(level, run, report):
-    """Check the lines that need no replay."""
-    lines = [
-        describe_ending(level, run.result).sentence,
-        describe_cost(run, ranked_impacts(run)),
-        diagnosis.text if (diagnosis := diagnose(level, run.result)) else "",
-    ]
-    _check_lines(join_statements(*lines), Night(level, run), report)
+    """Check what needs no replay."""
+    night = Night(level, run)
+    _check_lines(describe_ending(level, run.result).sentence, night, report)
+    _check_observations(observed_account(run), night, report)
 
 
 def check_debrief(level, run, report):
     summary = summarize_run(level, run)
-    lines = join_statements(summary.happened, summary.advice, summary.luck)
-    _check_lines(lines, Night(level, run), report)
+    night = Night(level, run)
+    check_account(summary.account, night, report)
+    _check_lines(join_statements(summary.advice, summary.luck), night, report)
     if summary.advice:
         is_better = any(claim.score > run.result.score for claim in claims_of(summary.advice))
         report.add("advice without a replay", summary.advice, [] if is_better else ["it claims no better score"])
     return summary
+
+
+def check_account(account, night, report):
+    """Check the sums of all items, the causes of those that a result shows, and the first of their mechanisms."""
+    _check_observations(account, night, report)
+    shown = leading_items(result_items(night.level, night.result, account))
+    for view in shown:
+        if check := CAUSE_CHECKS.get(view.item.basis):
+            report.add(f"cause: {view.item.basis.name.lower()}", view.text, check(view.item, night))
+    explained = [view for view in shown if isinstance(view.item.reason, reasons.MechanismSeen)]
+    for view in explained[:1]:
+        report.add("MechanismAtWork", view.text, mechanism_at_work(view.item, night))
+
+
+def _check_observations(account, night, report):
+    views = result_items(night.level, night.result, account)
+    report.add("sums", "; ".join(view.harm for view in views), adds_up(account, night))
+    for view in views:
+        item = view.item
+        if isinstance(item.reason, reasons.DirtyReads):
+            report.add("DirtyReadsBehind", view.text, dirty_reads_behind(item, night))
+        if isinstance(item.failover, reasons.NoFailover):
+            report.add("PromotedNobody", view.text, promoted_nobody(item, night))
+        elif item.failover:
+            report.add("FailedOver", view.text, failed_over(item, night))
 
 
 def _check_lines(lines, night, report):
@@ -88,6 +101,10 @@ class Night:
         self.choices = RunChoices.of_result(run.result, level)
         self._replays = {}
 
+    @cached_property
+    def changed(self):
+        return ChangedNights(self)
+
     def replay(self, choices):
         """Return the same night played with these choices."""
         if choices not in self._replays:
@@ -103,47 +120,6 @@ def unserved_total(claim, night):
         yield from differs("the total", claim.total, len(outcomes))
 
 
-def unserved_during(claim, night):
-    requests = Truth(night.run.judged).outcomes(claim.product)
-    sent = (outcome for op, outcome in requests if op.group in claim.groups and op.at // SECOND_US in claim.seconds)
-    missed = [outcome for outcome in sent if outcome != SERVED]
-    yield from differs("the count", claim.count, len(missed))
-    yield from differs("the failures", set(claim.failures), set(missed))
-
-
-def ledger_count(claim, night):
-    """`tests/recount` checks the ledger itself."""
-    totals = Truth(night.run.judged).service(claim.product).judge.ledger.totals
-    yield from differs("the count", claim.count, getattr(totals, claim.total))
-
-
-def left_on(claim, night):
-    session = night.run.judged
-    records = (record for record in session.operator.records if record.done and record.due <= claim.until_us)
-    *_, last = (
-        each for each in records if (each.move.row.origin.name, *each.move.args[:1]) == (claim.verb, claim.args[0])
-    )
-    yield from differs(
-        "the move in force", (claim.verb, claim.args), (last.move.verb, last.move.args[: len(claim.args)])
-    )
-    if last.at > claim.healed_us or not last.move.cost:
-        yield f"{last.move.text} was made at {last.at}"
-    *_, state = (change for change in session.nemesis.changes if change.at <= claim.healed_us)
-    if state.down:
-        yield "links were still cut"
-
-
-def failed_over(claim, night):
-    change, reigns = claim.change, Truth(night.run.judged).service(claim.product).cluster.reigns
-    if (change.at_us, change.node) not in [(reign.at, reign.node) for reign in reigns]:
-        yield "it did not begin to lead then"
-    if change.previous not in [reign.node for reign in reigns if reign.at <= change.at_us]:
-        yield "the other had never led"
-    moves = [record.move.text for record in night.run.judged.operator.records if record.due == change.at_us]
-    if change.automatic and f"promote {change.node}" in moves:
-        yield "the player promoted it"
-
-
 def charged_total(claim, night):
     results = (part for part in night.result.products if part.name == claim.product)
     times = {wrong.operations[0]: wrong.at_us for wrong in next(results, night.result).anomalies}
@@ -157,31 +133,6 @@ def charged_total(claim, night):
     yield from differs("the count", claim.count, len(prices))
     if claim.cost is not None and not isclose(claim.cost, sum(prices), abs_tol=0.05):
         yield f"they cost {sum(prices)}"
-
-
-def faults_suffice(claim, night):
-    level, harm = freeze_night(draw_night(night.level, night.result.seed)), claim.harm
-
-    def count(run):
-        truth = Truth(run.judged)
-        if harm.kinds:
-            anomalies = (charge.anomaly for charge in truth.service(harm.product).judge.charges)
-            times = [anomaly.at for anomaly in anomalies if anomaly.kind in harm.kinds]
-        else:
-            unserved = (op for op, outcome in truth.outcomes(harm.product) if outcome != SERVED)
-            times = [op.at for op in unserved if op.group == harm.group]
-        return sum(harm.since <= at and (harm.until is None or at <= harm.until) for at in times)
-
-    def count_with(indices):
-        faults = tuple(level.faults[index] for index in sorted(indices))
-        return count(night.choices.run(replace(level, faults=faults), traced=False))
-
-    total = count(night.run)
-    if 2 * (alone := count_with(claim.faults)) <= total:
-        yield f"these faults alone harm {alone} requests of {total}"
-    for index in claim.faults if claim.is_minimal else ():
-        if 2 * (without := count_with({*claim.faults} - {index})) > total:
-            yield f"{without} requests of {total} are harmed without fault {index}"
 
 
 def check_labels(level, run, report):
@@ -228,14 +179,6 @@ def lost_on_other_nights(claim, night):
 CHECKS = {
     UnservedTotal: unserved_total,
     ChargedTotal: charged_total,
-    UnservedDuring: unserved_during,
-    LedgerCount: ledger_count,
-    LeftOn: left_on,
-    FailedOver: failed_over,
-    FaultsSuffice: faults_suffice,
-    MechanismAtWork: mechanism_at_work,
-    DirtyReadsBehind: dirty_reads_behind,
-    PromotedNobody: promoted_nobody,
     RivalScore: rival_score,
     LostOnOtherNights: lost_on_other_nights,
 }

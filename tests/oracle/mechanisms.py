@@ -18,14 +18,15 @@ from tests.oracle.truth import Truth
 
 
 class Scene:
-    """The service that a claim is about, and its wrong answers."""
+    """The service that an item is about, and its wrong answers."""
 
-    def __init__(self, claim, night):
-        self.node, self.moves = claim.node, [move.text for move in night.result.moves_done]
-        self.service = Truth(night.run.judged).service(claim.product)
+    def __init__(self, item, night):
+        self.node, self.moves = item.reason.nodes[0], [move.text for move in night.result.moves_done]
+        self.service = Truth(night.run.judged).service(item.product)
         self.faults = night.run.judged.nemesis.begun
         self.operations = self.service.judge.history.operations
-        self.anomalies = [each.anomaly for each in self.service.judge.charges if each.anomaly.kind in claim.kinds]
+        self.kinds = {anomaly.kind for anomaly in item.anomalies}
+        self.anomalies = [each.anomaly for each in self.service.judge.charges if each.anomaly.kind in self.kinds]
         self.wrong = [self.operations[anomaly.operations[0] - 1] for anomaly in self.anomalies if anomaly.operations]
         self.strategy = self.service.config.strategy.id
 
@@ -105,6 +106,14 @@ def _missed_unfinished_write(scene):
     return False
 
 
+def _read_failed_write(scene):
+    """A read in some proof returned a value that only an unconfirmed write had."""
+    written = {(op.key, op.value) for op in scene.operations if op.f not in READ_OPERATIONS}
+    unconfirmed = written - {(op.key, op.value) for op in scene.updates}
+    involved = [scene.operations[number - 1] for anomaly in scene.anomalies for number in anomaly.operations]
+    return any(op.f in READ_OPERATIONS and (op.key, op.value) in unconfirmed for op in involved)
+
+
 def _left_the_chain(scene):
     """A chain has a new epoch without a new head."""
     epochs = [status.epoch for status in scene.service.statuses().values()]
@@ -131,6 +140,7 @@ CASES = {
         with_knobs(sloppy="off"),
     ),
     "no-write-back": Case(_missed_unfinished_write, rivals=()),
+    "failed-writes": Case(_read_failed_write, rivals=()),
     "skewed-timestamps": Case(lambda s: any(f.wrong_clock_nodes for f in s.faults), true_clocks),
     "outlived-lease": Case(
         lambda s: s.strategy == "chain" or "lease" in s.values("reads") or "directory" in s.values("lease"), true_clocks
@@ -158,8 +168,8 @@ CASES = {
 }
 
 
-def mechanism_at_work(claim, night):
-    case, scene = CASES[claim.name], Scene(claim, night)
+def mechanism_at_work(item, night):
+    case, scene = CASES[item.reason.name], Scene(item, night)
     if not case.is_possible(scene):
         yield "that was not possible in this run"
         return
@@ -170,7 +180,7 @@ def mechanism_at_work(claim, night):
         level, choices = freeze_night(draw_night(night.level, night.result.seed)), night.choices
         for cure in cures:
             level, choices = cure(level, choices)
-        return sum(answer.kind in claim.kinds for answer in choices.run(level, traced=False).result.anomalies)
+        return sum(answer.kind in scene.kinds for answer in choices.run(level, traced=False).result.anomalies)
 
     total = len(scene.anomalies)
     rivals = [cure for cure in case.rivals if cure is not case.cure]

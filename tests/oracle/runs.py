@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections import deque
 
+from capgame.account import reasons
+from capgame.account.items import Meter
 from capgame.game.headless import HeadlessRun, build_move_script, finish_run
 from capgame.game.session import Session
 from capgame.moves.parser import parse_immediate_move
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
-from capgame.views.analysis.claims import MechanismAtWork
-from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.shift.builder import build_shift_view
 from capgame.week import Week, dated_weeks, week_seed
 from tests.oracle.cases import check_cases
@@ -58,10 +58,10 @@ def check_generated(number, report):
     check_ending(level, run, report)
     check_labels(level, run, report)
     check_cases(level, run, report)
-    summary = check_debrief(level, run, report)
-    if not run.result.won and ranked_impacts(run)[0].is_wrong_answer:
-        names = [claim.name for claim in summary.claims if isinstance(claim, MechanismAtWork)]
-        report.add(f"loss by wrong answers, mechanism: {next(iter(names), 'none')}", "", ())
+    item = check_debrief(level, run, report).account.main_item
+    if not run.result.won and item.meter is Meter.CORRECTNESS:
+        name = item.reason.name if isinstance(item.reason, reasons.MechanismSeen) else "none"
+        report.add(f"loss by wrong answers, mechanism: {name}", "", ())
 
 
 def check_level(level, choices, rng, report, *, previews=0, debrief=False, name=""):

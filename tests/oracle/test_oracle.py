@@ -9,8 +9,10 @@ from random import Random
 import pytest
 from sampling import soak_size
 
+from capgame.account import attribution, harms, investigation
+from capgame.account.investigation import account_of
+from capgame.account.items import Basis
 from capgame.game.headless import RunChoices, run_level
-from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -19,7 +21,6 @@ from capgame.strategies import STRATEGIES, mechanisms
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
 from capgame.trials.runner import Runner
-from capgame.views.analysis import fault_set, impacts
 from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.sides import ClusterLayout
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
@@ -37,6 +38,17 @@ from tests.oracle.truth import Truth
 
 S = 1_000_000
 ROUND = len(levels()) + 1  # every level, then a week
+ONE_CULPRIT = """
+capgame: 1
+id: one-culprit
+cluster: {regions: {a: {nodes: n1 n2, clients: 3/s}, b: {nodes: n3, clients: 7/s}}}
+strategies: {raft: {leader: n1}}
+workload: {kind: register}
+duration: 12s
+faults: [{at: 2s, for: 4s, link: n1 <-> n2, delay: 1ms}, {at: 3s, for: 4s, cut: a | b}]
+moves: {allow: [route]}
+score: {uptime: 90%}
+"""
 
 
 def assert_all_true(report):
@@ -177,20 +189,6 @@ def test_a_loss_without_a_warning_is_caught(monkeypatch):
     assert "unwarned loss" in false_kinds(check_promotion_during_a_cut())
 
 
-def check_ending_of(level_id, **choices):
-    level, report = find_level(level_id), Report()
-    debriefs.check_ending(level, run_level(level, traced=False, **choices), report)
-    return report
-
-
-@pytest.mark.slow
-def test_refusals_that_are_counted_as_timeouts_are_caught(monkeypatch):
-    choices = {"strategy": "pb-semi", "seed": "G0", "moves": ["53.5s promote n1"]}  # 402 timeouts and 34 other misses
-    assert_all_true(check_ending_of("shoot-the-other-node", **choices))
-    monkeypatch.setattr(impacts, "_shared_status", lambda _: ResponseStatus.UNANSWERED)
-    assert false_kinds(check_ending_of("shoot-the-other-node", **choices)) == {"UnservedTotal"}
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("number", range(12))
 def test_a_generated_level_has_no_false_cause_mechanism_advice_or_label(number):
@@ -223,11 +221,49 @@ def check_case(name, check=debriefs.check_debrief):
     return false_kinds(report)
 
 
-@pytest.mark.parametrize("suffices", [True, False])
-def test_a_set_of_faults_that_is_too_small_or_too_large_is_caught(monkeypatch, suffices):
-    name = "unfinished-write" if suffices else "two-typicals"
-    monkeypatch.setattr(fault_set._Search, "_suffices", lambda *_: suffices)
-    assert check_case(name) == {"FaultsSuffice"}
+def check_account_of(text, *moves):
+    level = load_text(text)
+    run = run_level(level, moves=moves, traced=False)
+    report = Report()
+    debriefs.check_account(account_of(run), debriefs.Night(level, run), report)
+    return false_kinds(report)
+
+
+def test_a_true_account_passes():
+    assert not check_account_of(ONE_CULPRIT, "1s route a n2")
+
+
+def test_failed_requests_that_no_item_lists_are_caught(monkeypatch):
+    failed_requests = harms._failed_requests
+    monkeypatch.setattr(harms, "_failed_requests", lambda *given: list(failed_requests(*given))[1:])
+    assert check_account_of(ONE_CULPRIT) == {"sums"}
+
+
+@pytest.mark.parametrize(
+    ("basis", "alternatives"),
+    [
+        pytest.param(Basis.NEEDED, [[1]], id="a harmless fault"),
+        pytest.param(Basis.NEEDED, [[1, 2]], id="one fault too many"),
+        pytest.param(Basis.NEEDED, [[0, 2]], id="a harmless move"),
+        pytest.param(Basis.ENOUGH, [[1], [2]], id="either fault"),
+        pytest.param(Basis.STRATEGY, [], id="the strategy"),
+    ],
+)
+def test_a_false_cause_is_caught(monkeypatch, basis, alternatives):
+    def blame(groups, suspects, *_):
+        causes = tuple(tuple(suspects[index] for index in indices) for indices in alternatives)
+        return [attribution.Finding(group, basis, causes) for group in groups]
+
+    monkeypatch.setattr(investigation, "attribute", blame)
+    assert check_account_of(ONE_CULPRIT, "1s route a n2") == {f"cause: {basis.name.lower()}"}
+
+
+def test_a_clean_up_that_would_not_have_helped_is_caught(monkeypatch):
+    def blame(groups, _suspects, omissions, _budget):
+        return [attribution.Finding(group, Basis.NEEDED, ((omissions[0],),)) for group in groups]
+
+    monkeypatch.setattr(investigation, "attribute", blame)
+    assert check_account_of(ONE_CULPRIT, "1s route a n2") == {"cause: needed"}
 
 
 @pytest.mark.slow

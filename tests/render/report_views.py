@@ -7,8 +7,11 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
+from accounts import failed_item, wrong_item
 from results import SMALL_CUT, make_result
 
+from capgame.account.causes import FaultCause
+from capgame.account.items import Account, Basis
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import compute_points, compute_score
 from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
@@ -134,8 +137,23 @@ def lost_by_truth() -> RunResult:
     return result(offer="pb-async", anomalies=(*stale, gone), refusals=(refused,))
 
 
+def account(of: RunResult) -> Account:
+    """Blame the level's cut, with an item for each kind of wrong answer and each refusal."""
+    (fault,) = LEVEL.faults
+    cut = FaultCause(12 * S, 42 * S, fault, fault.target, "n1", is_partition=True)
+    items = [wrong_item(of, kind) for kind in dict.fromkeys(wrong.kind for wrong in of.anomalies)]
+    for cause in of.refusals:
+        error = cause.cause.partition(": ")[2]
+        median_us = (cause.first_us + cause.last_us) // 2
+        items.append(
+            failed_item(cause.count, error, first_us=cause.first_us, median_us=median_us, last_us=cause.last_us)
+        )
+    return Account(tuple(replace(item, basis=Basis.NEEDED, alternatives=((cut,),)) for item in items))
+
+
 def report(of: RunResult, best: int | None = None, unlocked: tuple[str, ...] | None = None) -> DebriefView:
-    return debrief_view(of, LEVEL, None if best is None else WinScore(of.stars, best), unlocked)
+    best_win = None if best is None else WinScore(of.stars, best)
+    return debrief_view(of, LEVEL, best_win, unlocked, account=account(of))
 
 
 REPORTS = {

@@ -28,7 +28,7 @@ def test_fault_and_move_labels_are_shown_in_full() -> None:
     )
     moves = tuple(MoveMark(at * S, f"tune replication semi{at}", True) for at in (10, 20, 30, 40))
     canvas = LOOK.canvas(60, 8)
-    draw_shift_overview(canvas, replace(view_of(won()), faults=faults, moves=moves), None)
+    draw_shift_overview(canvas, replace(view_of(won()), faults=faults, moves=moves))
     rows = words(canvas).splitlines()
     assert "‖ pause ╱" in rows[0]
     assert " crash holder " in rows[0]
@@ -39,7 +39,7 @@ def test_fault_and_move_labels_are_shown_in_full() -> None:
 def test_moves_of_one_instant_are_all_named() -> None:
     moves = (MoveMark(10 * S, "promote n2", True), MoveMark(10 * S, "route eu n2", True))
     canvas = LOOK.canvas(60, 8)
-    draw_shift_overview(canvas, replace(view_of(won()), moves=moves), None)
+    draw_shift_overview(canvas, replace(view_of(won()), moves=moves))
     assert words(canvas).splitlines()[-1].partition("█")[0].strip("─ ") == "▲▲promote n2 · route eu n2"
 
 
@@ -47,5 +47,5 @@ def test_simultaneous_faults_share_a_label_that_omits_a_brief_one() -> None:
     lengths = {"n2 down": S // 5, "n3 slow": 29 * S, "n1 busy": 31 * S}
     faults = tuple(FaultSpan(label, "slow", 8 * S, 8 * S + length) for label, length in lengths.items())
     canvas = LOOK.canvas(80, 8)
-    draw_shift_overview(canvas, replace(view_of(won()), faults=faults), None)
+    draw_shift_overview(canvas, replace(view_of(won()), faults=faults))
     assert "╲ n3 slow; n1 busy " in words(canvas).splitlines()[0]

@@ -8,7 +8,6 @@ from dataclasses import replace
 from quotes import QuotableText, quote
 
 from capgame.views.debrief.ending import describe_ending
-from capgame.views.debrief.view import summary_without_reruns
 from tests.render.report_views import LEVEL, lost_by_uptime, won
 
 
@@ -40,4 +39,4 @@ def test_no_sentence_boundary_is_between_two_numbers() -> None:
 
 def test_three_star_win_does_not_mention_its_weaker_budget() -> None:
     assert not describe_ending(LEVEL, replace(won(), stars=3)).sentence
-    assert summary_without_reruns(LEVEL, replace(won(), stars=3)).happened
+    assert describe_ending(LEVEL, replace(won(), stars=3)).lead

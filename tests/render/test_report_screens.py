@@ -13,8 +13,8 @@ from capgame.render.canvas import Canvas
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
-from capgame.views.debrief.causes import BOUND_LABEL_IDS
 from capgame.views.debrief.view import (
+    BOUND_LABEL_IDS,
     AvailabilitySegment,
 )
 from tests.render.report_views import (

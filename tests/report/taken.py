@@ -6,10 +6,11 @@ from functools import cache
 
 from every_verb import TEXT, WORKLOADS
 
+from capgame.account.investigation import account_of
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.report.capture import CapturedRun, FrameRecorder
-from capgame.views.debrief.view import DebriefSummary
+from capgame.views.debrief.summary import DebriefSummary
 
 EVIL = "</script><img src=x onerror=alert(1)>"
 
@@ -26,5 +27,5 @@ def shot() -> CapturedRun:
     recorder = FrameRecorder(level)
     run = run_level(level, moves=["3s promote n4"], hooks=recorder.hooks, begun=recorder.on_session_start)
     captured = recorder.finish(run.result)
-    vars(captured)["summary"] = DebriefSummary("It was cut.", "9 points.", "")  # computing it takes seconds
+    vars(captured)["summary"] = DebriefSummary(account_of(run))  # the advice would take seconds
     return captured

@@ -11,9 +11,11 @@ from pathlib import Path
 
 import chinese
 import pytest
+from accounts import failed_item
 from rich.cells import cell_len
 
 import capgame
+from capgame.account.items import Account
 from capgame.game.headless import run_level
 from capgame.render.canvas import Canvas
 from capgame.render.palette import DARK_PALETTE
@@ -22,7 +24,7 @@ from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.card import social_card
 from capgame.report.svg import canvas_to_svg
 from capgame.report.text import debrief_text
-from capgame.views.debrief.view import DebriefSummary
+from capgame.views.debrief.summary import DebriefSummary
 
 PLACED = re.compile(r"\x1b\[(\d+);(\d+)H")
 STYLE = re.compile(r"\x1b\[[\d;?]*[a-zA-Z]")
@@ -33,7 +35,8 @@ def shot() -> CapturedRun:
     camera = FrameRecorder(chinese.level())
     run = run_level(chinese.level(), hooks=camera.hooks, begun=camera.on_session_start)
     taken = camera.finish(run.result)
-    vars(taken)["summary"] = DebriefSummary("光缆断了。" * 20, "", "")  # finding out takes seconds
+    account = Account((failed_item(9, "光缆断了。" * 20),))
+    vars(taken)["summary"] = DebriefSummary(account)  # finding out takes seconds
     return taken
 
 
@@ -57,7 +60,7 @@ def test_svg_places_wide_characters_at_their_cells() -> None:
 
 
 def test_text_report_fits_80_cells() -> None:
-    lines = debrief_text(shot().result, chinese.level(), lines=shot().summary).splitlines()
+    lines = debrief_text(shot().result, chinese.level(), shot().summary).splitlines()
     assert max(map(cell_len, lines)) <= 80
     assert "".join(line.strip() for line in lines).count("光缆断了。") == 20
     assert chinese.level().title in lines[0]

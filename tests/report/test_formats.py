@@ -33,7 +33,7 @@ from capgame.report.markdown import escape_markdown, markdown_report
 from capgame.report.playback_page import playback_page
 from capgame.report.text import text_report
 from capgame.runtime import shell
-from capgame.views.debrief.theorem import theorem_sentence
+from capgame.views.account.items import describe_theorem
 from tests.report.taken import EVIL, shot
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
@@ -83,11 +83,11 @@ def test_refused_move_is_in_the_timeline_with_its_reason() -> None:
     ) + " |" in markdown_report(captured)
 
 
-def test_report_shows_the_first_anomaly_of_each_kind() -> None:
+def test_report_shows_the_first_anomaly_of_an_item() -> None:
     first, *_, last = shot().result.anomalies
     assert first.kind == last.kind
     markdown = markdown_report(shot())
-    assert quote("pages.first-wrong", sentence=escape_markdown(first.sentence)) in QuotableText(markdown)
+    assert quote("causes.the-first", sentence=escape_markdown(first.sentence)) in QuotableText(markdown)
     assert escape_markdown(last.sentence) not in markdown
 
 
@@ -165,10 +165,12 @@ def test_report_explains_the_run_before_saying_how_to_play_it(report, monkeypatc
     vars(captured).update(summary=shot().summary, trade_off=shot().trade_off)
     text = report(captured, "my run.txt")
     assert EVIL not in text
-    cause = "It was cut." if report is markdown_report else theorem_sentence(captured.run)
+    theorem = describe_theorem(captured.items)
+    assert theorem
     in_order = [
         tr("overview.own-level"), tr("overview.asked"), tr("overview.chosen"), "promote n4", tr("overview.outcome"),
-        cause, tr("overview.chart"), tr("overview.this-run"), "Old leaders lie.", "First 2001", "Second",
+        captured.items[0].text, theorem, tr("overview.chart"), tr("overview.this-run"),
+        "Old leaders lie.", "First 2001", "Second",
         tr("overview.play"), f"capgame try {shell.quote('my run.txt')}", "https://example.org/game", "<details>",
         captured.code, "</details>",
     ]  # fmt: skip

@@ -6,16 +6,20 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from accounts import failed_item, wrong_item
 from quotes import QuotableText, quote
 from results import SMALL_CUT, make_result
 
+from capgame.account.items import Account
 from capgame.game.rerun import rerun_command
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.rules import Debrief
 from capgame.report.text import debrief_text, min_wrong_answers_line
-from capgame.views.debrief.view import DebriefSummary
+from capgame.views.debrief.summary import DebriefSummary
+
+NO_ITEMS = DebriefSummary(Account())
 
 
 @pytest.fixture
@@ -38,17 +42,12 @@ def result(**changed: Any) -> RunResult:
     return make_result(**lost | changed)
 
 
-def cause(count: int) -> dict[str, Any]:
-    sentence = "240 reads and writes of eu were refused: n3 did not hear from a majority for all of 30 seconds. " * 4
-    return {"cause": "refused", "group": "eu", "count": count, "ceiling": "theorem", "sentence": sentence}
-
-
 def anomaly(kind: str) -> dict[str, Any]:
     return {"kind": kind, "at_us": 14_250_000, "price": 2, "sentence": "c2 read v3, then v2 from n4. " * 12}
 
 
 def test_report_shows_outcome_score_budgets_and_counts(level: Level) -> None:
-    page = QuotableText(debrief_text(result(), level))
+    page = QuotableText(debrief_text(result(), level, NO_ITEMS))
     for shown in (
         quote("pages.outcome", outcome=tr("records.ended-lost"), score=412),
         "85.61%",
@@ -60,34 +59,23 @@ def test_report_shows_outcome_score_budgets_and_counts(level: Level) -> None:
         assert shown in page
 
 
-def test_unserved_requests_that_differ_only_in_their_bound_share_a_row(level: Level) -> None:
-    page = QuotableText(
-        debrief_text(
-            result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}, cause(3) | {"sentence": "Other."}]), level
-        )
-    )
-    assert "   250  " in page
-
-
 def test_percentages_are_rounded_down(level: Level) -> None:
     """Only a perfect result shows 100%."""
-    assert "99.99%" in debrief_text(result(uptime={"value": 0.99999}), level)
+    assert "99.99%" in debrief_text(result(uptime={"value": 0.99999}), level, NO_ITEMS)
 
 
 def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
-    """The summary stays whole, and the list of causes is shortened instead."""
+    """The main item and the advice stay whole, and the list of items is shortened instead."""
     moves = [{"at_us": 16_000_000, "text": "route eu n1", "result": "refused", "why": "no attention left"}] * 30
     kinds = ["stale-read", "lost-write", "diverged-write", "phantom-read", "new-old-inversion"]
+    lost = result(moves=moves, anomalies=[anomaly(kind) for kind in kinds], counts=dict.fromkeys(kinds, 100))
+    items = [failed_item(240, "It went wrong. " * 15), *(wrong_item(lost, kind) for kind in kinds)]
+    items += [failed_item(count, "n3 did not hear from a majority. " * 12) for count in range(1, 9)]
     page = debrief_text(
-        result(
-            moves=moves,
-            refusals=[cause(240) | {"sentence": f"{place} {cause(1)['sentence']}"} for place in range(9)],
-            anomalies=[anomaly(kind) for kind in kinds],
-            counts=dict.fromkeys(kinds, 100),
-        ),
+        lost,
         level,
+        DebriefSummary(Account(tuple(items)), "Try it again. " * 16),
         "They were counted as they came. Seen from the end of the night, at least 88 answers must have been wrong.",
-        DebriefSummary("It went wrong. " * 15, "It cost something. " * 12, "Try it again. " * 16),
     )
     lines = page.splitlines()
     assert len(lines) < 40
@@ -95,13 +83,17 @@ def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
     shown = " ".join(page.split())
     assert shown.count("It went wrong.") == 15
     assert shown.count("Try it again.") == 16
-    assert quote("pages.more-causes") in QuotableText(page)
-    assert quote("pages.more-kinds") in QuotableText(page)
+    listed = sum(line.startswith("  - ") for line in lines)
+    assert tr("pages.and-more", count=len(items) - listed) in page
 
 
 def test_terminal_escapes_are_removed(level: Level) -> None:
     """Sentences may come from untrusted levels and replays."""
-    assert "\x1b" not in debrief_text(result(refusals=[cause(1) | {"sentence": "\x1b[2J gone"}]), level)
+    lost = result(anomalies=[anomaly("stale-read") | {"sentence": "\x1b[2J gone"}])
+    account = Account((failed_item(1, "\x1b[2J gone"), wrong_item(lost, "stale-read")))
+    page = debrief_text(lost, level, DebriefSummary(account))
+    assert page.count("gone") == 2
+    assert "\x1b" not in page
 
 
 def test_rerun_command_has_only_what_differs_from_the_level(level: Level) -> None:
@@ -116,17 +108,11 @@ def test_rerun_command_has_only_what_differs_from_the_level(level: Level) -> Non
 
 
 def test_every_finished_run_shows_the_lesson(level: Level) -> None:
-    assert "Someone waits" in debrief_text(result(outcome="won"), level)
-    assert "Someone waits" in debrief_text(result(), level)
-    assert "Someone waits" not in debrief_text(result(outcome="pending", virtual_s=12.5), level)
+    assert "Someone waits" in debrief_text(result(outcome="won"), level, NO_ITEMS)
+    assert "Someone waits" in debrief_text(result(), level, NO_ITEMS)
+    assert "Someone waits" not in debrief_text(result(outcome="pending", virtual_s=12.5), level, NO_ITEMS)
 
 
 def test_minimum_wrong_answers_line_appears_only_if_lower() -> None:
     assert QuotableText(min_wrong_answers_line(169, 120)).endswith(quote("pages.fewest", count=120))
     assert min_wrong_answers_line(169, 169) == min_wrong_answers_line(169, None) == ""
-
-
-def test_causes_with_the_same_text_share_a_row(level: Level) -> None:
-    refusals = [cause(89) | {"ceiling": "hindsight"}, cause(89) | {"count": 57, "ceiling": "theorem"}]
-    page = debrief_text(result(refusals=refusals), level)
-    assert [line.split()[0] for line in page.split("\n") if f" {refusals[0]['group']}: " in line] == ["146"]

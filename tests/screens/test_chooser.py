@@ -100,7 +100,7 @@ async def test_the_debrief_opens_on_the_trade_off_and_one_key_replays_the_night(
     lost = idle_result("sold-out", strategy="crdt", seed="MANGO")
     async with briefed(tmp_path, size=size) as player:
         await player.end_with(lost)
-        await player.until(lambda: quote("tradeoff.gave-up-consistency") in player.text)
+        await player.until(lambda: quote("account.theorem-answered") in player.text)
         assert quote("result.needs-strategy") in player.text
         await player.press("w")
         await player.until(lambda: quote("whatif.name-strategy", offer="crdt") in player.text)

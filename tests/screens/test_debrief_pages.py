@@ -7,30 +7,28 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from accounts import failed_item, wrong_item
 from debriefs import FixedAnalysis, debrief_text, words
 from golden import check_golden_with_messages
 from players import idle_result, playing
 from quotes import quote
 
+from capgame.account.items import Account
 from capgame.game.results.schema import MoveResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.glyphs import RenderMode
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.views.debrief.view import DebriefSummary, WinScore, debrief_view
-from tests.render.report_views import LEVEL, REPORTS, lost_by_truth, refusal, report, result, won
+from capgame.views.debrief.view import WinScore, debrief_view
+from capgame.views.shift.view import MoveMark
+from tests.render.report_views import LEVEL, REPORTS, account, anomaly, lost_by_truth, refusal, report, result, won
 
 pytestmark = pytest.mark.slow
 
 GOLDEN = Path(__file__).parents[1] / "golden" / "draw"
 WHOLE, LARGE, SMALL = (120, 60), (120, 40), (80, 24)
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
-LONG = DebriefSummary(
-    "At 0:12 n3 was cut off from n1 and n2. " + "It went on, and nobody knew. " * 6,
-    "281 of eu’s requests were refused. " * 4,
-    "",
-)
 
 
 @pytest.mark.parametrize("name", REPORTS)
@@ -45,19 +43,20 @@ def test_a_small_screen_says_in_full_how_the_run_ended(name):
     assert f"{view.lead} {view.sentence}" in words(debrief_text(view, SMALL, "d"))
 
 
-async def test_every_cause_of_a_long_list_scrolls_into_view_and_can_be_clicked(tmp_path):
-    causes = (refusal(f"refused: {'x' * n}", 40 - n, n, n + 1, "yours", f"sentence number {n}.") for n in range(15))
+async def test_every_item_of_a_long_list_scrolls_into_view_and_can_be_clicked(tmp_path):
+    causes = (refusal(f"refused: error {n}", 40 - n, n, n + 1, "yours", "") for n in range(15))
     async with playing(tmp_path, size=SMALL, home=True) as player:
         screen = DebriefScreen(FixedAnalysis(report(result(refusals=tuple(causes)))))
         await player.app.push_screen(screen)
         await player.press("d")
         assert tr("report.happened") in player.text.splitlines()[1]
         for index in range(15):
-            assert f"sentence number {index}." in player.text
+            assert tr("account.error", error=f"error {index}") in player.text
             await player.press("down")
-        await player.click("28 – ")
+        await player.click(tr("account.failed", count=28))
         await player.press("o")
-        assert player.app.screen.cause_index == 12
+        await player.until(lambda: player.app.screen._examples.current)
+        assert player.app.screen._examples.current.source == screen.report.items[12].item
 
 
 def test_a_long_offer_and_title_wrap_instead_of_being_cut():
@@ -82,8 +81,18 @@ def test_text_from_a_level_or_a_result_is_neither_markup_nor_control_characters(
     prose = replace(LEVEL.debrief, aha=HOSTILE, ask=HOSTILE, sources=(HOSTILE,))
     level = replace(LEVEL, title=HOSTILE, teaches=HOSTILE, debrief=prose)
     cause = refusal(f"refused: {HOSTILE}", 9, 1, 2, "yours", HOSTILE) | {"group": HOSTILE}
-    bad = result(refusals=(cause,), moves=(HOSTILE,), seed=HOSTILE, offer=HOSTILE, contracts={HOSTILE: "kept"})
-    text = debrief_text(debrief_view(bad, level, WinScore(3, 900)), WHOLE, *keys)
+    wrong = anomaly("stale-read", 1, 2, "n3", HOSTILE)
+    bad = result(
+        refusals=(cause,),
+        anomalies=(wrong,),
+        seed=HOSTILE,
+        offer=HOSTILE,
+        contracts={HOSTILE: "kept"},
+    )
+    items = failed_item(9, HOSTILE, regions=(HOSTILE,)), wrong_item(bad, "stale-read")
+    view = debrief_view(bad, level, WinScore(3, 900), account=Account(items))
+    text = debrief_text(replace(view, moves=(MoveMark(16_000_000, HOSTILE, True),)), WHOLE, *keys)
+    assert quote("account.error", error="…[red]…") in text
     assert "[red]" in text
     assert not {"\x1b", "\u202e", "\t"} & set(text)
 
@@ -123,12 +132,12 @@ def test_best_and_new_best_go_by_stars_before_points():
 def test_the_details_have_the_latest_hint_on_top_and_scroll_to_the_longest_lesson():
     hints = ("Is it its customers who are cut off? " * 4, "Far is slower than near. " * 5)
     level = replace(LEVEL, hints=hints, debrief=replace(LEVEL.debrief, aha=find_level("stampede").debrief.aha))
-    view = debrief_view(lost_by_truth(), level, WinScore(3, 900), lines=LONG)
+    view = debrief_view(lost_by_truth(), level, WinScore(3, 900), account=account(lost_by_truth()))
     top = words(debrief_text(view, SMALL, "h", "h"))
-    assert top.index(hints[1].strip()) < top.index(hints[0].strip()) < top.index(LONG.happened.strip())
+    assert top.index(hints[1].strip()) < top.index(hints[0].strip()) < top.index(view.lead)
     assert words(level.debrief.aha) not in top
-    below = words(debrief_text(view, SMALL, "h", "h", "pagedown"))
-    assert words(level.debrief.aha)[:40] in top
-    assert words(level.debrief.aha)[-40:] in below
+    pages = [words(debrief_text(view, SMALL, "h", "h", *["pagedown"] * count)) for count in (1, 2)]
+    assert any(words(level.debrief.aha)[:40] in page for page in pages)
+    assert any(words(level.debrief.aha)[-40:] in page for page in pages)
     unrevealed = replace(view, best=None)  # then one more `h` puts the lesson on top
     assert words(level.debrief.aha) in words(debrief_text(unrevealed, SMALL, "h", "h", "h"))

@@ -33,20 +33,20 @@ async def test_a_loss_has_its_details_and_hints_one_key_away(tmp_path: Path, los
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(lost)
         await player.press("e")
-        await player.until(lambda: player.app.screen.report.summary is not None)
+        await player.until(lambda: not player.app.screen.report.is_account_pending)
         text = QuotableText(" ".join(player.text.split()))
         assert (
             quote(
-                "summary.fault",
+                "account.fault",
                 at="0:12",
-                fault=quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1),
+                fault=quote("faults.cut-label", side="n3", other="n1 and n2"),
             )
             in text
         )
         await player.press("escape")
         assert not player.app.screen.shows_details
         await player.press("d")
-        assert quote("report.not-served") in player.text
+        assert quote("report.cost") in player.text
         assert player.app.screen.shows_details
         for number in range(1, 4):
             assert "h " + tr("keys.hint") in player.text
@@ -90,7 +90,9 @@ async def test_abandoned_shift_is_marked_as_not_counted(tmp_path: Path) -> None:
         assert quote("tradeoff.so-far") in player.text
         first = player.text
         await player.press("e")
-        await player.until(lambda: player.app.screen.report.summary and quote("report.cost") in player.text)
+        await player.until(
+            lambda: not player.app.screen.report.is_account_pending and quote("report.cost") in player.text
+        )
         assert quote("report.you-left", left="0:06") in player.text
         assert quote("report.you-left") in QuotableText(" ".join(player.text.split()))
         for head in ("".join(text.splitlines()[:6]) for text in (first, player.text)):
@@ -117,19 +119,19 @@ async def test_the_outcome_is_shown_while_the_analysis_is_running(
     async with playing(tmp_path, size=(80, 24)) as player:
         sought, summary = asyncio.Event(), player.app.analysis.run_on_level
 
-        async def slowly(*given):
+        async def slowly(*given, **how):
             await sought.wait()
-            return await summary(*given)
+            return await summary(*given, **how)
 
         monkeypatch.setattr(player.app.analysis, "run_on_level", slowly)
         await player.end_with(lost)
         await player.press("e")
         await player.until(lambda: quote("report.cost") in player.text)
         assert quote("causes.lost-uptime") in player.text
-        assert quote("report.waiting") in player.text
+        assert quote("account.pending") in player.text
         sought.set()
-        await player.until(lambda: player.app.screen.report.summary is not None)
-        assert quote("report.waiting") not in player.text
+        await player.until(lambda: not player.app.screen.report.is_account_pending)
+        assert quote("account.pending") not in player.text
 
 
 @pytest.mark.slow
@@ -171,9 +173,9 @@ async def test_a_what_if_that_opens_early_moves_to_the_mistake_once_it_is_found(
     async with playing(tmp_path, level=level, home=True) as player:
         opened, run = asyncio.Event(), player.app.analysis.run_on_level
 
-        async def later(*given):
+        async def later(*given, **how):
             await opened.wait()
-            return await run(*given)
+            return await run(*given, **how)
 
         monkeypatch.setattr(player.app.analysis, "run_on_level", later)
         await player.end_with(run_level(level, strategy="raft", moves=["3s reads n3 stale"]).result)

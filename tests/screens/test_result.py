@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from unittest.mock import AsyncMock
 
 import pytest
 from players import SHARED_POOL, playing
@@ -39,7 +40,7 @@ async def analyse(level, choices, worker=None):
     [
         (play("crdt"), "You made no move.", "your strategy, with the right moves"),
         (play("crdt", "25s freeze n3"), "Your move turned a loss into a win.", "with better timing"),
-        (play("crdt", "31s freeze n3"), "Your move saved correctness, but cost uptime.", "with better timing"),
+        (play("crdt", "31s freeze n3"), "", "with better timing"),
         (play("crdt", "35.9s freeze n2"), "Your move never took effect.", "your strategy, with the right moves"),
         (play("crdt", "35s freeze n2"), "Your move did not change the score.", "your strategy, with other moves"),
         (play("escrow", "4s freeze n3"), "Your move cost 21 points.", "another strategy, played well"),
@@ -51,22 +52,20 @@ async def test_says_what_the_move_changed_and_what_three_stars_need(choices, eff
     assert describe_third_star(view, 810).endswith(f"{need}.")
 
 
-async def test_a_failover_that_loses_its_sales_is_credited_with_the_uptime():
-    view = (
-        await analyse(find_level("two-box-offices"), play("primary-backup", "5s promote n2", night="PLAY"))
-    ).trade_off
-    assert describe_move_effect(view) == "Your move saved uptime, but cost correctness."
+async def test_the_rows_credit_a_failover_that_loses_its_sales_with_the_uptime():
+    analysis = await analyse(find_level("two-box-offices"), play("primary-backup", "5s promote n2", night="PLAY"))
+    own, idle = analysis.table.runs
+    assert own.uptime.left_ppm > idle.uptime.left_ppm
+    assert own.correctness.left_ppm < idle.correctness.left_ppm
 
 
-@pytest.mark.parametrize(
-    ("choices", "effect"),
-    [
-        (play("raft", "30s reads n3 stale"), "Your move helped, but not enough."),
-        (play("raft", "4s freeze n1"), "Your move made it worse."),
-    ],
-)
-async def test_two_losses_are_compared_by_their_harm(choices, effect):
-    assert describe_move_effect((await analyse(OVERBOOKED, choices)).trade_off) == effect
+@pytest.mark.parametrize(("move", "has_helped"), [("30s reads n3 stale", True), ("4s freeze n1", False)])
+async def test_two_losses_are_compared_by_their_meters_and_not_their_scores(move, has_helped):
+    analysis = await analyse(OVERBOOKED, play("raft", move))
+    own, idle = analysis.table.runs
+    assert own.uptime != idle.uptime
+    assert (own.uptime.left_ppm > idle.uptime.left_ppm) == has_helped
+    assert not describe_move_effect(analysis.trade_off)
 
 
 async def test_a_strategy_that_wins_only_on_other_nights_is_not_worth_a_rewind():
@@ -166,7 +165,8 @@ async def test_the_best_play_earns_a_crown_only_if_it_took_some_tuning(name, cho
 
 
 @pytest.mark.parametrize("name", ["overbooked", "opening-night", "two-box-offices"])
-async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_path, name):
+async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_path, monkeypatch, name):
+    monkeypatch.setattr("capgame.tui.app.navigation.prepare_account", AsyncMock())  # it lasts as long as the shift
     level, options = find_level(name), PlayerOptions(kernel="stepped", prepares_rewind=False)
     async with playing(tmp_path, level=level, skip_home=True, options=options, seed="OTTER") as player:
         await player.press("enter")

@@ -17,6 +17,8 @@ from run_cache import replayed_once  # noqa: F401 - a fixture
 from sampling import few_levels
 from textual.renderables.digits import DIGITS, DIGITS3X3_BOLD
 
+from capgame.account.investigation import account_of
+from capgame.account.items import Account
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
@@ -25,10 +27,9 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.views.debrief.view import debrief_view
 from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.correctness import ANY_KIND
 
 pytestmark = [pytest.mark.usefixtures("replayed_once"), pytest.mark.slow]
-
-MARKS = {"–": "refused", "~": "late", "?": "unanswered"}
 
 
 @dataclass(frozen=True)
@@ -38,11 +39,13 @@ class Case:
     level: Level
     result: RunResult
     document: dict[str, Any]
+    account: Account
     screens: dict[tuple[int, int], str] = field(default_factory=dict)
 
     def screen(self, width: int, height: int) -> str:
         if (width, height) not in self.screens:
-            self.screens[width, height] = debrief_text(debrief_view(self.result, self.level), (width, height), "d")
+            view = debrief_view(self.result, self.level, account=self.account)
+            self.screens[width, height] = debrief_text(view, (width, height), "d")
         return self.screens[width, height]
 
 
@@ -57,8 +60,8 @@ def plays() -> list[tuple[str, str, tuple[str, ...]]]:
 def case(request: pytest.FixtureRequest) -> Case:
     name, offer, moves = request.param
     level = find_level(name)
-    result = run_level(level, strategy=offer, moves=moves).result
-    return Case(level, result, json.loads(json.dumps(as_json(result))))
+    run = run_level(level, strategy=offer, moves=moves)
+    return Case(level, run.result, json.loads(json.dumps(as_json(run.result))), account_of(run))
 
 
 def number(text: str) -> int:
@@ -95,7 +98,7 @@ def test_title_shows_the_run_its_stars_and_its_score(case: Case, size: tuple[int
 
 
 def test_the_large_digits_are_the_score(case: Case) -> None:
-    lines = case.screen(120, 40).splitlines()
+    lines = case.screen(120, 90).splitlines()
     rows = lines[next(index for index, line in enumerate(lines) if tr("common.of-uptime") in line) :][:3]
     digits = [DIGITS3X3_BOLD[3 * DIGITS.index(digit) :] for digit in str(case.document["score"])]
     for row, line in enumerate(rows):
@@ -149,7 +152,7 @@ REACH = {MAJORITY: "majority", SIDE: "one_history", ANY: "any_replica"}
 
 def test_availability_legend_equals_the_sums_of_the_causes(case: Case) -> None:
     uptime = case.document["uptime"]
-    legend = next(line for line in case.screen(120, 40).splitlines() if f"█ {SERVED}" in line)
+    legend = next(line for line in case.screen(120, 90).splitlines() if f"█ {SERVED}" in line)
     total = 0.0
     for ceiling, word in COULD.items():
         shown = re.search(rf"{word} (<?[\d.]+)", legend)
@@ -164,13 +167,13 @@ def test_availability_legend_equals_the_sums_of_the_causes(case: Case) -> None:
 
 def test_availability_bar_is_to_scale(case: Case) -> None:
     uptime = case.document["uptime"]
-    bar = next(line for line in case.screen(120, 40).splitlines() if line.lstrip().startswith("███"))
+    bar = next(line for line in case.screen(120, 90).splitlines() if line.lstrip().startswith("███"))
     assert abs(bar.count("█") - 116 * uptime["in_time"] / uptime["offered"]) <= len(COULD)
 
 
 def test_availability_bounds_match_the_json(case: Case) -> None:
     """Only bounds above what was served are shown."""
-    head = next(line for line in case.screen(120, 40).splitlines() if quote("report.served") in QuotableText(line))
+    head = next(line for line in case.screen(120, 90).splitlines() if quote("report.served") in QuotableText(line))
     served = case.document["uptime"]["in_time"] / case.document["uptime"]["offered"]
     for word, key in REACH.items():
         shown, reached = re.search(rf"{word} ([\d.]+)%", head), case.document["uptime"]["ceilings"][key]
@@ -181,62 +184,40 @@ def test_availability_bounds_match_the_json(case: Case) -> None:
 # ── the causes
 
 
-def test_list_headings_show_total_counts_and_points_lost(case: Case) -> None:
-    text, uptime = case.screen(120, 40), case.document["uptime"]
-    none, charged = tr("report.none"), figures("report.charged-note", "count", "points")
-    wrong = found(f"{tr('report.wrong-answers')} ─+ (?:{none}|{charged})", text)
-    assert number(wrong[1] or "0") == len(case.document["anomalies"])
-    assert number(wrong[2] or "0") == 1000 - case.document["truth"]["points"]
-    unserved = figures("report.unserved-note", "count", "offered", "points")
-    missed = found(f"{tr('report.not-served')} ─+ (?:{none}|{unserved})", text)
-    assert number(missed[1] or "0") == uptime["offered"] - uptime["in_time"]
-    assert number(missed[2] or str(uptime["offered"])) == uptime["offered"]
-    assert number(missed[3] or "0") == 1000 - uptime["points"]
+def listed_items(case: Case) -> list[tuple[str, ...]]:
+    """Return each item's count, its name, what it counts as (or ""), and its first and last time (or "")."""
+    listed = case.screen(120, 90).partition(tr("report.cost"))[2].partition(tr("screens.the-shift"))[0]
+    heading = r"^[▸ ]+[A-Z·] +([\d,]+) ([^:,]+)(?:, counted as ([\d,.]+))?: "
+    return re.findall(heading + r"(?s:.*?), (\d+:\d\d)(?:–(\d+:\d\d))?\.", listed, re.MULTILINE)
 
 
-def merged(refusals: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Merge causes that differ only in node names, largest first."""
-    found: dict[tuple[str, ...], dict[str, Any]] = {}
-    for cause in refusals:
-        key = re.sub(r"\b[a-z][a-z0-9-]*\d\b", "", cause["cause"]), cause["group"], cause["ceiling"]
-        first = found.setdefault(key, cause | {"count": 0})
-        first["count"] += cause["count"]
-        first["first_us"] = min(first["first_us"], cause["first_us"])
-        first["last_us"] = max(first["last_us"], cause["last_us"])
-    return sorted(found.values(), key=lambda cause: -cause["count"])
+def is_failure(count: str, name: str) -> bool:
+    return f"{count} {name}" == tr("account.failed", count=number(count))
 
 
-def test_every_listed_cause_matches_the_json(case: Case) -> None:
-    """Its count, time span, ceiling and share of the lost points."""
-    lines = re.findall(
-        r"^[▸ ]+([\d,]+) ([–~?≠])  (.+?)   .*?(\d+:\d+)(?:–([\d:]+))? +([−\d]+)$",
-        "\n".join(line.rstrip() for line in case.screen(120, 90).splitlines()), re.MULTILINE,
-    )  # fmt: skip
-    document, uptime = case.document, case.document["uptime"]
-    missed = uptime["offered"] - uptime["in_time"]
-    refusals = merged(document["refusals"])
-    causes = len(refusals)
-    for count, mark, what, first, last, points in lines:
-        if mark == "≠":
-            kind = next(kind for kind in document["counts"] if what == anomaly_name(kind, document["counts"][kind]))
-            same = [anomaly for anomaly in document["anomalies"] if anomaly["kind"] == kind]
-            assert number(count) == document["counts"][kind] == len(same)
-            spans = [anomaly["at_us"] for anomaly in same]
-            price = sum(anomaly["price"] for anomaly in document["anomalies"])
-            share = sum(anomaly["price"] for anomaly in same) / price if price else 0
-            loss = 1000 - document["truth"]["points"]
-        else:
-            cause = refusals.pop(0)
-            assert (number(count), what) == (cause["count"], f"{tr_term(MARKS[mark])}, {cause['group'].upper()}")
-            assert cause["cause"].startswith(MARKS[mark])
-            spans = [cause["first_us"], cause["last_us"]]
-            share, loss = cause["count"] / missed, 1000 - uptime["points"]
-        assert (first, last or first) == tuple(
-            f"{at // 60_000_000}:{at // 1_000_000 % 60:02}" for at in (min(spans), max(spans))
-        )
-        assert abs(-number(points) - share * loss) < 1
-    assert len(lines) == len(document["counts"]) + causes - len(refusals)
-    assert lines or not (document["counts"] or document["refusals"])
+def test_listed_failures_add_up_to_the_json_and_span_its_times(case: Case) -> None:
+    uptime = case.document["uptime"]
+    counts, costs, times = [], [], []
+    for count, name, cost, first, last in listed_items(case):
+        if is_failure(count, name):
+            counts.append(number(count))
+            costs.append(float((cost or count).replace(",", "")))
+            times += [first, last or first]
+    assert sum(counts) == uptime["offered"] - uptime["in_time"]
+    assert sum(costs) == pytest.approx(uptime["spent"])
+    seconds = [cause[end] // 1_000_000 for cause in case.document["refusals"] for end in ("first_us", "last_us")]
+    expected = [f"{second // 60}:{second % 60:02}" for second in seconds]
+    assert min(times, default=None) == min(expected, default=None)
+    assert max(times, default=None) == max(expected, default=None)
+
+
+def test_listed_wrong_answers_add_up_to_the_json(case: Case) -> None:
+    listed = [(number(count), name) for count, name, *_ in listed_items(case) if not is_failure(count, name)]
+    assert sum(count for count, _ in listed) == len(case.document["anomalies"])
+    mixed = sum(count for count, name in listed if name == anomaly_name(ANY_KIND, count))
+    for kind, total in case.document["counts"].items():
+        named = sum(count for count, name in listed if name == anomaly_name(kind, count))
+        assert total - mixed <= named <= total, kind
 
 
 def test_request_counts_match_the_json(case: Case) -> None:

@@ -6,10 +6,11 @@ import re
 
 import pytest
 from every_verb import level, run_until
-from previews import instant_preview, known_state, outlook_of
+from previews import change, instant_preview, known_state, outlook_of
 from quotes import quote
 
-from capgame.checkers.anomaly import AnomalyKind
+from capgame.account import reasons
+from capgame.account.investigation import account_of
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.history.operation import OK
@@ -18,15 +19,12 @@ from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_calls
-from capgame.views.analysis.mechanism import OBSERVATION_IDS
-from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
 from capgame.views.preview.dispatch import PREVIEWERS
 from capgame.views.preview.help import describe_knobs
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.shift.workload_state import spare_share, workload_panel
-from capgame.views.wording.anomalies import ANOMALY_MESSAGES
 
 S = 1_000_000
 BACK = "reconfigure n1 n3 n4 n2"
@@ -70,6 +68,12 @@ def rejoining(until_s: float, *more: str) -> Session:
     """Return a run in which n2 was removed from the chain and is added again at 43 s."""
     moves = ["13s reconfigure n1 n3 n4", "13s route b n1", f"41s {BACK}", *more]
     return run_until(force_cause(find_level("chain-gang"), "busy"), round(until_s * S), offer="craq", moves=moves)
+
+
+def wiped_shares(bank) -> set[str]:
+    """Return the nodes whose shares the account says were lost with their disks."""
+    items = account_of(run_level(bank)).items
+    return {node for item in items if isinstance(item.reason, reasons.ShareExhausted) for node in item.reason.wiped}
 
 
 def pager_texts(session: Session) -> list[str]:
@@ -134,15 +138,6 @@ def test_reconcile_reports_whether_skewed_clocks_will_undo_it(jump, is_set_right
     assert tr(expected, text=record.move.text) in [record.why, *pager_texts(session)]
 
 
-@pytest.mark.parametrize("kind", [AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.WENT_BACK, AnomalyKind.LEAK])
-def test_explanation_does_not_repeat_the_cost_sentence(kind):
-    how, cost = (
-        tr(OBSERVATION_IDS[kind], by="n3").split(),
-        tr(ANOMALY_MESSAGES[kind].outcome, count=45, what="reads"),
-    )
-    assert not any(" ".join(how[first : first + 3]) in cost for first in range(len(how) - 2))
-
-
 def test_first_page_is_the_same_for_every_cause():
     likes = find_edition("ten-million-likes", "853b7386079dfeb5")  # two faults ring at once
     assert {page_calls(force_cause(likes, cause.name))[0].says[0] for cause in likes.causes} == {likes.faults[0].say}
@@ -191,7 +186,7 @@ def test_money_lost_with_a_disk_is_reported_once_the_crash_is_seen(how: str, exp
     bank = load_text((BANK % 0).replace("at: 1s, cut: n1 | n2", f"at: 0s, for: 3s, crash: n1, {how}"))
     gone = tr("things.stranded-money", amount=50, nodes="n1", count=1)
     assert build_shift_view(run_until(bank, 2 * S)).at_risk == (gone if expected else "")
-    assert (gone in summarize_run(bank, run_level(bank)).cost) is ("wipe" in how)
+    assert wiped_shares(bank) == ({"n1"} if "wipe" in how else set())
 
 
 @pytest.mark.parametrize("fog", ["off", "on"])
@@ -205,7 +200,7 @@ def test_stranded_money_is_reported_as_an_upper_bound(fog: str) -> None:
     gone = tr("things.stranded-money", amount=heard_of, nodes="n2", count=1)
     assert gone.startswith(f"Up to ${heard_of}")  # the words are the point
     assert build_shift_view(run_until(bank, 4 * S)).at_risk == ("" if fog == "on" else gone)
-    assert gone in summarize_run(bank, run_level(bank)).cost
+    assert wiped_shares(bank) == {"n2"}
 
 
 def test_r_and_w_range_up_to_the_number_of_replicas():
@@ -235,3 +230,32 @@ def test_reconcile_preview_says_whether_values_get_new_timestamps(conflict, id_)
     text = (CLOCKS % "at: 1s, clock: n3, jump: 45s").replace("conflict: lww", f"conflict: {conflict}")
     session = run_until(load_text(text), 6 * S)
     assert PREVIEWERS["reconcile"](known_state(session), ("all", "lww")).sentence == tr(id_)
+
+
+def test_a_freeze_is_not_blamed_for_requests_that_fail_without_it():
+    level = find_level("just-looking")
+    session = run_level(level, strategy="raft", seed="NEBO4", moves=["page 1 + 1s freeze n3"], until_us=14 * S).session
+    assert session.cluster.machines["n3"].frozen
+    assert tr("trouble.is-frozen", who="n3") not in build_shift_view(session).headline.sentence
+    assert tr("preview.reads-as-usual", node="n3") in instant_preview(session, "reads n3").sentence
+
+
+LIKES = """
+capgame: 1
+id: likes
+cluster:
+  regions: {a: {nodes: n1 n2, clients: 20/s}, b: {nodes: n3, clients: 20/s}}
+  rtt: {inside: 2ms, a~b: 100ms}
+strategies: {quorum: {r: 2, w: 2}}
+workload: {kind: counter, keys: 6, add: 100%}
+deadline: 1s
+duration: 16s
+moves: {allow: [route]}
+score: {uptime: 50%}
+"""
+
+
+@pytest.mark.slow
+def test_a_route_that_makes_last_write_wins_lose_more_shows_that():
+    session = run_until(load_text(LIKES), 2 * S)
+    assert change(session, "route a n3")[1] > 0 >= change(session, "route b n1")[1]

@@ -14,7 +14,7 @@ from capgame.levels.loader import load_text
 from capgame.strategies.crdt import Crdt
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.views.copy_picture import HARM_MARKS, Mark
-from capgame.views.debrief.outcome import measure_outcome
+from capgame.views.debrief.outcome import read_outcome
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.copies import sight
 from capgame.views.shift.copies.amounts import Block, Standing, Totals, compose
@@ -249,9 +249,9 @@ def test_a_refused_customer_is_shown_only_while_the_refusals_last():
 @pytest.mark.slow
 def test_the_outcome_has_the_oversold_seats_or_the_unserved_customers():
     level = find_level("sold-out")
-    crdt, raft = (measure_outcome(level, run_level(level, strategy=offer).result) for offer in ("crdt", "raft"))
+    crdt, raft = (read_outcome(run_level(level, strategy=offer).service) for offer in ("crdt", "raft"))
     assert numbers(crdt.picture) == {Mark.OVER: capgame.run(level, strategy="crdt").counts["oversold"]}
-    assert (crdt.shows_data, raft.shows_data, raft.picture.counts) == (True, False, ())
+    assert (crdt.has_harmed_data, raft.has_harmed_data, raft.picture.counts) == (True, False, ())
     unserved = [sum(region.late + region.failed for region in outcome.regions) for outcome in (crdt, raft)]
     assert unserved == [0, capgame.run(level, strategy="raft").uptime.spent]
 
@@ -259,9 +259,9 @@ def test_the_outcome_has_the_oversold_seats_or_the_unserved_customers():
 @pytest.mark.slow
 def test_an_overdraft_that_was_covered_later_stays_in_the_outcome():
     level = find_level("payday")
-    outcome = measure_outcome(level, run_level(level, strategy="crdt").result)
+    outcome = read_outcome(run_level(level, strategy="crdt").service)
     assert not outcome.picture.counts
-    assert not outcome.shows_data
+    assert not outcome.has_harmed_data
     wrong = sum(region.wrong for region in outcome.regions)
     assert wrong >= capgame.run(level, strategy="crdt").counts["overdraft"] > 0
 

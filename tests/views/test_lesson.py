@@ -86,10 +86,10 @@ def test_lucky_win_ending_says_how_other_seeds_go():
     level = find_level("not-for-the-boss")
     run = run_level(level, strategy="eventual", seed="DERI6")
     summary = summarize_run(level, run)
-    (claim,) = (claim for claim in summary.claims if isinstance(claim, LostOnOtherNights))
+    (claim,) = (claim for claim in summary.luck.claims if isinstance(claim, LostOnOtherNights))
     assert run.result.won
     assert claim.lost == sum(not night.run(level, traced=False).result.won for night in claim.nights)
-    aha = debrief_view(run.result, level, None, lines=summary).lesson.aha
+    aha = debrief_view(run.result, level, None, luck=summary.luck).lesson.aha
     assert aha == f"{summary.luck} {level.debrief.endings[0].say.strip()}"
     assert not summarize_run(level, run_level(level, strategy="causal", seed="DERI6")).luck
 

@@ -1,17 +1,21 @@
 """Previews, stars, advice and causes say what a whole run confirms, and use nothing that the player can't see."""
 
 import asyncio
+import re
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from previews import change, outlook_of
 
+from capgame.account.investigation import account_of
+from capgame.account.reasons import TooFewReplicas
 from capgame.api.forecast import observe_forecast
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, ScriptRunner, build_move_script, run_level
 from capgame.game.results.projection import project_run
 from capgame.game.session import Session
+from capgame.i18n import tr
 from capgame.levels import forecast
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -20,13 +24,12 @@ from capgame.report.text import text_report
 from capgame.sim.stepped import run_stepped
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.views.briefing.details import briefing_view
-from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.hindsight import needs_hindsight
-from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import WinScore
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import may_skip
+from tests.account.reading import cause_seconds, main_view
 
 S = 1_000_000
 NIGHT = """
@@ -162,22 +165,22 @@ def test_a_move_just_before_a_heal_is_measured_beyond_it():
 
 def test_a_freeze_before_any_fault_is_not_discounted():
     level = load_text(NIGHT.replace("[route]", "[freeze]").replace("10s, for: 9s", "20s, for: 5s"))
-    assert "frozen" in diagnose(level, run_level(level, moves=["1s freeze n1"]).result).text
+    assert cause_seconds(main_view(level, "1s freeze n1")) == [1]
 
 
 @pytest.mark.parametrize("more", ["", "  - {at: 17s, for: 3s, crash: n1}\n"])
 @pytest.mark.slow
 def test_a_forced_fork_is_put_down_to_the_move(more):
     level = case("forced-fork", "moves:", more + "moves:")
-    happened = summarize_run(level, run_level(level, moves=["5s force n3"])).happened
-    assert happened.startswith("Your “force n3” at 0:05 made a second cluster")
-    assert "by itself" not in happened
+    view = main_view(level, "5s force n3")
+    assert tr("account.move", move="force n3", at="0:05") in view.cause
+    assert view.item.failover is None
 
 
-@pytest.mark.parametrize(("effects", "word"), [("300ms, loss: 1%", "delayed"), ("1ms, loss: 90%", "dropped")])
-def test_a_bad_link_is_described_by_the_effect_that_did_the_harm(effects, word):
+@pytest.mark.parametrize(("effects", "words"), [("300ms, loss: 1%", "slow|delay"), ("1ms, loss: 90%", "loss|drop")])
+def test_a_bad_link_is_described_by_the_effect_that_did_the_harm(effects, words):
     level = case("slow-links", "300ms, loss: 1%", effects)
-    assert f"A and B were {word}." in summarize_run(level, run_level(level)).happened
+    assert re.search(words, main_view(level).cause)
 
 
 def test_the_report_states_no_bound_and_each_figure_once():
@@ -197,21 +200,23 @@ def test_the_ledgers_line_has_its_last_count_unless_the_table_has_it(price, endi
 @pytest.mark.parametrize("fault", ["link: n2 <-> n3, loss: 1%", "slow: n3, factor: 2", "crash: n3", "cut: n3 | n1 n2"])
 def test_an_unrelated_fault_does_not_hide_a_missed_replay(fault):
     level = case("diagnosis-background-fault", "link: n2 <-> n3, loss: 1%", fault)
-    assert "never reconciled" in diagnose(level, run_level(level, moves=["2s promote n2"]).result).text
+    assert main_view(level, "2s promote n2").cause == tr("account.not-reconciled")
 
 
 @pytest.mark.parametrize(
-    ("cut", "is_said"),
+    ("cut", "regions"),
     [
-        ("a | b | c", True),
-        ("a b | c", False),
-        ("a b | c}\n  - {at: 3s, for: 7s, cut: a | b c", False),
-        ("a b | c}\n  - {at: 3s, for: 12s, crash: n2", True),
+        ("a | b | c", "abc"),
+        ("a b | c", "c"),
+        ("a b | c}\n  - {at: 3s, for: 7s, cut: a | b c", "abc"),
+        ("a b | c}\n  - {at: 3s, for: 12s, crash: n2", "ac"),
     ],
 )
-def test_the_first_line_says_when_no_side_had_a_majority(cut, is_said):
-    level = case("forced-fork", "a | b | c", cut)
-    assert ("no side had a majority" in diagnose(level, run_level(level).result).text) is is_said
+def test_the_account_says_which_sides_had_no_majority(cut, regions):
+    run = run_level(case("forced-fork", "a | b | c", cut))
+    items = [item for item in account_of(run).items if isinstance(item.reason, TooFewReplicas)]
+    explained = {op_id for item in items for op_id in item.explanation.operations}
+    assert {op.group for op in run.service.judge.offered if op.id in explained} == set(regions)
 
 
 @pytest.mark.parametrize(

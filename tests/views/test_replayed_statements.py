@@ -9,6 +9,7 @@ from debriefs import debrief_text
 from players import briefing_text
 from quotes import QuotableText, quote
 
+from capgame.account.investigation import observed_account
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -18,6 +19,7 @@ from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
+from tests.account.reading import views_of
 
 LEVELS = Path(__file__).parents[1] / "oracle" / "levels"
 
@@ -47,12 +49,13 @@ def test_a_share_that_is_weighted_by_price_is_not_shown_as_a_share_of_answers():
 @pytest.mark.slow
 def test_the_cost_of_wrong_answers_comes_with_the_parts_that_add_up_to_it():
     level = find_level("two-rooms")
-    result = run_level(level, seed="BIWA8", moves=["page 1 + 2s promote n2"], traced=False).result
+    run = run_level(level, seed="BIWA8", moves=["page 1 + 2s promote n2"], traced=False)
+    result = run.result
     sentence = QuotableText(describe_ending(level, result).sentence)
     parts = {"lost-write": (18, 8), "diverged-write": (25, 8), "stale-read": (6, 0.1)}
     assert "= 344.6 of 55" in sentence
     assert sum(count * price for count, price in parts.values()) == pytest.approx(344.6)
-    page = debrief_text(debrief_view(result, level, None), (120, 40), "d")
+    page = debrief_text(debrief_view(result, level, account=observed_account(run)), (120, 40), "d")
     for kind, (count, price) in parts.items():
         assert f"{count} {tr(f'harm.{kind}.name', count=count)} × {price}" in sentence
         assert f"{count * price:g}" in page
@@ -64,11 +67,12 @@ def test_a_move_that_changed_nothing_is_not_praised():
     run = run_level(level, moves=["page 1 + 1s tune failover manual"], traced=False)
     assert run.result.score == run_level(level, traced=False).result.score
     summary = summarize_run(level, run)
-    assert "tune" not in summary.happened + summary.advice
+    assert "tune" not in summary.advice
+    assert not any("tune" in view.text for view in views_of(run, summary.account))
 
 
 @pytest.mark.slow
 def test_wrong_answers_that_were_listed_are_not_said_to_be_at_least_zero():
     report = QuotableText(text_report(run_level(load("at-least-zero"), traced=False)))
-    assert quote("pages.wrong", count=3) in report
+    assert f"3 {tr('harm.resurrected-item.name', count=3)}" in report
     assert quote("pages.fewest") not in report

@@ -11,10 +11,10 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import Move
 from capgame.values.units import SECOND_US
-from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
+from tests.account.reading import main_view
 
 
 @pytest.mark.parametrize(("verb", "target"), [("route", "home"), ("route", "n3"), ("shed", "0")])
@@ -41,8 +41,8 @@ def test_the_debrief_labels_faults_as_the_shift_did(name):
 @pytest.mark.slow
 def test_the_debrief_blames_the_side_that_the_map_marked():
     level = find_level("sold-out")
-    happened = summarize_run(level, run_level(level, strategy="crdt")).happened
-    assert happened.index("EU") < happened.index("US")  # the side that is cut off comes first
+    cause = main_view(level, strategy="crdt").cause
+    assert cause.index("EU") < cause.index("US")  # the side that is cut off comes first
 
 
 @pytest.mark.parametrize(

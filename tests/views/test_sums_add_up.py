@@ -6,19 +6,18 @@ from pathlib import Path
 import pytest
 from previews import outlook_of
 
+from capgame.account.investigation import observed_account
 from capgame.game.headless import run_level
 from capgame.game.results.schema import standing_anomalies
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.report.text import text_report
 from capgame.values.units import SECOND_US
-from capgame.views.debrief.causes import wrong_answer_causes
-from capgame.views.debrief.cost import describe_cost
+from capgame.views.copy_picture import Mark
 from capgame.views.debrief.ending import correctness_usage
-from capgame.views.debrief.outcome import region_outcomes
-from capgame.views.debrief.ranking import ranked_impacts
-from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.notes import describe_hidden_costs
+from capgame.views.debrief.outcome import final_picture, region_outcomes
 from capgame.views.shift.timeline import fault_spans
+from tests.account.reading import views_of
 from tests.recount.recount_runs import generated_run, make_level
 
 CASES = Path(__file__).parents[1] / "recount" / "cases"
@@ -38,8 +37,8 @@ def test_lost_writes_cost_their_price_and_each_covers_one_read_of_its_key():
     assert (
         correctness_usage(run.config.level, run.result).text == "113 lost writes × 3 + 7 stale reads × 3 = 360 of 341"
     )
-    assert tr("harm.refunded", count=41) in describe_cost(run, ranked_impacts(run))
-    assert sum(cause.count for cause in wrong_answer_causes(run.result)) == 113 + 7
+    assert tr("harm.refunded", count=41) in describe_hidden_costs(run.config.level, run.result)
+    assert sum(len(item.anomalies) for item in observed_account(run).items) == 113 + 7
 
 
 def test_writes_that_a_promotion_lost_are_dated_at_the_promotion():
@@ -68,7 +67,7 @@ def test_one_count_of_wrong_answers_is_shown():
     run = run_level(find_level(str(CASES / "last-replica.yaml")))
     assert correctness_usage(run.config.level, run.result).text == "168 of 9 wrong answers"
     assert sum(region.wrong for region in region_outcomes(run.service)) == 168
-    assert tr("pages.wrong", count=168) in text_report(run)
+    assert sum(len(item.anomalies) for item in observed_account(run).items) == 168
 
 
 @pytest.mark.parametrize("number", range(30))
@@ -80,12 +79,11 @@ def test_every_charge_is_a_whole_price_or_a_refund(number):
 
 
 @pytest.mark.slow
-def test_a_fallback_to_async_is_named_as_an_event_a_mechanism_and_a_span():
+def test_a_fallback_to_async_is_named_as_a_mechanism_and_a_span():
     level = find_level(str(CASES / "last-replica.yaml"))
     run = run_level(level)
-    happened, clause = summarize_run(level, run, "").happened, tr("mechanisms.fell-back", node="n1")
-    assert tr("summary.fault", at="0:09", fault=clause) in happened
-    assert tr("mechanisms.async-fallback", at="0:09", acknowledger="n1", node="n2") in happened
+    clause = tr("mechanisms.fell-back", node="n1")
+    assert tr("mechanisms.async-fallback", at="0:09", acknowledger="n1", node="n2") == views_of(run)[0].why
     spans = [(span.begins // SECOND_US, span.ends) for span in fault_spans(run.judged) if span.label == clause]
     assert spans == [(9, run.service.cluster.takeovers[1].at)]
     assert clause not in [span.label for span in fault_spans(run_level(level, strategy="waits").judged)]
@@ -93,15 +91,14 @@ def test_a_fallback_to_async_is_named_as_an_event_a_mechanism_and_a_span():
 
 def test_sales_beyond_the_seats_are_told_apart_from_the_seats_held_at_the_end():
     run = run_level(find_level(str(CASES / "tixc.yaml")))
-    cost = describe_cost(run, ranked_impacts(run))
-    assert tr("workloads.oversold", count=20) in cost
-    assert tr("summary.seats-held", held=8, seats=10) in cost
+    assert [item.count for item in observed_account(run).items if item.kind == "oversold"] == [20]
+    assert tr("summary.seats-held", held=8, seats=10) in describe_hidden_costs(run.config.level, run.result)
 
 
 def test_customers_without_a_seat_are_counted_at_the_end():
     faults = ["{at: 0s, for: 6s, cut: a | b}"]
     run = run_level(make_level("tickets, seats: 3, reserve: 100%", "crdt", score="model: eventual", faults=faults))
-    assert tr("summary.seatless", count=3) in describe_cost(run, ranked_impacts(run))
+    assert final_picture(run.service).number(Mark.OVER) == 3
 
 
 def test_overdrafts_of_different_sizes_are_separate_terms():

@@ -1,4 +1,4 @@
-"""Which runs a result is compared with, and that its sentences are true of the run."""
+"""Which runs a result is compared with, and how they are shown."""
 
 from __future__ import annotations
 
@@ -7,10 +7,9 @@ from types import SimpleNamespace
 
 import pytest
 from debriefs import screen_text, words
-from quotes import QuotableText, quote
+from quotes import quote
 
 from capgame.game.headless import RunChoices, run_level
-from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.render.canvas import Span
@@ -19,10 +18,10 @@ from capgame.render.debrief.trade_off import table_row
 from capgame.strategies.cap import CapLabel
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
-from capgame.views.debrief.outcome import measure_outcome
+from capgame.views.debrief.outcome import read_outcome
 from capgame.views.debrief.plays import known_plays
 from capgame.views.debrief.rows import play_row
-from capgame.views.debrief.summary import summarize_result
+from tests.account.reading import views_of
 
 LEVEL = """
 capgame: 1
@@ -55,66 +54,11 @@ def small(fault=CUT, deadline="400ms", model="linearizable", plays=""):
     return load_text(LEVEL.format(fault=fault, deadline=deadline, model=model, plays=plays))
 
 
-def explained(level, offer, *moves, **how):
-    result = run_level(level, strategy=offer, moves=moves, traced=False, **how).result
-    return result, measure_outcome(level, result).theorem
-
-
-@pytest.mark.parametrize(
-    ("level", "offer", "moves", "sentence"),
-    [
-        ({}, "raft", (), "gave-up-availability"),
-        ({}, "crdt", (), "gave-up-consistency"),
-        ({}, "pb", (), "gave-up-both"),
-        ({"model": "eventual"}, "crdt", (), "weak-and-available"),
-        ({"model": "eventual"}, "raft", (), "gave-up-availability"),
-        ({"model": "eventual"}, "raft", ("3s reads n3 stale",), "weak-and-stale"),
-        ({"fault": NODES_ONLY}, "raft", ("3s route eu n1",), "routed-around"),
-        ({}, "raft", ("3s route eu n1",), "gave-up-availability"),  # this cut stops the customers too
-        ({"fault": f"{CUT}, {{at: 1s, for: 10s, crash: n2}}"}, "crdt", (), "gave-up-consistency"),
-        ({"fault": "{at: 2s, for: 8s, cut: n2 | n3}"}, "raft", (), "unharmed"),
-        ({}, "raft", ("0s route eu n1",), "unreached"),
-        ({"fault": f"{CUT}, {{at: 4s, for: 4s, slow: n3, factor: 1000}}"}, "crdt", (), "gave-up-consistency"),
-        ({}, "crdt", ("6s route eu n1",), "gave-up-consistency"),  # no node refused those who were sent across the cut
-        ({"fault": CRASH}, "raft", (), "stopped"),
-        ({"fault": CRASH}, "raft", ("0s route eu n1",), "stopped"),
-        ({"fault": "{at: 2s, for: 8s, link: n1 <-> n3, loss: 50%}"}, "raft", (), "bad-link"),
-        ({"fault": ""}, "raft", (), "no-partition"),
-        ({"fault": "", "deadline": "50ms"}, "raft", (), "paid-in-latency"),
-        ({"fault": "", "deadline": "1ms"}, "raft", (), "no-partition"),  # no strategy is that fast
-        ({"fault": ""}, "crdt", (), "paid-in-consistency"),
-    ],
-)
-@pytest.mark.slow
-def test_theorem_sentence_matches_the_run(level, offer, moves, sentence):
-    _, theorem = explained(small(**level), offer, *moves)
-    assert quote(f"tradeoff.{sentence}") in QuotableText(theorem)
-
-
 def test_the_picture_counts_the_requests_that_the_partition_cost():
-    result = run_level(small(), strategy="raft", traced=False).result
-    failed = {region.name: region.failed for region in measure_outcome(small(), result).regions}
+    run = run_level(small(), strategy="raft", traced=False)
+    result = run.result
+    failed = {region.name: region.failed for region in read_outcome(run.service).regions}
     assert failed == {"us": 0, "eu": result.uptime.refused + result.uptime.unanswered}
-
-
-@pytest.mark.slow
-def test_failures_outside_the_partition_are_not_blamed_on_the_theorem():
-    level = find_level("keep-the-receipt")
-    won, lost = (explained(level, offer, "page 1 + 1s promote n2")[1] for offer in ("semi-sync", "sync"))
-    assert won == lost == tr("tradeoff.mostly-outside")
-    assert quote("tradeoff.mostly-outside") not in QuotableText(explained(small(), "raft")[1])
-
-
-@pytest.mark.slow
-def test_read_that_misses_a_write_from_the_partition_is_attributed_to_it():
-    result, theorem = explained(find_level("scan-now-ask-later"), "strict", "page 1 + 1s tune w 1")
-    assert result.anomalies
-    assert quote("tradeoff.gave-up-both") in QuotableText(theorem)
-
-
-def test_a_run_that_was_left_before_the_cut_had_no_partition():
-    _, theorem = explained(small(), "raft", until_us=1_500_000)
-    assert theorem == tr("tradeoff.no-partition")
 
 
 ROUTE = "strategy: raft, moves: [3s route eu n1]"
@@ -132,7 +76,7 @@ def test_an_offers_known_play_is_its_reference_or_else_a_win_or_else_no_moves():
 def debrief(name, offer, *moves, keys=()):
     """Return the analysis, and the screen at 80x24 after the keys, once the worker has done its part."""
 
-    async def run_at_once(job, *args):
+    async def run_at_once(job, *args, **_options):
         return job(*args)
 
     level = find_level(name)
@@ -151,20 +95,6 @@ def test_a_value_is_inside_the_region_exactly_if_it_keeps_the_promise(promised):
     assert cells == sorted(cells)
     assert all(0 <= cell < 7 for cell in cells)
     assert [cell >= axis.boundary for cell in cells] == [value >= promised for value in values]
-
-
-@pytest.mark.parametrize(
-    ("name", "offer", "moves", "seed", "sentence"),
-    [
-        ("home-crowd", "escrow", ["page 1 + 1s rebalance n1 n3 180"], "TEVO4", "sold-out"),
-        ("home-crowd", "escrow", [], "TEVO4", "out-of-share"),
-        ("one-cart-two-phones", "siblings", [], "RAMO6", "gave-up-consistency"),
-        ("not-for-the-boss", "eventual", [], "DEDE5", "gave-up-consistency"),
-    ],
-)
-@pytest.mark.slow
-def test_the_theorem_is_not_blamed_for_an_empty_stock_or_a_bad_merge(name, offer, moves, seed, sentence):
-    assert explained(find_level(name), offer, *moves, seed=seed)[1] == quote(f"tradeoff.{sentence}")
 
 
 @pytest.mark.slow
@@ -208,9 +138,7 @@ def test_a_lesson_that_restates_its_rule_is_shown_once():
 @pytest.mark.slow
 def test_regions_are_written_as_on_the_map():
     level = find_level("the-like-button")
-    result, theorem = explained(level, "raft")
-    lines = summarize_result(level, result)
-    text = f"{theorem} {lines.happened} {lines.cost} {lines.advice}"
+    text = " ".join(view.text for view in views_of(run_level(level, strategy="raft")))
     assert set(re.findall(r"\b(?:us|eu)\b", text, re.IGNORECASE)) == {"US", "EU"}
 
 

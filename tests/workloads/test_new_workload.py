@@ -2,15 +2,16 @@
 
 import pytest
 
+from capgame.account.investigation import observed_account
 from capgame.checkers.anomaly import AnomalyKind, make_anomaly
 from capgame.checkers.events import took_effect
 from capgame.game.headless import run_level
 from capgame.values.sequential import READ_OPERATIONS, SequentialSpec, StepResult
-from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.ledger import final_ledger_bar
 from capgame.workloads import WORKLOADS
 from capgame.workloads.base import ArgumentKind, Workload, WorkloadParameter, WorkloadVocabulary
 from capgame.workloads.copies import CopyReader, Gaps
+from tests.account.reading import views_of
 from tests.ledger.test_cheats import TICKETS, case_level, updates
 from tests.views.test_cases import first_case, text_of
 
@@ -92,7 +93,7 @@ def test_losses_have_the_workload_s_own_names():
     run = fork("18s fence n1")
     lost = len(updates(run, 1, node="n1"))
     assert run.result.counts == {"lost-add": lost}
-    assert ranked_impacts(run)[0].description == f"{lost} acknowledged flags were lost"
+    assert views_of(run, observed_account(run))[0].harm == f"{lost} lost flags"
     assert final_ledger_bar(run.result, run.service.level).text.endswith(f" {lost} lost")
 
 

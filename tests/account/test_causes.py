@@ -1,4 +1,4 @@
-"""A debrief focuses on what cost most: the interval, the move and the anomaly kind."""
+"""An account starts with what cost most, and keeps separate incidents apart."""
 
 from __future__ import annotations
 
@@ -7,13 +7,15 @@ from itertools import combinations
 import pytest
 from quotes import QuotableText, quote
 
+from capgame.account.causes import MoveCause
+from capgame.account.investigation import account_of, observed_account
+from capgame.account.items import Basis, Meter
 from capgame.game.headless import run_level
 from capgame.i18n import tr
-from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.views.debrief.ranking import narrow_to_worst_interval, ranked_impacts
-from capgame.views.debrief.summary import summarize_run
-from capgame.views.debrief.view import DebriefSummary
+from capgame.report.text import text_report
+from tests.account.fund import FUND
+from tests.account.reading import main_view, views_of
 
 S = 1_000_000
 RUSH = """
@@ -77,40 +79,26 @@ score: {uptime: 50%, truth: 70%, prices: {lost-add: 1, stale-read: 0.001}, stars
 """
 
 
-def summary_of(level: Level, *moves: str) -> DebriefSummary:
-    return summarize_run(level, run_level(level, moves=moves))
+def test_the_main_item_excludes_an_earlier_incident():
+    rush, slowness, *_ = account_of(run_level(load_text(RUSH % "5/s"))).items
+    assert rush.basis is Basis.STRATEGY
+    assert slowness.first_us < 6 * S < 10 * S <= rush.first_us
 
 
-def at(move: str, second: int) -> str:
-    return tr("summary.move-at", move=move, at=f"0:{second:02}")
-
-
-def test_costliest_interval_excludes_an_earlier_incident():
-    run = run_level(load_text(RUSH % "5/s"))
-    whole = ranked_impacts(run)[0]
-    assert whole.times_us[0] < 6 * S < 10 * S <= narrow_to_worst_interval(run, whole).times_us[0]
-
-
-@pytest.mark.parametrize(("moves", "expected"), [(1, "summary.move-failed"), (2, "summary.moves-failed")])
-def test_failed_moves_are_reported_with_a_reason(moves: int, expected: str):
+@pytest.mark.parametrize("later", [(), ("9s transfer n3",), ("5s route b n1",)])
+def test_failed_moves_are_reported_with_a_reason(later):
     level = load_text(CUT.replace("[route, shed]", "[route, transfer]"))
-    lines = summary_of(level, *("3s transfer n3", "9s transfer n3")[:moves])
-    assert quote(expected, move=at("transfer n3", 3), why=tr("console.silent", node="n3")) in QuotableText(
-        lines.happened
-    )
-
-
-def test_a_win_mentions_a_failed_move():
-    lines = summary_of(load_text(CUT.replace("[route, shed]", "[route, transfer]")), "3s transfer n3", "5s route b n1")
-    assert quote("summary.move-failed", move=at("transfer n3", 3)) in QuotableText(lines.happened)
+    report = text_report(run_level(level, moves=["3s transfer n3", *later]))
+    assert tr("console.silent", node="n3") in " ".join(report.split())
 
 
 @pytest.mark.parametrize(("price", "little"), [("0.001", True), ("0.2", False)])
 def test_many_cheap_anomalies_are_said_to_cost_little(price: str, little: bool):
     text = LIKES.replace("0.001", price).replace(", {at: 7s, for: 200ms, crash: n2, disk: wipe}", "")
-    cost = QuotableText(summary_of(load_text(text)).cost)
-    assert quote("harm.stale-read.became") in cost
-    assert (quote("causes.took-little") in cost) is little
+    view = main_view(load_text(text))
+    assert view.item.kind == "stale-read"
+    assert (view.item.share < 0.01) is little
+    assert view.harm == quote("account.counted-as")
 
 
 BOOTS = """
@@ -137,9 +125,7 @@ def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     level = load_text(BOOTS)
     run = run_level(level, moves=("1s promote n2", "1s route a n2", "9s promote n3"))
     assert [reign.node for reign in run.service.cluster.reigns] == ["n1", "n2", "n1", "n3"]
-    assert quote("mechanisms.lossy-failover", node="n3", acknowledger="n2") in QuotableText(
-        summarize_run(level, run).happened
-    )
+    assert quote("mechanisms.lossy-failover", node="n3", acknowledger="n2") in QuotableText(views_of(run)[0].why)
     lines = [line.text for line in run.session.log.lines if quote("console.leads") in QuotableText(line.text)]
     assert [text.split()[0] for text in lines] == ["n2", "n3"]
 
@@ -161,20 +147,24 @@ def test_every_badly_affected_group_is_named():
     text = CUT.replace(regions, four).replace(
         "a~b: 10ms", ", ".join(f"{a}~{b}: 4ms" for a, b in combinations("abcd", 2))
     )
-    cost = QuotableText(summary_of(load_text(text.replace("crash: n3", "crash: [n1, n3]"))).cost)
-    assert all(
-        quote("summary.of-next-group", group=g) in cost or quote("summary.of-group", group=g) in cost for g in "ABCD"
-    )
+    view = main_view(load_text(text.replace("crash: n3", "crash: [n1, n3]")))
+    assert sorted(view.item.regions) == list("abcd")
 
 
-@pytest.mark.parametrize(
-    ("moves", "is_told"), [(("drain n1", "drain n2"), True), (("route a n3",), False), (("drain n4",), False)]
-)
-def test_summary_names_a_refusing_node_that_clients_are_stuck_on(moves: tuple[str, ...], is_told: bool):
+@pytest.mark.parametrize("moves", [("drain n1", "drain n2"), ("route a n3",)])
+def test_a_refusing_node_that_clients_are_stuck_on_is_named(moves):
     """n4 leads a majority, but no client gets as far as asking it."""
     text = CUT.replace("n1 n2, clients: 10/s}, b: {nodes: n3, clients: 10/s}", "n1 n2 n3 n4, clients: %s}")
     text = text.replace(", a~b: 10ms", "").replace("leader: n1", "leader: n4").replace("crash: n3", "cut: n3 | *")
     text = text.replace("%s", "{0s: 1/s, 5s: 10/s}").replace("shed]", "drain]").replace("20s", "12s")
     level = load_text(text.partition("plays:")[0])
-    lines = summarize_run(level, run_level(level, moves=[f"1s {move}" for move in moves]), advice="")
-    assert (quote("summary.stuck", node="n3") in QuotableText(lines.happened)) is is_told
+    view = main_view(level, *(f"1s {move}" for move in moves))
+    assert view.item.reason.node == "n3"
+    assert tuple(cause.move.text for cause in view.item.causes if isinstance(cause, MoveCause)) == moves
+
+
+@pytest.mark.parametrize(("contract", "meter"), [("money-conserved", Meter.CORRECTNESS), ("", Meter.UPTIME)])
+def test_a_broken_contract_comes_before_a_larger_harm(contract, meter):
+    text = FUND.replace("85%, correctness: 90%", f"99%, correctness: 10%, contracts: [{contract}]")
+    run = run_level(load_text(text.replace("9000", "90000")), moves=["2s promote n2"])
+    assert observed_account(run).main_item.meter is meter

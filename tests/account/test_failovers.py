@@ -1,4 +1,4 @@
-"""A debrief says that the monitor promoted nobody, and what kept it from doing so."""
+"""An account says that the cluster failed over by itself, or what kept its monitor from doing so."""
 
 from __future__ import annotations
 
@@ -6,19 +6,20 @@ from pathlib import Path
 
 import pytest
 
+from capgame.account import reasons
 from capgame.game.headless import run_level
 from capgame.game.results.serialization import as_json
-from capgame.i18n import Reason, ReasonCode
+from capgame.i18n import Reason, ReasonCode, tr
 from capgame.levels.loader import load_text
 from capgame.strategies.primary_backup.failover import FailoverController
 from capgame.strategies.primary_backup.messages import Promote
 from capgame.values.declined_failover import Obstacle
 from capgame.values.wire import wire_name
-from capgame.views.analysis.claims import PromotedNobody, claims_of
-from capgame.views.debrief.diagnosis import diagnose
-from capgame.views.debrief.summary import summarize_run
-from tests.oracle.debriefs import check_ending
-from tests.oracle.report import Report
+from capgame.views.debrief.lanes import lane_marks
+from tests.account.fund import FUND, play
+from tests.account.reading import cause_seconds, main_view, views_of
+from tests.oracle.causes import promoted_nobody
+from tests.oracle.debriefs import Night
 
 LEVEL = """
 capgame: 1
@@ -69,22 +70,25 @@ def night(faults=DEAD, knobs="replication: async", monitor="sites: [cloud]"):
 
 
 def explain(text, moves=()):
-    """Return the run, its first line and the obstacles that this names, which the oracle has checked."""
+    """Return the run, its main item and the obstacle that this names, if any, which the oracle has checked."""
     level = load_text(text)
-    run, report = run_level(level, moves=moves), Report()
-    check_ending(level, run, report)
-    assert not report.findings, report.summary()
-    line = diagnose(level, run.result).text
-    return run, line, [claim.obstacle for claim in claims_of(line) if isinstance(claim, PromotedNobody)]
+    run = run_level(level, moves=moves)
+    view = views_of(run)[0]
+    if not isinstance(view.item.failover, reasons.NoFailover):
+        return run, view, []
+    assert not list(promoted_nobody(view.item, Night(level, run)))
+    return run, view, [view.item.failover.first.obstacle]
 
 
 @pytest.mark.slow
-def test_the_summary_says_that_the_monitor_promoted_nobody():
-    level = load_text((Path(__file__).with_name("explanations") / "monitor-declines.yaml").read_text(encoding="utf-8"))
+def test_the_account_says_that_the_monitor_promoted_nobody():
+    level = load_text(
+        (Path(__file__).parents[1] / "views" / "explanations" / "monitor-declines.yaml").read_text(encoding="utf-8")
+    )
     run = run_level(level)
     sentence = "From 0:19 to 0:49 the monitor promoted nobody: failover-scope was off."
-    assert f"At 0:10, n1 went down, losing all data. {sentence} Writes" in summarize_run(level, run).happened
-    assert diagnose(level, run.result).text.endswith(sentence)
+    view = views_of(run)[0]
+    assert (cause_seconds(view), view.failover) == ([10], sentence)
     assert run.result.digest == "9074f28c5dc57a3c"
     assert "declined_failovers" not in as_json(run.result)
 
@@ -110,21 +114,21 @@ def test_the_summary_says_that_the_monitor_promoted_nobody():
     ],
     ids=lambda value: value if isinstance(value, Obstacle) else "",
 )
-def test_the_first_line_names_what_kept_the_monitor_from_failing_over(obstacle, text, words):
-    _, line, obstacles = explain(text)
+def test_the_main_item_names_what_kept_the_monitor_from_failing_over(obstacle, text, words):
+    _, view, obstacles = explain(text)
     assert obstacles == [obstacle]
-    assert words in line
+    assert words in view.failover
 
 
-def test_the_summary_names_the_obstacle_even_if_no_replica_could_have_served():
+def test_the_account_names_the_obstacle_even_if_no_replica_could_have_served():
     level = load_text(night("{at: 5s, crash: n1 n2 n3}"))
-    assert "promoted nobody: it could reach no replica" in summarize_run(level, run_level(level)).happened
+    assert "promoted nobody: it could reach no replica" in main_view(level).failover
 
 
 def test_a_candidate_that_rejects_its_promotion_is_named():
-    _, line, obstacles = explain(night(), ["1s fence n2"])
+    _, view, obstacles = explain(night(), ["1s fence n2"])
     assert obstacles == [Obstacle.EPOCH_REFUSED]
-    assert "n2, which it chose, rejected the new epoch" in line
+    assert "n2, which it chose, rejected the new epoch" in view.failover
 
 
 def test_a_candidate_that_answers_too_late_is_no_decline_because_it_was_promoted():
@@ -149,7 +153,7 @@ def test_any_other_reason_of_an_attempt_is_told(monkeypatch, why, words):
         return why
 
     monkeypatch.setattr(FailoverController, "fail_over", give_up)
-    assert explain(night())[1].endswith(words)
+    assert explain(night())[1].failover.endswith(words)
 
 
 @pytest.mark.parametrize(
@@ -168,11 +172,29 @@ def test_nothing_is_said_of_a_monitor_that_declined_nothing(text):
 
 
 def test_the_monitor_declines_only_until_the_player_promotes():
-    run, line, _ = explain(night(knobs="failover-scope: off"), ["11s promote n2"])
-    (claim,) = (claim for claim in claims_of(line) if isinstance(claim, PromotedNobody))
-    assert 11_000_000 < claim.until_us <= run.result.takeovers[0].at_us
+    run, view, _ = explain(night(knobs="failover-scope: off"), ["11s promote n2"])
+    assert 11_000_000 < view.item.failover.until_us <= run.result.takeovers[0].at_us
 
 
-def test_the_summary_counts_declines_up_to_the_second_of_the_last_failed_request():
+def test_the_account_counts_declines_up_to_the_second_of_the_last_failed_request():
     level = load_text(night("{at: 5s, crash: n1 n2 n3}"))
-    assert "to 0:19 the monitor promoted nobody" in summarize_run(level, run_level(level)).happened
+    assert "to 0:19 the monitor promoted nobody" in main_view(level).failover
+
+
+def test_late_answers_are_put_down_to_a_failover_to_a_far_region():
+    text = (
+        FUND.replace("n1}}", "n1, failover: auto, detect: 1s}}").replace("30ms", "300ms").replace(", clients: 6/s", "")
+    )
+    _, run, view = play(text=text.replace("8s, cut: west | east", "4s, pause: n1"))
+    assert view.failover == tr("diagnosis.failover", at="0:03", previous="n1", node="n3")
+    assert isinstance(view.item.reason, reasons.TooFar)
+    assert [(mark.label, mark.is_automatic) for mark in lane_marks(run.result, 0)] == [("failover n3", True)]
+    assert run.service.leader_name() == "n3"
+
+
+@pytest.mark.parametrize(("knob", "moves"), [("auto", []), ("manual", ["2s promote n2"])])
+def test_a_primary_that_stayed_is_named_and_a_promotion_is_no_failover(knob, moves):
+    text = FUND.replace("n1}}", f"n1, failover: {knob}, fencing: off, old-primary: stays}}}}").replace("9000", "90000")
+    view = play(*moves, text=text)[2]
+    assert bool(view.item.failover) == (knob == "auto")
+    assert "n1" in view.why, view.text

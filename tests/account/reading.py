@@ -1,0 +1,28 @@
+"""Reads a run's account in the forms that tests compare."""
+
+from capgame.account.investigation import account_of
+from capgame.account.reasons import MechanismSeen
+from capgame.game.headless import run_level
+from capgame.values.units import SECOND_US
+from capgame.views.debrief.notes import result_items
+
+
+def views_of(run, account=None):
+    return result_items(run.config.level, run.result, account or account_of(run))
+
+
+def main_view(level, *moves, **choices):
+    """Play a level, and return its main item with its words."""
+    return views_of(run_level(level, moves=moves, traced=False, **choices))[0]
+
+
+def mechanism(view):
+    """Return the name of an item's mechanism and its main node."""
+    reason = view.item.reason
+    assert isinstance(reason, MechanismSeen), view.text
+    return reason.name, reason.nodes[0]
+
+
+def cause_seconds(view):
+    """Return the second in which each of an item's causes began."""
+    return [cause.at_us // SECOND_US for cause in view.item.causes]

@@ -1,0 +1,75 @@
+"""A clean-up that the player left out is named as the cause, and nothing else is taken for one."""
+
+import pytest
+
+from capgame.account.items import Meter
+from capgame.i18n import tr
+from capgame.views.debrief.lesson import lesson_view
+from tests.account.fund import FUND, play
+from tests.account.reading import cause_seconds
+from tests.bench.diagnosis import HELD_OUT, MAIN, omissions
+
+
+def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
+    level, run, view = play("2s promote n2")
+    paid = [op for op in run.service.judge.offered if op.node == "n1" and op.in_time and 1e6 < op.at < 9e6]
+    assert run.result.counts["overdraft"] * 5 > len(paid) * 2
+    assert run.result.ledger.lost == pytest.approx(len(paid), abs=2)
+    assert view.cause == tr("account.not-reconciled")
+    assert lesson_view(level, run.result, omission=view.item.omission).with_rule == tr("diagnosis.lesson-not-replayed")
+
+
+def test_no_replay_is_missed_if_the_cut_outlasts_the_shift():
+    _, run, view = play("2s promote n2", text=FUND.replace("for: 8s, ", "").replace("9000", "90000"))
+    assert (view.item.count, cause_seconds(view)) == (run.result.ledger.lost, [1, 2])
+
+
+def test_what_a_replay_could_not_save_is_not_put_down_to_a_missing_one():
+    _, run, view = play("2s promote n2", "9.5s reconcile all replay", text=FUND.replace("9000", "4000"))
+    assert run.result.ledger.lost
+    assert view.is_wrong_answer
+    assert view.item.omission is None
+
+
+@pytest.mark.parametrize(
+    ("moves", "undo", "until_s"),
+    [
+        (["5s freeze n1"], "thaw n1", 20),
+        (["5s freeze n1", "15s thaw n1"], "thaw n1", 15),
+        (["5s shed west 100"], "shed west 0", 20),
+    ],
+)
+def test_a_switch_that_was_left_on_is_named(moves, undo, until_s):
+    omission = play(*moves)[2].item.omission
+    assert (omission.move.text, omission.until_us // 1_000_000) == (undo, until_s)
+
+
+@pytest.mark.parametrize("moves", [["5s freeze n1", "10s thaw n1"], ["11s freeze n1"]])
+def test_a_prompt_undo_or_a_freeze_after_the_heal_is_not_left_on(moves):
+    item = play(*moves)[2].item
+    assert (item.meter, item.omission) == (Meter.UPTIME, None)
+
+
+@pytest.fixture(scope="module")
+def omitted_moves():
+    return [row for path in sorted(MAIN.glob("*.yaml")) for row in omissions(path.stem)]
+
+
+@pytest.mark.soak
+def test_the_main_item_is_never_false_when_a_reference_move_is_left_out(omitted_moves):
+    assert [row for row in omitted_moves if row.errors] == []
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(
+    "skipped",
+    [
+        pytest.param(HELD_OUT, id="tuned levels"),
+        pytest.param(
+            (), id="all levels", marks=pytest.mark.xfail(reason="it may name a cut that was endured on purpose")
+        ),
+    ],
+)
+def test_the_main_item_points_at_a_reference_move_that_was_left_out(omitted_moves, skipped):
+    rows = [row for row in omitted_moves if row.night.split()[0] not in skipped]
+    assert sum(row.points_at_it for row in rows) >= 0.9 * len(rows)

@@ -1,0 +1,159 @@
+"""Checks that an account adds up, and that what its items name are causes.
+
+It uses none of the account's reruns. Each replay starts at 0:00, with a level that lacks the fault or a script that
+lacks the move.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import closing
+from dataclasses import replace
+from math import isclose
+from typing import NamedTuple
+
+from capgame.account.causes import FaultCause, MoveCause, Omission
+from capgame.account.items import Basis, Meter
+from capgame.game.headless import ScriptRunner
+from capgame.game.session import Session
+from capgame.levels.nights import draw_night, freeze_night
+from capgame.sim.stepped import run_stepped
+from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS
+from tests.oracle.facts import differs
+from tests.oracle.truth import SERVED, Truth
+
+AMPLE_ATTENTION = 1_000
+
+
+class HarmedRequest(NamedTuple):
+    kind: str | None  # None if it failed
+    region: str
+    sent_us: int
+
+
+class ChangedNights:
+    """Replays of one night, each without some causes."""
+
+    def __init__(self, night):
+        self._night = night
+        self._level = freeze_night(draw_night(night.level, night.result.seed))
+        self._script = [(record.at, record.move) for record in night.run.judged.operator.records if record.accepted]
+        self._harms = {(self._level.faults, tuple(self._script)): list_harms(night.run.judged, night.run.service.name)}
+
+    def without(self, causes):
+        """Return the harms without these faults and moves, and with the moves that were omitted."""
+        left_out = [cause.fault for cause in causes if isinstance(cause, FaultCause)]
+        dropped = [(cause.at_us, cause.move.text) for cause in causes if isinstance(cause, MoveCause)]
+        faults = tuple(fault for fault in self._level.faults if not any(_is_same(fault, other) for other in left_out))
+        script = [(at, move) for at, move in self._script if (at, move.text) not in dropped]
+        for cause in causes:
+            if isinstance(cause, Omission):
+                script.append((max(0, cause.at_us - cause.move.row.takes_us), cause.move))
+        return self._play(faults, tuple(script))
+
+    def calm(self):
+        return self._play((), ())
+
+    def _play(self, faults, script):
+        if (faults, script) not in self._harms:
+            # The page that opened the console may have gone with its fault.
+            rules = replace(self._level.moves, from_page=False, budget=AMPLE_ATTENTION)
+            config = self._night.choices.config(replace(self._level, faults=faults, moves=rules))
+            with closing(Session(config, traced=False)) as session:
+                run_stepped(ScriptRunner(session, script).advance(self._night.result.stopped_us or session.duration))
+                run_stepped(session.settle())
+                self._harms[faults, script] = list_harms(session, self._night.run.service.name)
+        return self._harms[faults, script]
+
+
+def list_harms(session, product):
+    truth = Truth(session)
+    judge = truth.service(product).judge
+    harms = [HarmedRequest(None, op.group, op.at) for op, outcome in truth.outcomes(product) if outcome != SERVED]
+    for charge in judge.charges:
+        op = _request(judge, charge.anomaly.operations[0])
+        harms.append(HarmedRequest(_family(charge.anomaly.kind), op.group, op.at))
+    return Counter(harms)
+
+
+def adds_up(account, night):
+    """Each failed request and each standing charge must be in exactly one item."""
+    service = night.run.service
+    failed = [op.id for op, outcome in Truth(night.run.judged).outcomes(service.name) if outcome != SERVED]
+    standing = [charge.anomaly for charge in service.judge.charges if not charge.refunded]
+    charged = [_request(service.judge, anomaly.operations[0]).id for anomaly in standing]
+    meters = (Meter.UPTIME, failed, night.result.uptime), (Meter.CORRECTNESS, charged, night.result.truth)
+    for meter, expected, promise in meters:
+        listed = [op_id for item in account.items if item.meter is meter for op_id in item.operations]
+        if sorted(listed) != sorted(expected):
+            yield f"the {len(listed)} requests under {meter} are not the history's {len(expected)}"
+        if not isclose(account.total(meter), promise.spent, abs_tol=0.05):
+            yield f"the items cost {account.total(meter)}, and the {meter} meter shows {promise.spent}"
+    for item in account.items:
+        requests = [_request(service.judge, op_id) for op_id in item.operations]
+        times = [op.at for op in requests]
+        yield from differs("the regions", set(item.regions), {op.group for op in requests})
+        yield from differs("the times", (item.first_us, item.last_us), (min(times), max(times)))
+
+
+def count_gone(item, night, harms):
+    """Return how much of an item is missing from another run's harms: by request, and by the total of its kind."""
+    kind = _family(item.kind)
+    requests = [_request(night.run.service.judge, op_id) for op_id in item.operations]
+    own = Counter(HarmedRequest(kind, op.group, op.at) for op in requests)
+    before = _count_kind(night.changed.without(()), kind)
+    return (own - harms).total(), before - _count_kind(harms, kind)
+
+
+def each_cause_is_needed(item, night):
+    if not item.causes:
+        yield "it names no cause"
+    for cause in item.causes:
+        gone = max(count_gone(item, night, night.changed.without([cause])))
+        if 2 * gone <= item.count:
+            yield f"only {gone} of {item.count} are gone without {cause}"
+
+
+def each_set_is_enough(item, night):
+    for causes in item.alternatives:
+        others = [cause for cause in item.causes if cause not in causes]
+        yield from _recurs(item, night, night.changed.without(others), f"with only {causes}")
+
+
+def happens_on_a_calm_night(item, night):
+    yield from _recurs(item, night, night.changed.calm(), "without faults and moves")
+
+
+def _recurs(item, night, harms, circumstances):
+    """Chance may move a harm to a neighbouring request, so those from the same regions and times count too."""
+    by_request, by_total = count_gone(item, night, harms)
+    alike = [harm for harm in harms.elements() if harm.kind == _family(item.kind) and harm.region in item.regions]
+    meanwhile = sum(item.first_us <= harm.sent_us <= item.last_us for harm in alike)
+    gone = min(by_request, by_total, item.count - meanwhile)
+    if 2 * gone > item.count:
+        yield f"{gone} of {item.count} are gone {circumstances}"
+
+
+def _is_same(frozen, fault):
+    return frozen == replace(fault, chance=None, causes=())
+
+
+def _request(judge, op_id):
+    op = judge.history.operations[op_id - 1]
+    return _request(judge, op.part_of) if op.part_of else op
+
+
+def _family(kind):
+    """A write that is diverged instead of lost has not been saved."""
+    return next((kinds[0] for kinds in (LOSSES, OLD_ANSWERS) if kind in kinds), kind)
+
+
+def _count_kind(harms, kind):
+    return sum(count for harm, count in harms.items() if harm.kind == kind)
+
+
+CAUSE_CHECKS = {
+    Basis.NEEDED: each_cause_is_needed,
+    Basis.ENOUGH: each_set_is_enough,
+    Basis.STRATEGY: happens_on_a_calm_night,
+}

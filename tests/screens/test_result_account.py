@@ -1,0 +1,208 @@
+"""The account on the result and in the details: what it names, where it is drawn, and when it is worked out."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from dataclasses import replace
+
+import pytest
+from accounts import failed_item
+from debriefs import FixedAnalysis, debrief_text, words
+from players import FIRST_CUT, SHARED_POOL, idle_result, playing
+from quotes import quote
+from result_screen import result_on_screen
+
+from capgame.account.items import Account, Basis
+from capgame.game.headless import RunChoices
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.levels.nights import cause_for_seed
+from capgame.runtime.pools.base import Pool
+from capgame.tui.debrief.preparation import take_account_turn
+from capgame.tui.debrief.screen import DebriefScreen
+from capgame.tui.preferences.options import PlayerOptions
+from capgame.views.debrief.account_turns import continue_account
+from capgame.views.debrief.view import debrief_view
+from tests.render.report_views import anomaly, lost_by_uptime, report, result, won
+
+pytestmark = pytest.mark.slow
+
+SMALL = (80, 24)
+LARGE = (120, 40)
+BOX_OFFICES = find_level("two-box-offices")
+FAILOVER = RunChoices("primary-backup", "PLAY", (), ("5s promote n2",))
+
+
+class TurnRecordingPool(Pool):
+    """Keeps the future of each turn of an account that reaches the worker."""
+
+    jobs = 1
+
+    def __init__(self):
+        self.turns = []
+
+    def submit(self, task):
+        future = SHARED_POOL.submit(task)
+        if continue_account in getattr(task, "args", ()):
+            self.turns.append(future)
+        return future
+
+    def has_completed(self, history_digest):
+        answers = [turn.result() for turn in self.turns if turn.done() and not turn.cancelled()]
+        return any(answer.account.is_complete and answer.history_digest == history_digest for answer in answers)
+
+    def close(self):
+        """Do nothing; the worker is shared."""
+
+
+def text_of(player, selector):
+    region = player.app.screen.query_one(selector).region
+    return "\n".join(player.text.splitlines()[region.y : region.bottom])
+
+
+def account_letters(player):
+    return re.findall(r"^ *([A-Z]) \d", text_of(player, "#account"), re.MULTILINE)
+
+
+def timeline_letters(player):
+    return sorted(re.findall(r"\b[A-Z]\b", text_of(player, "#night")))
+
+
+def layout_below_account(player):
+    regions = [
+        player.app.screen.query_one(selector).region for selector in ("#rows", "#next-step", "#night", "#remarks")
+    ]
+    return regions, text_of(player, "#rows")
+
+
+def first_line(run_result):
+    """Return the line below the title."""
+    _, line, *_ = filter(None, debrief_text(report(run_result), SMALL).splitlines())
+    return words(line)
+
+
+def test_the_first_line_names_the_broken_uptime_limit():
+    line = first_line(lost_by_uptime())
+    assert tr("account.over-limit", used=281, unit=tr("common.failed-requests"), limit=126) in line
+    assert quote("account.forbidden") not in line
+
+
+def test_the_first_line_names_the_broken_correctness_limit():
+    line = first_line(result(anomalies=(anomaly("stale-read", 13, 1, "n3", ""),) * 19))
+    assert quote("account.over-limit", used=19, limit=18) in line
+    assert tr("common.failed-requests") not in line
+
+
+def test_the_first_line_names_the_broken_contract():
+    line = first_line(result(anomalies=(anomaly("lost-write", 60, 8, "n1", ""),), outcome="lost", stars=0))
+    assert tr("account.forbidden", kinds=tr("briefing.never.no-lost-writes")) in line
+    assert quote("account.over-limit") not in line
+
+
+def test_the_first_line_of_a_win_names_no_limit():
+    assert quote("account.over-limit") not in first_line(won())
+
+
+@pytest.mark.parametrize("size", [SMALL, LARGE])
+async def test_counts_come_first_and_the_causes_move_nothing_below_them(tmp_path, monkeypatch, size):
+    lost = FAILOVER.run(BOX_OFFICES).result
+    may_start = asyncio.Event()
+
+    async def held_turn(*args):
+        await may_start.wait()
+        return await take_account_turn(*args)
+
+    monkeypatch.setattr("capgame.tui.debrief.analysis.take_account_turn", held_turn)
+    async with playing(tmp_path, size=size, level=BOX_OFFICES, skip_home=True) as player:
+        await player.end_with(lost)
+        await player.until(lambda: tr("tradeoff.running") not in player.text)
+        counts = words(text_of(player, "#account"))
+        assert quote("account.failed", count=lost.uptime.offered - lost.uptime.in_time) in counts
+        assert f"{len(lost.anomalies)} lost seats" in counts
+        assert tr("account.pending") in counts
+        before = layout_below_account(player)
+
+        may_start.set()
+        await player.until_analysed()
+        assert quote("account.move", move="promote n2", at="0:05") in words(text_of(player, "#account"))
+        assert tr("account.pending") not in player.text
+        assert layout_below_account(player) == before
+        assert not player.app.screen.body.max_scroll_y
+
+
+@pytest.mark.parametrize("size", [SMALL, LARGE])
+async def test_exactly_the_shown_items_have_letters_on_the_timeline(tmp_path, size):
+    async with result_on_screen(tmp_path, BOX_OFFICES, FAILOVER, size=size) as (player, _):
+        await player.painted()
+        assert account_letters(player)[:2] == ["A", "B"]
+        assert timeline_letters(player) == account_letters(player)
+
+
+async def test_an_item_that_no_longer_fits_loses_its_letter(tmp_path):
+    account = Account(tuple(failed_item(count) for count in (90, 70, 50, 30)))  # all at the same time
+    view = debrief_view(idle_result(), FIRST_CUT, account=account)
+    view = replace(view, items=tuple(replace(item, cause="a long cause " * 25) for item in view.items))
+    async with playing(tmp_path, size=LARGE, home=True) as player:
+        await player.app.push_screen(DebriefScreen(FixedAnalysis(view)))
+        await player.painted()
+        assert account_letters(player) == timeline_letters(player) == ["A", "B", "C"]
+        await player.resize(*SMALL)
+        await player.painted()
+        assert account_letters(player) == timeline_letters(player) == ["A", "B"]
+
+
+@pytest.mark.parametrize("keys", [(), ("d",)], ids=["result", "details"])
+@pytest.mark.parametrize("left", [False, True], ids=["finished", "left"])
+async def test_the_hidden_cause_is_revealed_unless_the_player_left_early(tmp_path, left, keys):
+    level = find_level("stampede")
+    ended = idle_result(level.id, until_us=2_000_000 if left else None)
+    async with playing(tmp_path, size=SMALL, level=level, skip_home=True) as player:
+        await player.end_with(ended, left=left)
+        await player.until(lambda: not player.app.screen.report.is_account_pending)
+        await player.press(*keys)
+        is_revealed = words(cause_for_seed(level, ended.seed).was) in words(player.text)
+        assert is_revealed != left, player.text
+
+
+def test_the_details_list_the_items_that_the_result_leaves_out():
+    items = [failed_item(count, f"error {count}") for count in (90, 70, 50, 30, 20)]
+    account = Account((*items, failed_item(3, basis=Basis.POOLED)))
+    view = debrief_view(idle_result(), FIRST_CUT, account=account)
+    first_page = debrief_text(view, LARGE)
+    assert [item.mark for item in view.items if item.heading in first_page] == ["A", "B", "C"]
+    details = words(debrief_text(view, LARGE, "d"))
+    for mark, item in zip("ABCDE·", view.items, strict=True):
+        assert f"{mark} {item.heading} {item.place}. {item.detail}" in details
+
+
+async def test_a_run_that_cannot_be_reproduced_has_counts_and_no_cause(tmp_path):
+    lost = replace(idle_result(), history_digest="0" * 16)
+    counts = tr("account.failed", count=lost.uptime.offered - lost.uptime.in_time)
+    expected = f"{counts}: {tr('account.not-measured')}"
+    async with playing(tmp_path, size=SMALL) as player:
+        await player.end_with(lost)
+        await player.until(lambda: not player.app.screen.report.is_account_pending)
+        assert text_of(player, "#account").strip() == expected
+        assert not timeline_letters(player)
+        await player.press("d")
+        assert expected in player.text
+
+
+async def test_an_account_prepared_during_the_shift_needs_no_turn_at_the_result(tmp_path):
+    options = PlayerOptions(kernel="stepped", reduced_motion=True, prepares_rewind=False, prepares_result=True)
+    pool = TurnRecordingPool()
+    async with playing(tmp_path, options=options) as player:
+        player.app.analysis.adopt(pool)
+        await player.press("space")
+        await player.until_it_stops()
+        await player.press("r", "e", "1", "enter")
+        expected = player.shift.attempt.past.choices.run(FIRST_CUT).result
+        await player.until(lambda: pool.has_completed(expected.history_digest))
+        pool.turns.clear()
+
+        await player.until_it_is_over()
+        await player.until(lambda: not player.app.screen.report.is_account_pending)
+        assert [move.label for move in player.app.screen.report.moves] == ["route eu n1"]
+        assert quote("account.fault", fault=quote("faults.cut-label")) in words(text_of(player, "#account"))
+        assert not pool.turns
