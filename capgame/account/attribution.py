@@ -4,7 +4,8 @@
 2. Where harm followed a heal, the clean-up that the player left out is tried. It is the cause of what it saves, if
    it costs next to nothing.
 3. What needed nothing, and recurs without any fault or move, is the strategy's.
-4. The rest has several causes that are each *enough*. They are found one set after the other.
+4. The rest has several causes that are each *enough*.
+5. A cause from step 1 may also have needed one of several other faults, none of which is missed alone.
 
 If the budget doesn't cover everything, it goes to the largest harms and to the suspects nearest to them in time.
 """
@@ -13,20 +14,21 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
-from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from capgame.account.budget import RerunBudget
-from capgame.account.causes import Cause, Causes, FaultCause, MoveCause, Omission
+from capgame.account.causes import Cause, Causes, FaultCause, MoveCause, Omission, in_time_order
 from capgame.account.comparison import NEARLY_ALL, Comparison
 from capgame.account.harms import AFTER_SETTLING, Harm, decided_by, total_share
 from capgame.account.items import Basis
+from capgame.account.sufficiency import SufficiencySearch
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.values.units import SECOND_US
 
 SINGLES_PART = 0.7  # of the budget, for step 1
 NEAR_US = 3 * SECOND_US
-SMALL_PART = 0.03  # of all harms; less is not worth step 4
+SMALL_PART = 0.03  # of a meter's harms; less is not worth steps 2 and 4
+LARGE_PART = 0.2  # less is not worth step 5
 # A part of a finding that needs one more cause becomes its own only if it is this large. An election that takes a
 # second longer is chance.
 SPLIT_MIN_PART = 0.2
@@ -41,6 +43,7 @@ class Finding:
     harms: Harms
     basis: Basis
     alternatives: tuple[Causes, ...] = ()
+    is_exhaustive: bool = True  # False if other sets of causes may be enough too
 
 
 def attribute(
@@ -58,9 +61,13 @@ def attribute(
     if rest := _unexplained(harms, findings):
         findings.append(_find_inherent(rest, suspects, budget))
     for near, part in _by_near_suspects(groups, set(_unexplained(harms, findings)), suspects):
-        if _weight(part) >= SMALL_PART * _weight(harms):
-            circles = _circles(part, near, suspects, singles)
-            findings.append(_SufficiencySearch(part, budget).run(circles))
+        if small_effects := _find_small_effects(part, singles):
+            findings += small_effects
+        elif _is_at_least(SMALL_PART, part, harms):
+            findings.append(_find_enough(part, _circles(part, near, suspects, singles), budget))
+    for index, finding in enumerate(findings):
+        if finding.basis is Basis.NEEDED and _is_at_least(LARGE_PART, finding.harms, harms):
+            findings[index] = _add_redundant_faults(finding, singles, budget)
     findings.append(Finding(_unexplained(harms, findings), Basis.UNKNOWN))
     return [finding for finding in findings if finding.harms]
 
@@ -105,7 +112,7 @@ def _find_omissions(
 ) -> Iterator[Finding]:
     for omission in omissions:
         candidates = _harms_after(omission, harms, singles)
-        if not candidates or _weight(candidates) < SMALL_PART * _weight(harms):
+        if not _is_at_least(SMALL_PART, candidates, harms):
             continue
         comparison = budget.without((omission,), AFTER_SETTLING)
         if comparison is None or comparison.breaks_contract:
@@ -153,7 +160,7 @@ def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Itera
             yield from _split_by_causes(gone, singles)
             yield from _split_by_causes([harm for harm in harms if harm not in single.gone], singles)
             return
-    yield Finding(harms, Basis.NEEDED, (_in_order(needed),))
+    yield Finding(harms, Basis.NEEDED, (in_time_order(needed),))
 
 
 def _is_worth_splitting(part: Harms, whole: Harms) -> bool:
@@ -195,48 +202,38 @@ def _circles(harms: Harms, near: Causes, suspects: Causes, singles: Mapping[Caus
     return [likely_faults, tuple(likely), earlier]
 
 
-class _OutOfBudget(Exception):
-    pass
+def _find_small_effects(harms: Harms, singles: Mapping[Cause, Comparison]) -> list[Finding]:
+    """Accept differences that were too small to count, if together they explain all these harms.
+
+    Two lost messages may each fail one request.
+    """
+    lenient = {suspect: replace(single, gone=single.spared) for suspect, single in singles.items()}
+    findings = list(_find_needed(harms, _plausible(lenient, harms[0])))
+    return [] if _unexplained(harms, findings) else findings
 
 
-class _SufficiencySearch:
-    """Finds the sets of causes that are each enough for some harms."""
+def _find_enough(harms: Harms, circles: Sequence[Causes], budget: RerunBudget) -> Finding:
+    enough = SufficiencySearch(harms, budget).run(circles)
+    if not enough.sets:
+        return Finding(harms, Basis.UNKNOWN)
+    return Finding(harms, Basis.ENOUGH, enough.sets, enough.is_exhaustive)
 
-    def __init__(self, harms: Harms, budget: RerunBudget) -> None:
-        self._harms = harms
-        self._budget = budget
 
-    def run(self, circles: Sequence[Causes]) -> Finding:
-        """Search the first circle of suspects without which the harms are gone. All others stay in the night."""
-        alternatives = []
-        named: Causes = ()
-        with suppress(_OutOfBudget):  # the sets that were found by then still hold
-            circle = next((circle for circle in circles if not self._recur_without(circle)), ())
-            while circle and self._recur_without(named):
-                enough = self._minimal_set(circle, named)
-                alternatives.append(enough)
-                named += enough
-        return Finding(self._harms, Basis.ENOUGH if alternatives else Basis.UNKNOWN, tuple(alternatives))
-
-    def _minimal_set(self, circle: Causes, left_out: Causes) -> Causes:
-        """Leave out one more suspect after the other, latest first, and return those that can't be spared."""
-        kept = []
-        for suspect in reversed(circle):
-            if suspect in left_out:
-                continue
-            if self._recur_without((*left_out, suspect)):
-                left_out += (suspect,)
-            else:
-                kept.append(suspect)
-        return _in_order(kept)
-
-    def _recur_without(self, causes: Causes) -> bool:
-        if not causes:
-            return True
-        comparison = self._budget.without(causes, decided_by(self._harms))
-        if comparison is None:
-            raise _OutOfBudget
-        return 2 * len(_among(self._harms, comparison.gone)) < len(self._harms)
+def _add_redundant_faults(finding: Finding, singles: Mapping[Cause, Comparison], budget: RerunBudget) -> Finding:
+    """Add the faults of which the finding's causes needed any one, such as a node's isolation and its later crash."""
+    [needed] = finding.alternatives
+    if any(isinstance(cause, Omission) for cause in needed):
+        return finding
+    others = [suspect for suspect in singles if isinstance(suspect, FaultCause) and suspect not in needed]
+    middle = sorted(finding.harms, key=lambda harm: harm.key.sent_us)[len(finding.harms) // 2]
+    in_force = in_time_order(fault for fault in others if fault.at_us <= middle.key.sent_us < fault.until_us)
+    if len(in_force) < 2:
+        return finding
+    enough = SufficiencySearch(finding.harms, budget).run([in_force])
+    if len(enough.sets) < 2:
+        return finding
+    alternatives = tuple(in_time_order((*needed, *faults)) for faults in enough.sets)
+    return Finding(finding.harms, Basis.ENOUGH, alternatives, enough.is_exhaustive)
 
 
 def _earlier(suspects: Causes, harms: Harms) -> Causes:
@@ -254,6 +251,14 @@ def _weight(harms: Harms) -> float:
     return total_share(harms) + any(harm.broken_contracts for harm in harms)
 
 
+def _is_at_least(fraction: float, part: Harms, harms: Harms) -> bool:
+    """Compare a part with the harms on its meter. The other meter may be far further over its limit."""
+    if not part:
+        return False
+    on_meter = [harm for harm in harms if harm.meter is part[0].meter]
+    return _weight(part) >= fraction * _weight(on_meter)
+
+
 def _among(harms: Harms, wanted: Container[Harm]) -> list[Harm]:
     return [harm for harm in harms if harm in wanted]
 
@@ -261,7 +266,3 @@ def _among(harms: Harms, wanted: Container[Harm]) -> list[Harm]:
 def _unexplained(harms: Harms, findings: Sequence[Finding]) -> list[Harm]:
     explained = {harm for finding in findings for harm in finding.harms}
     return [harm for harm in harms if harm not in explained]
-
-
-def _in_order(causes: Sequence[Cause]) -> Causes:
-    return tuple(sorted(causes, key=lambda cause: cause.at_us))

@@ -19,6 +19,7 @@ from capgame.account.wrong_answers import explain_wrong_answers
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.results.takeovers import list_takeovers
 from capgame.history.operation import OK
+from capgame.strategies.mechanisms import FAILED_WRITES
 
 SMALL_PART = 0.05  # of what its meter shows
 CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
@@ -60,7 +61,7 @@ class AccountBuilder:
             return None
         if finding.basis is Basis.UNKNOWN and harm.meter is Meter.UPTIME:
             return self._recording.failures.symptom(harm.key.product, harm.operation)
-        return harm.kind, finding.alternatives
+        return harm.kind, finding.alternatives, finding.is_exhaustive
 
     def _rank(self, finding: Finding) -> tuple[bool, bool, bool, float]:
         is_named = finding.basis is not Basis.POOLED
@@ -89,6 +90,7 @@ class AccountBuilder:
             last_us=harms[-1].key.sent_us,
             basis=finding.basis,
             alternatives=finding.alternatives,
+            is_exhaustive=finding.is_exhaustive,
             anomalies=tuple(harm.anomaly for harm in harms if harm.anomaly),
             broken_contracts=tuple(dict.fromkeys(name for harm in harms for name in harm.broken_contracts)),
         )
@@ -113,7 +115,7 @@ class AccountBuilder:
         if item.product not in self._evidence:
             service = self._services[item.product]
             self._evidence[item.product] = RunEvidence(self._recording.session, service, self._recording.shift.start)
-        return explain_wrong_answers(self._evidence[item.product], harms, is_inherent=item.basis is Basis.STRATEGY)
+        return explain_wrong_answers(self._evidence[item.product], item, harms)
 
 
 def _pool_small(findings: Sequence[Finding]) -> Iterator[Finding]:
@@ -151,13 +153,15 @@ def _needs_partition(item: Item, harms: Sequence[Harm]) -> bool:
     It says nothing about late answers, slow elections, or customers who can't reach a running node.
     """
     cuts = [cause for cause in item.causes if isinstance(cause, FaultCause) and cause.is_partition]
-    if not cuts or item.kind is AnomalyKind.REFUND:
+    if not cuts or not item.is_exhaustive or item.kind is AnomalyKind.REFUND:
         return False
     if not all(any(cut in causes for cut in cuts) for causes in item.alternatives):
         return False
     reason = item.reason
     if isinstance(reason, reasons.Blocked) and reason.obstacle.kind not in PARTITION_OBSTACLES:
         return False
+    if isinstance(reason, reasons.MechanismSeen) and reason.name == FAILED_WRITES.name:
+        return False  # the strategy refused, and was wrong all the same
     not_late = [harm for harm in harms if harm.anomaly or harm.operation.completion is not OK]
     during = [harm for harm in not_late if any(cut.at_us <= harm.key.sent_us < cut.until_us for cut in cuts)]
     return 2 * len(during) > len(harms)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from capgame.moves import Move
@@ -39,3 +40,7 @@ class Omission:
 
 Cause = FaultCause | MoveCause | Omission
 Causes = tuple[Cause, ...]
+
+
+def in_time_order(causes: Iterable[Cause]) -> Causes:
+    return tuple(sorted(causes, key=lambda cause: cause.at_us))

@@ -47,6 +47,7 @@ class Comparison:
     until_us: int
     gone: Set[Harm]
     recurring: Set[Harm]
+    spared: Set[Harm]  # those whose place no other request took, even if they are too few to count as gone
     gain: float  # the shares of the limits that the rerun saves, less those that it adds
     breaks_contract: bool  # that the run kept
     events: int
@@ -95,7 +96,15 @@ class HarmGroups:
         gone = {harm for difference in _beyond_chance(differences, changed) for harm in difference.gone}
         gain = total_share(self._harms) - sum(share for _, share in rerun.harms)
         broken = {name for harm in self._harms for name in harm.broken_contracts}
-        return Comparison(until_us, gone, set(decided) - gone, gain, not rerun.broken_contracts <= broken, rerun.events)
+        return Comparison(
+            until_us=until_us,
+            gone=gone,
+            recurring=set(decided) - gone,
+            spared={harm for difference in differences if not difference.substitutes for harm in difference.spared},
+            gain=gain,
+            breaks_contract=not rerun.broken_contracts <= broken,
+            events=rerun.events,
+        )
 
     def _by_group(self, harms: Iterable[Harm]) -> defaultdict[Hashable, list[Harm]]:
         groups = defaultdict[Hashable, list[Harm]](list)

@@ -28,7 +28,9 @@ from capgame.game.scoring.refusals import ResponseStatus, measure_lateness, resp
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK, Operation
+from capgame.i18n import tr
 from capgame.i18n.reasons import ReasonCode, as_reason, reason_code
+from capgame.runtime.user_errors import print_notice
 from capgame.strategies.latency import majority_round_trip_us
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
 
@@ -50,8 +52,13 @@ class FailureLog:
 
     def sample(self, session: Session, since_us: int) -> None:
         for service in session.services:
-            if failed := self._newly_failed(service, since_us):
+            failed = self._newly_failed(service, since_us)
+            if not failed:
+                continue
+            try:
                 self._note_reasons(service, read_cluster(service, session.nemesis), failed)
+            except Exception as error:  # the hooks of a user's strategy may raise, and a reason is optional
+                print_notice(tr("account.no-reasons", why=repr(error)))
 
     def explain(self, item: Item, operations: Sequence[Operation]) -> Explanation | None:
         """Return the commonest reason, if it is common enough and agrees with the item's causes."""
@@ -112,7 +119,7 @@ def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Itera
         return
     assert op.asked is not None
     if reason_code(op.why) is ReasonCode.NO_SHARE:
-        yield _exhausted_share(service, op.asked, op.key)
+        yield from _exhausted_share(service, op.asked, op.key)
     if op.completion is OK:
         yield from _distance(service, state, op, op.asked)
         obstacles = lateness_obstacles(state, op.group, [op.asked])
@@ -128,13 +135,15 @@ def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Itera
         yield from _distance(service, state, op, op.asked)
 
 
-def _exhausted_share(service: Service, node: str, key: str) -> Reason:
+def _exhausted_share(service: Service, node: str, key: str) -> Iterator[Reason]:
     inspector = service.inspector
     shares = [ask(inspector.share_of, name, key) for name in service.cluster.members if name != node]
     elsewhere = sum(share for share in shares if share)
     wiped = tuple(sorted(ask(inspector.stranded_stock) or ()))
+    if None in shares and not (elsewhere or wiped):  # a node that is down may hold the rest
+        return
     region = service.cluster.machines[node].region
-    return reasons.ShareExhausted(node, region, elsewhere, service.workload.words.money, wiped)
+    yield reasons.ShareExhausted(node, region, elsewhere, service.workload.words.money, wiped)
 
 
 def _distance(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
@@ -159,6 +168,8 @@ def _short_timeout(service: Service) -> Iterator[Reason]:
 def _too_few_running(service: Service, state: ClusterState) -> Iterator[Reason]:
     """Yield a reason if no running node has a majority of running voters, wherever the request went."""
     running = [name for name, node in state.nodes.items() if node.voters and node.outage not in STOPPED]
+    if service.config.strategy.by_majority and not running:
+        yield _lack_of_majority(service, "", 0, len(state.members))
     counts = {}
     for name in running:
         voters = state.nodes[name].voters

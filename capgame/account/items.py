@@ -21,7 +21,7 @@ class Basis(Enum):
     """What the reruns showed about an item."""
 
     NEEDED = auto()  # it is gone without any one of its causes
-    ENOUGH = auto()  # no single cause is needed, and each set of causes brings it about without the other sets
+    ENOUGH = auto()  # each set of causes brings it about without the rest of the others
     STRATEGY = auto()  # it happens without any fault or move too
     UNKNOWN = auto()  # the budget ended first, or the run can't be repeated
     POOLED = auto()  # the small remainder, which may be chance
@@ -41,6 +41,7 @@ class Item:
     last_us: int
     basis: Basis
     alternatives: tuple[Causes, ...] = ()  # one set of causes or, if each is `ENOUGH`, several
+    is_exhaustive: bool = True  # False if the budget ended before further sets were ruled out
     anomalies: tuple[Anomaly, ...] = ()  # those of `operations`, if they were charged
     broken_contracts: tuple[str, ...] = ()
     explanation: Explanation | None = None
@@ -58,7 +59,7 @@ class Item:
     @property
     def causes(self) -> Causes:
         """Every cause that the item names."""
-        return tuple(cause for causes in self.alternatives for cause in causes)
+        return tuple(dict.fromkeys(cause for causes in self.alternatives for cause in causes))
 
     @property
     def omission(self) -> Omission | None:

@@ -20,6 +20,7 @@ class Recording:
     session: Session
     shift: range  # from the start of the night to its end, or to where it was stopped
     failures: FailureLog = field(default_factory=FailureLog)
+    unsettled_digest: str = ""  # of the history at the end of the shift; a stopped run's result has this one
     _times: list[int] = field(default_factory=list)
     _event_counts: list[int] = field(default_factory=list)
 

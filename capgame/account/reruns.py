@@ -55,6 +55,7 @@ class NightPlayer:
             hooks: list[tuple[int, SessionHook]] = [(at, recording.sample) for at in recording.sample_times]
             hooks += [(at, self._take_snapshot) for at in self._snapshot_times()]
             run_stepped(ScriptRunner(session, self._moves, hooks).advance(self._shift.stop))
+            recording.unsettled_digest = session.timeline.trace.history_digest
             run_stepped(session.settle())
         # A move that was refused might be accepted in a rerun.
         self._moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
@@ -62,17 +63,18 @@ class NightPlayer:
 
     @gc.gc_paused()
     def rerun(self, without: Causes, until_us: int) -> Rerun | None:
-        """Return None if the strategy crashes on the changed night."""
+        """Return None if the strategy crashes on the changed night, or a snapshot's job ends without an answer."""
         script = _Script(self._moves, self._shift, without, until_us)
         first_change_us = min(cause.at_us for cause in without)
         earlier = [snapshot for snapshot in self._snapshots if snapshot.at < first_change_us]
         try:
             if earlier:
-                with suppress(EOFError, OSError):  # the snapshot has died
+                # The snapshot may have died, and it lacks any file that the strategy had open.
+                with suppress(CapgameError, OSError):
                     return earlier[-1].run_job((), earlier[-1].at, partial(_play_rest, script))
             with closing(Session(self._config, traced=False)) as session:
                 return run_stepped(_play_rest(script, session))
-        except CapgameError:
+        except (CapgameError, EOFError):
             return None
 
     def close(self) -> None:

@@ -73,7 +73,7 @@ def _read_node(
     voters: tuple[str, ...] = ()
     if service.config.strategy.by_majority and name in service.cluster.members:
         voters = status.voters or service.cluster.members
-    leader = status.leader or name
+    leader = status.leader if status.leader in machines else name
     has_stepped_down = leader in statuses and not statuses[leader].leads
     return NodeCondition(
         outage=_outage(machines[name]),

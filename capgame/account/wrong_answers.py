@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 from capgame.account import reasons
 from capgame.account.evidence import RunEvidence
 from capgame.account.harms import Harm
+from capgame.account.items import Basis, Item
 from capgame.account.reasons import Explanation, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.sim.evidence import Sighting
@@ -27,17 +28,13 @@ STATES_WITH_A_CAUSE = (
 )
 
 
-def explain_wrong_answers(evidence: RunEvidence, harms: Sequence[Harm], *, is_inherent: bool) -> Explanation | None:
-    """Return the commonest reason, if it is common enough.
-
-    Harm that happens without any fault or move (`is_inherent`) is not explained by a fault that it also met.
-    """
-    ignored = STATES_WITH_A_CAUSE if is_inherent else ()
+def explain_wrong_answers(evidence: RunEvidence, item: Item, harms: Sequence[Harm]) -> Explanation | None:
+    """Return the commonest reason, if it is common enough and agrees with the item's causes."""
     sample = harms[:: math.ceil(len(harms) / MAX_EXAMINED)]
     by_name = defaultdict[str, list[tuple[Harm, Sighting]]](list)
     for harm in sample:
         assert harm.anomaly is not None
-        if match := _match(evidence, harm.anomaly, ignored):
+        if match := _match(evidence, item, harm.anomaly):
             name, sighting = match
             by_name[name].append((harm, sighting))
     name = max(by_name, key=lambda name: len(by_name[name]), default="")
@@ -51,12 +48,15 @@ def explain_wrong_answers(evidence: RunEvidence, harms: Sequence[Harm], *, is_in
     )
 
 
-def _match(evidence: RunEvidence, anomaly: Anomaly, ignored: Sequence[RareState]) -> tuple[str, Sighting] | None:
+def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Sighting] | None:
     if dirty := evidence.dirty_reads.get(anomaly):
         return DIRTY_READ, Sighting(DIRTY_READ, dirty.read.at, dirty.read.node or "", anomaly.key)
-    if anomaly.kind is AnomalyKind.LOST_SEAT and anomaly.operations[0] in evidence.service.judge.ledger.refundable:
+    was_resold = anomaly.operations[0] in evidence.service.judge.ledger.refundable
+    if anomaly.kind is AnomalyKind.LOST_SEAT and was_resold and not item.omission:  # a replay in time found a seat
         seller = evidence.involved(anomaly)[0].node or ""
         return NO_SEAT_LEFT, Sighting(NO_SEAT_LEFT, anomaly.at, seller, anomaly.key)
+    # Harm that happens without any fault or move is not explained by a fault that it also met.
+    ignored = STATES_WITH_A_CAUSE if item.basis is Basis.STRATEGY else ()
     if match := evidence.explain(anomaly, ignored):
         mechanism, sighting = match
         return mechanism.name, sighting

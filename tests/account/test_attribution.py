@@ -76,6 +76,22 @@ def test_an_alternative_may_be_a_pair():
     assert findings(lambda present: when(A in present or {B, C} <= present)) == {(Basis.ENOUGH, ((A,), (B, C))): 100}
 
 
+def test_alternatives_may_overlap():
+    [(basis, sets)] = findings(lambda present: when(len(present) >= 2))
+    assert basis is Basis.ENOUGH
+    assert set(sets) == {(A, B), (A, C), (B, C)}
+
+
+def test_a_needed_cause_may_need_either_of_two_others():
+    found = findings(lambda present: when(C in present and (A in present or B in present)))
+    assert found == {(Basis.ENOUGH, ((A, C), (B, C))): 100}
+
+
+def test_causes_that_each_fail_a_request_or_two_are_not_each_enough_for_all():
+    found = findings(lambda present: when(A in present, 100, 101) + when(C in present, 150, 152))
+    assert found == {(Basis.NEEDED, ((A,),)): 1, (Basis.NEEDED, ((C,),)): 2}
+
+
 def test_other_requests_failing_instead_make_no_cause():
     found = findings(lambda present: range(101, 200, 2) if A in present else range(100, 200, 2))
     assert found == {(Basis.STRATEGY, ()): 50}

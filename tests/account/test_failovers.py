@@ -186,7 +186,7 @@ def test_late_answers_are_put_down_to_a_failover_to_a_far_region():
         FUND.replace("n1}}", "n1, failover: auto, detect: 1s}}").replace("30ms", "300ms").replace(", clients: 6/s", "")
     )
     _, run, view = play(text=text.replace("8s, cut: west | east", "4s, pause: n1"))
-    assert view.failover == tr("diagnosis.failover", at="0:03", previous="n1", node="n3")
+    assert view.failover == tr("account.failover", at="0:03", previous="n1", node="n3")
     assert isinstance(view.item.reason, reasons.TooFar)
     assert [(mark.label, mark.is_automatic) for mark in lane_marks(run.result, 0)] == [("failover n3", True)]
     assert run.service.leader_name() == "n3"

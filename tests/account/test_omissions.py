@@ -16,7 +16,7 @@ def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
     assert run.result.counts["overdraft"] * 5 > len(paid) * 2
     assert run.result.ledger.lost == pytest.approx(len(paid), abs=2)
     assert view.cause == tr("account.not-reconciled")
-    assert lesson_view(level, run.result, omission=view.item.omission).with_rule == tr("diagnosis.lesson-not-replayed")
+    assert lesson_view(level, run.result, omission=view.item.omission).with_rule == tr("account.lesson-not-replayed")
 
 
 def test_no_replay_is_missed_if_the_cut_outlasts_the_shift():

@@ -93,6 +93,30 @@ def test_a_stopped_run_is_accounted_for_as_far_as_it_went():
     assert [cause.at_us for cause in item.causes] == [3_000_000]
 
 
+def test_causes_are_found_although_a_hook_of_the_strategy_raises(run, monkeypatch, capsys):
+    expected = [item.causes for item in account_of(run).items]
+    monkeypatch.setattr(run.config.strategy, "leader_word", lambda: 1 / 0)
+    monkeypatch.setattr(run.config.strategy, "asked", lambda *_: 1 / 0)
+    assert [item.causes for item in account_of(run).items] == expected
+    assert "ZeroDivisionError" in capsys.readouterr().err
+
+
+@pytest.mark.skipif(not CAN_FORK, reason="needs fork")
+def test_strategy_that_writes_to_an_open_file_gets_the_same_account(run, monkeypatch, tmp_path):
+    expected = account_of(run)
+    send = run.config.strategy.send
+    with (tmp_path / "log").open("wb", buffering=0) as log:
+
+        def log_and_send(*args, **named):
+            log.write(b".")
+            return send(*args, **named)
+
+        monkeypatch.setattr(reruns, "can_fork_now", lambda: True)
+        monkeypatch.setattr(run.config.strategy, "send", log_and_send)
+        assert account_of(run) == expected
+        assert log.tell()
+
+
 def test_a_run_that_can_not_be_repeated_gets_no_causes():
     run = CHOICES.run(LEVEL, hooks=[(2_000_000, lambda session: session.nemesis.restart("n1"))])
     items = account_of(run).items

@@ -93,6 +93,7 @@ def test_three_star_win_has_a_price_but_no_omission_or_theorem():
 def test_overlapping_quorums_disagree_because_of_failed_writes():
     main, *others = items_of("two-out-of-three", strategy="all", seed="MOBO4")
     assert main.why.startswith("Writes that failed had still reached some replicas")
+    assert not describe_theorem([main])
     assert not any("failed had" in view.why for view in others if view.item.basis is Basis.STRATEGY)
 
 
@@ -173,3 +174,33 @@ def test_slow_node_that_does_no_harm_is_not_the_reason():
 def test_move_is_not_left_on_after_a_fault_that_it_did_not_answer():
     [main] = items_of(small_level("crdt", "{at: 8s, crash: n3, for: 2s}"), moves=["1s shed a 50"])
     assert main.cause.startswith("the price of")
+
+
+def test_majority_that_crashes_alone_would_end_is_not_put_down_to_the_partition():
+    level = small_level("majority", "{at: 3s, cut: n1 | n2}", "{at: 3s, crash: n2}", "{at: 3s, crash: n3}")
+    items = items_of(level)
+    assert items[0].cause == "n3 down at 0:03 + (n1 cut off from n2 at 0:03 or n2 down at 0:03)"
+    assert not describe_theorem(items)
+
+
+def test_every_choice_of_three_crashes_among_four_is_named_once():
+    crashes = ", ".join(f"{{at: 2s, crash: {node}}}" for node in ("n2", "n3", "n4", "n5"))
+    text = TWO_ASLEEP.partition("duration")[0] + f"duration: 9s\nscore: {{uptime: 75%}}\nfaults: [{crashes}]"
+    main, *_ = items_of(load_text(text))
+    assert main.cause == "any 3 of n2 down at 0:02, n3 down at 0:02, n4 down at 0:02 and n5 down at 0:02"
+
+
+def test_cut_into_halves_also_needed_the_loss_of_the_fifth_node():
+    main, *_ = items_of("man-overboard", strategy="raft")
+    assert main.cause == "PORT cut off from DEPOT at 0:18 + (n5 cut off at 0:02 or n5 down, wiped at 0:12)"
+
+
+def test_broken_contract_does_not_leave_the_other_meter_unmeasured():
+    assert all(view.item.basis is not Basis.UNKNOWN for view in items_of("keep-the-receipt", strategy="async"))
+
+
+def test_seats_that_a_replay_would_have_saved_are_not_said_to_be_sold_twice():
+    unreconciled, resold, *_ = items_of("two-box-offices", moves=["5s promote n2"])
+    assert unreconciled.item.omission
+    assert "same seats" not in unreconciled.why
+    assert "same seats" in resold.why

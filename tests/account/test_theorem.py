@@ -73,7 +73,7 @@ def test_a_run_that_was_left_before_the_cut_had_no_partition():
     ],
 )
 @pytest.mark.slow
-def test_the_theorem_is_not_blamed_for_an_empty_stock_or_a_bad_merge(name, offer, moves, seed, sentence):
+def test_an_empty_share_or_a_bad_merge_that_needed_the_cut_cites_the_theorem(name, offer, moves, seed, sentence):
     assert theorem(find_level(name), offer, *moves, seed=seed) == sentence
 
 

@@ -50,7 +50,17 @@ VIEW = SequenceView(
     conclusion="That answer was out of date.",
 )  # fmt: skip
 STALE_READS = Item(
-    "", Meter.CORRECTNESS, AnomalyKind.STALE_READ, (1, 2, 3), Decimal(3), ("eu",), 14 * S, 15 * S, 30 * S, Basis.UNKNOWN
+    "",
+    Meter.CORRECTNESS,
+    AnomalyKind.STALE_READ,
+    (1, 2, 3),
+    Decimal(3),
+    0.2,
+    ("eu",),
+    14 * S,
+    15 * S,
+    30 * S,
+    Basis.UNKNOWN,
 )
 ACCOUNT = Account((STALE_READS,))
 

@@ -84,13 +84,13 @@ def first_line(run_result):
 
 def test_the_first_line_names_the_broken_uptime_limit():
     line = first_line(lost_by_uptime())
-    assert tr("account.over-limit", used=281, unit=tr("common.failed-requests"), limit=126) in line
+    assert tr("account.over-limit", used="281 failed requests", limit=126) in line
     assert quote("account.forbidden") not in line
 
 
 def test_the_first_line_names_the_broken_correctness_limit():
     line = first_line(result(anomalies=(anomaly("stale-read", 13, 1, "n3", ""),) * 19))
-    assert quote("account.over-limit", used=19, limit=18) in line
+    assert quote("account.over-limit", used="19 …", limit=18) in line
     assert tr("common.failed-requests") not in line
 
 
@@ -176,8 +176,9 @@ def test_the_details_list_the_items_that_the_result_leaves_out():
         assert f"{mark} {item.heading} {item.place}. {item.detail}" in details
 
 
-async def test_a_run_that_cannot_be_reproduced_has_counts_and_no_cause(tmp_path):
-    lost = replace(idle_result(), history_digest="0" * 16)
+@pytest.mark.parametrize("until_us", [None, 20_000_000])
+async def test_a_run_that_cannot_be_reproduced_has_counts_and_no_cause(tmp_path, until_us):
+    lost = replace(idle_result(until_us=until_us), history_digest="0" * 16)
     counts = tr("account.failed", count=lost.uptime.offered - lost.uptime.in_time)
     expected = f"{counts}: {tr('account.not-measured')}"
     async with playing(tmp_path, size=SMALL) as player:

@@ -19,7 +19,6 @@ from capgame.records.best_known import Distinction
 from capgame.tui.debrief.preparation import take_account_turn
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.analysis.luck import describe_luck
-from capgame.views.debrief.account_turns import AccountProgress
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.hindsight import needs_hindsight
 from capgame.views.debrief.mistake import (
@@ -189,7 +188,8 @@ class DebriefAnalysis:
         choices = RunChoices.of_result(self.result, self.level)
         while not self.account.is_complete:
             progress = await take_account_turn(self._worker, self.level, choices, self.result.stopped_us)
-            if progress is None or not self._is_same_run(progress):
+            # A strategy of the user's may not be deterministic.
+            if progress is None or progress.history_digest != self.result.history_digest:
                 self.account = Account()
             elif progress.account.is_complete or self.outcome is None:
                 self.account = progress.account
@@ -204,10 +204,6 @@ class DebriefAnalysis:
         """Wait until `load_account` has found the final items."""
         if not self.account.is_complete:
             await self._account_completed.wait()
-
-    def _is_same_run(self, progress: AccountProgress) -> bool:
-        """A strategy of the user's may not be deterministic. The digest of a stopped run ends before its settling."""
-        return self.result.stopped_us is not None or progress.history_digest == self.result.history_digest
 
     async def load_rows(self) -> None:
         """Measure the plays that the result is compared with. `prepare_rows` has usually played them already."""

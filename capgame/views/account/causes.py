@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import math
+from collections.abc import Sequence
+
 from capgame.account.causes import Cause, FaultCause, MoveCause, Omission
 from capgame.account.items import Basis, Item
 from capgame.i18n import join_names, tr
@@ -24,15 +27,37 @@ def describe_causes(item: Item, topology: Topology, start_us: int) -> str:
         return tr(_WITHOUT_CAUSES[item.basis])
     names = _name_causes(item, topology, start_us)
     # Slow links that begin together may share one label.
-    phrases = [" + ".join(dict.fromkeys(names[cause] for cause in causes)) for causes in item.alternatives]
-    phrases = list(dict.fromkeys(phrases))
-    if len(phrases) > 1:
-        return tr("account.each-enough", causes=join_names(phrases, "or"))
-    if item.basis is Basis.ENOUGH and len(item.alternatives) == 1:
-        return tr("account.one-enough", causes=phrases[0])
+    labelled = [tuple(dict.fromkeys(names[cause] for cause in causes)) for causes in item.alternatives]
+    sets = list(dict.fromkeys(labelled))
+    if len(sets) > 1:
+        return _describe_alternatives(sets)
+    phrase = " + ".join(sets[0])
+    if not item.is_exhaustive:
+        return tr("account.one-enough", causes=phrase)
     if all(isinstance(cause, MoveCause) for cause in item.causes):
-        return tr("account.price-of", moves=phrases[0])
-    return phrases[0]
+        return tr("account.price-of", moves=phrase)
+    return phrase
+
+
+def _describe_alternatives(sets: Sequence[Sequence[str]]) -> str:
+    """Name the causes that are in every set once, and then the choice between the others."""
+    common = [name for name in sets[0] if all(name in names for names in sets)]
+    rests = [[name for name in names if name not in common] for names in sets]
+    if not all(rests):
+        return " + ".join(common)
+    others = list(dict.fromkeys(name for names in rests for name in names))
+    size = len(rests[0])
+    is_every_choice = all(len(names) == size for names in rests) and len(rests) == math.comb(len(others), size)
+    if is_every_choice and size > 1:
+        return " + ".join([*common, tr("account.any-of", number=size, causes=join_names(others))])
+    choice = join_names([_bracket(names) for names in rests], "or")
+    if common:
+        return " + ".join([*common, f"({choice})"])
+    return tr("account.each-enough", causes=choice)
+
+
+def _bracket(names: Sequence[str]) -> str:
+    return names[0] if len(names) == 1 else f"({' + '.join(names)})"
 
 
 def _name_causes(item: Item, topology: Topology, start_us: int) -> dict[Cause, str]:

@@ -53,19 +53,24 @@ def describe_broken_limits(level: Level, result: RunResult) -> str:
     exceeded = []
     if result.uptime.overspent:
         limit = format_amount(displayed_uptime_budget(result.uptime))
-        unit = tr("display.unit-weighted" if _is_weighted(result) else "common.failed-requests")
-        exceeded.append(tr("account.over-limit", used=format_amount(result.uptime.spent), unit=unit, limit=limit))
-    if result.truth.overspent:
+        exceeded.append(tr("account.over-limit", used=_count_failures(result), limit=limit))
+    if result.truth.overspent and not broken:  # "max 5" would seem to contradict "forbids"
         usage = correctness_usage(level, result)
         unit = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else usage.unit_name
-        limit = format_total(usage.allowed)
-        exceeded.append(tr("account.over-limit", used=format_total(usage.used), unit=unit, limit=limit))
+        used = tr("account.amount", amount=format_total(usage.used), unit=unit)
+        exceeded.append(tr("account.over-limit", used=used, limit=format_total(usage.allowed)))
     if exceeded:
         sentences.append(punctuate("{}.", join_names(exceeded)))
     if result.uptime.overspent:
         sentences.append(describe_weights(level, result))
     text = join_sentences(*sentences)
-    return punctuate("{}: {}", weakest_product(result), text) if result.products else text
+    return tr("account.in-product", product=weakest_product(result), limits=text) if result.products else text
+
+
+def _count_failures(result: RunResult) -> str:
+    if _is_weighted(result):
+        return tr("account.amount", amount=format_amount(result.uptime.spent), unit=tr("display.unit-weighted"))
+    return tr("account.failed", count=int(result.uptime.spent))
 
 
 def describe_weights(level: Level, result: RunResult) -> str:

@@ -1,0 +1,79 @@
+"""Finds the sets of causes that are each enough for some harm, where leaving out any single cause changes nothing.
+
+It shrinks the suspects to one such set. Then it breaks every known set, by leaving out one cause of each. If the harm
+still recurs, there is another set among the rest. Sets may overlap, as when any two of three crashes end a majority.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import product
+
+from capgame.account.budget import RerunBudget
+from capgame.account.causes import Causes, in_time_order
+from capgame.account.harms import Harm, decided_by
+
+MAX_SETS = 6
+
+
+@dataclass(frozen=True, slots=True)
+class SufficientSets:
+    sets: tuple[Causes, ...]
+    is_exhaustive: bool  # False if there may be others
+
+
+class _OutOfBudget(Exception):
+    pass
+
+
+class SufficiencySearch:
+    def __init__(self, harms: Sequence[Harm], budget: RerunBudget) -> None:
+        self._harms = harms
+        self._budget = budget
+
+    def run(self, circles: Sequence[Causes]) -> SufficientSets:
+        """Search the first circle of suspects without which the harms are gone. All others stay in the night."""
+        sets: list[Causes] = []
+        try:
+            circle = next((circle for circle in circles if not self._recur_without(circle)), ())
+            while circle and (left_out := self._find_gap(sets)) is not None:
+                if len(sets) == MAX_SETS:
+                    raise _OutOfBudget
+                sets.append(self._minimal_set(circle, left_out))
+        except _OutOfBudget:
+            return SufficientSets(tuple(sets), is_exhaustive=False)
+        return SufficientSets(tuple(sets), is_exhaustive=True)
+
+    def _find_gap(self, sets: Sequence[Causes]) -> Causes | None:
+        """Return one cause of each set, without which the harms still recur, or None if there is no such choice."""
+        choices = [tuple(dict.fromkeys(choice)) for choice in product(*sets)]
+        cures: list[Causes] = []
+        for choice in sorted(choices, key=len):
+            if any(set(cure) <= set(choice) for cure in cures):
+                continue
+            if self._recur_without(choice):
+                return choice
+            cures.append(choice)
+        return None
+
+    def _minimal_set(self, circle: Causes, left_out: Causes) -> Causes:
+        """Leave out one more suspect after the other, latest first, and return those that can't be spared."""
+        kept = []
+        for suspect in reversed(circle):
+            if suspect in left_out:
+                continue
+            if self._recur_without((*left_out, suspect)):
+                left_out += (suspect,)
+            else:
+                kept.append(suspect)
+        return in_time_order(reversed(kept))
+
+    def _recur_without(self, causes: Causes) -> bool:
+        if not causes:
+            return True
+        comparison = self._budget.without(causes, decided_by(self._harms))
+        if comparison is None:
+            raise _OutOfBudget
+        gone = sum(harm in comparison.gone for harm in self._harms)
+        return 2 * gone < len(self._harms)
