@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from capgame.account import reasons
 from capgame.account.attribution import Finding
-from capgame.account.causes import FaultCause
+from capgame.account.causes import FaultCause, MoveCause
 from capgame.account.evidence import RunEvidence
 from capgame.account.failovers import find_failover
 from capgame.account.harms import Harm, total_cost, total_share
@@ -19,6 +19,7 @@ from capgame.account.wrong_answers import explain_wrong_answers
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.results.takeovers import list_takeovers
 from capgame.history.operation import OK
+from capgame.moves import MoveKind
 from capgame.strategies.mechanisms import FAILED_WRITES
 
 SMALL_PART = 0.05  # of what its meter shows
@@ -100,7 +101,7 @@ class AccountBuilder:
         service = self._services[item.product]
         shift = self._recording.shift
         item = replace(item, explanation=self._explain(item, harms))
-        if item.basis is not Basis.STRATEGY:
+        if item.basis is not Basis.STRATEGY and not _is_from_forced_leader(item):
             takeovers = list_takeovers(self._recording.session, service, shift.stop)
             tonight = [change for change in takeovers if change.at_us in shift]
             declines = service.cluster.evidence.declined_failovers
@@ -145,6 +146,12 @@ def _may_be_chance(finding: Finding, of_meter: Sequence[Finding]) -> bool:
 
 def _breaks_contract(finding: Finding) -> bool:
     return any(harm.broken_contracts for harm in finding.harms)
+
+
+def _is_from_forced_leader(item: Item) -> bool:
+    """Return whether the wrong answers needed a leader that the player appointed. Elections beside it are no cause."""
+    moves = [cause.move for cause in item.causes if isinstance(cause, MoveCause)]
+    return item.meter is Meter.CORRECTNESS and any(move.verb in (MoveKind.FORCE, MoveKind.PROMOTE) for move in moves)
 
 
 def _needs_partition(item: Item, harms: Sequence[Harm]) -> bool:

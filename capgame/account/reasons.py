@@ -96,6 +96,13 @@ class NoSeatLeft:
     nodes: tuple[str, ...]
 
 
+@dataclass(frozen=True, slots=True)
+class LastingFork:
+    """All of `nodes` still led when the run ended."""
+
+    nodes: tuple[str, ...]
+
+
 Reason = (
     Blocked
     | TooFewReplicas
@@ -108,6 +115,7 @@ Reason = (
     | MechanismSeen
     | DirtyReads
     | NoSeatLeft
+    | LastingFork
 )
 
 

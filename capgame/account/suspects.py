@@ -43,9 +43,21 @@ def list_omissions(session: Session, shift: range, suspects: Causes) -> list[Omi
             until_us = min(cause.until_us, next_fault_us)
             if undo and _may_answer(cause, healed) and cause.at_us < healed_us < until_us - REACTION_US:
                 omissions.append(Omission(at_us, until_us, undo, cause))
-        if _lacks_replay(session, moves, healed_us):
-            omissions.append(Omission(at_us + REPLAY.row.takes_us, shift.stop, REPLAY))
+    for due_us in _replay_times(faults, moves, shift):
+        if due_us + REACTION_US < shift.stop and _lacks_replay(session, moves, due_us):
+            at_us = due_us + CLEAN_UP_DELAY_US + REPLAY.row.takes_us
+            omissions.append(Omission(at_us, shift.stop, REPLAY))
     return omissions
+
+
+def _replay_times(faults: Sequence[FaultCause], moves: Sequence[MoveCause], shift: range) -> list[int]:
+    """Return the times at which a primary may have discarded its updates: at a heal, or on a later change of knob."""
+    # A cut that never heals may be somewhere else. If it is in the way, the rerun saves nothing.
+    heals = heal_times([_as_it_happened(cause, shift) for cause in faults if cause.until_us < shift.stop])
+    if not heals:
+        return []
+    changes = [cause.at_us + cause.move.row.takes_us for cause in moves if cause.move.knob_change]
+    return [*heals, *(at for at in changes[-1:] if at > heals[-1])]
 
 
 def _may_answer(move: MoveCause, faults: Sequence[FaultCause]) -> bool:

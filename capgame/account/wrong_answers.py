@@ -12,6 +12,7 @@ from capgame.account.harms import Harm
 from capgame.account.items import Basis, Item
 from capgame.account.reasons import Explanation, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.game.inspection import ask
 from capgame.sim.evidence import Sighting
 from capgame.strategies.mechanisms import RareState
 
@@ -40,12 +41,22 @@ def explain_wrong_answers(evidence: RunEvidence, item: Item, harms: Sequence[Har
     name = max(by_name, key=lambda name: len(by_name[name]), default="")
     matches = by_name[name]
     if not reasons.is_worth_naming(len(matches), len(sample)):
-        return None
+        return _lasting_fork(evidence, item)
     return Explanation(
         _summarize(name, [sighting for _, sighting in matches]),
         tuple(harm.operation.id for harm, _ in matches),
         reasons.is_partial(len(matches), len(sample)),
     )
+
+
+def _lasting_fork(evidence: RunEvidence, item: Item) -> Explanation | None:
+    if item.kind is not AnomalyKind.DIVERGED_WRITE:
+        return None
+    statuses = ask(evidence.service.statuses) or {}
+    leaders = tuple(name for name, status in statuses.items() if status.leads)
+    if len(leaders) < 2:
+        return None
+    return Explanation(reasons.LastingFork(leaders), item.operations, is_partial=False)
 
 
 def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Sighting] | None:

@@ -7,7 +7,7 @@ from capgame.i18n import tr
 from capgame.views.debrief.lesson import lesson_view
 from tests.account.fund import FUND, play
 from tests.account.reading import cause_seconds
-from tests.bench.diagnosis import HELD_OUT, MAIN, omissions
+from tests.bench.diagnosis import MAIN, omissions
 
 
 def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
@@ -61,15 +61,5 @@ def test_the_main_item_is_never_false_when_a_reference_move_is_left_out(omitted_
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(
-    "skipped",
-    [
-        pytest.param(HELD_OUT, id="tuned levels"),
-        pytest.param(
-            (), id="all levels", marks=pytest.mark.xfail(reason="it may name a cut that was endured on purpose")
-        ),
-    ],
-)
-def test_the_main_item_points_at_a_reference_move_that_was_left_out(omitted_moves, skipped):
-    rows = [row for row in omitted_moves if row.night.split()[0] not in skipped]
-    assert sum(row.points_at_it for row in rows) >= 0.9 * len(rows)
+def test_the_main_item_points_at_a_reference_move_that_was_left_out(omitted_moves):
+    assert sum(row.points_at_it for row in omitted_moves) >= 0.9 * len(omitted_moves)

@@ -25,7 +25,6 @@ from tests.oracle.debriefs import Night, check_account
 from tests.oracle.report import Report
 
 MAIN = Path(__file__).parents[2] / "levels" / "main"
-HELD_OUT = ("any-port", "rain-or-shine", "skeleton-crew")  # reported apart from the others
 
 
 class Omission(NamedTuple):

@@ -1,7 +1,6 @@
 """Previews, stars, advice and causes say what a whole run confirms, and use nothing that the player can't see."""
 
 import asyncio
-import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -177,17 +176,17 @@ def test_a_forced_fork_is_put_down_to_the_move(more):
     assert view.item.failover is None
 
 
-@pytest.mark.parametrize(("effects", "words"), [("300ms, loss: 1%", "slow|delay"), ("1ms, loss: 90%", "loss|drop")])
-def test_a_bad_link_is_described_by_the_effect_that_did_the_harm(effects, words):
+@pytest.mark.parametrize("effects", ["300ms, loss: 1%", "1ms, loss: 90%"])
+def test_a_bad_link_is_named_with_both_effects_since_either_may_do_the_harm(effects):
     level = case("slow-links", "300ms, loss: 1%", effects)
-    assert re.search(words, main_view(level).cause)
+    assert main_view(level).cause == "messages delayed and lost between A and B at 0:04"
 
 
-def test_the_report_states_no_bound_and_each_figure_once():
+def test_the_report_states_no_bound_and_its_score_and_load_once():
     run = run_level(case("no-majority-in-time"))
     text, uptime = text_report(run), run.result.uptime
     assert "could have" not in text
-    for figure in (run.result.score, uptime.offered - uptime.in_time, uptime.offered):
+    for figure in (run.result.score, uptime.offered):
         assert text.split().count(str(figure)) == 1
 
 

@@ -92,7 +92,7 @@ def test_a_fallback_to_async_is_named_as_a_mechanism_and_a_span():
 def test_sales_beyond_the_seats_are_told_apart_from_the_seats_held_at_the_end():
     run = run_level(find_level(str(CASES / "tixc.yaml")))
     assert [item.count for item in observed_account(run).items if item.kind == "oversold"] == [20]
-    assert tr("summary.seats-held", held=8, seats=10) in describe_hidden_costs(run.config.level, run.result)
+    assert not final_picture(run.service).number(Mark.OVER)
 
 
 def test_customers_without_a_seat_are_counted_at_the_end():

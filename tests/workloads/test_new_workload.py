@@ -89,11 +89,11 @@ def test_a_fork_is_charged_for_each_update_at_the_price_of_its_loss():
     assert (run.result.ledger.diverged, run.result.truth.spent, run.result.ledger.exact) == (count, 3 * count, True)
 
 
-def test_losses_have_the_workload_s_own_names():
+def test_losses_have_the_kind_that_the_workload_declares():
     run = fork("18s fence n1")
     lost = len(updates(run, 1, node="n1"))
     assert run.result.counts == {"lost-add": lost}
-    assert views_of(run, observed_account(run))[0].harm == f"{lost} lost flags"
+    assert views_of(run, observed_account(run))[0].harm == f"{lost} lost adds"
     assert final_ledger_bar(run.result, run.service.level).text.endswith(f" {lost} lost")
 
 

@@ -81,8 +81,10 @@ def _name_causes(item: Item, topology: Topology, start_us: int) -> dict[Cause, s
 
 
 def _describe_link(cause: FaultCause, topology: Topology) -> str:
-    """Say that a link lost messages, where the timeline only calls it bad. Return "" for any other fault."""
-    if link_effects(cause.fault) != ["loss"]:
+    """Say that a link lost messages, where the timeline only calls it bad or slow. Return "" for any other fault."""
+    effects = link_effects(cause.fault)
+    if "loss" not in effects:
         return ""
-    label = tr("account.lossy-link", road=describe_link_text(cause.target))
+    message_id = "account.slow-lossy-link" if "delay" in effects else "account.lossy-link"
+    label = tr(message_id, road=describe_link_text(cause.target))
     return capitalize_regions(label, cause.target, topology.regions)

@@ -52,6 +52,8 @@ def _describe_reason(reason: Reason, start_us: int) -> str:
             return _describe_mechanism(reason, start_us)
         case reasons.NoSeatLeft(nodes):
             return tr("account.no-seat-left", by=name_nodes(nodes))
+        case reasons.LastingFork(nodes):
+            return tr("account.lasting-fork", nodes=join_names(nodes))
         case reasons.DirtyReads(nodes):
             return tr("account.dirty-reads", by=name_nodes(nodes))
         case _:
