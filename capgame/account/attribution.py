@@ -15,6 +15,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from statistics import median_high
 
 from capgame.account.budget import RerunBudget
 from capgame.account.causes import Cause, Causes, FaultCause, MoveCause, Omission, in_time_order
@@ -65,11 +66,14 @@ def attribute(
             findings += small_effects
         elif _is_at_least(SMALL_PART, part, harms):
             findings.append(_find_enough(part, _circles(part, near, suspects, singles), budget))
-    for index, finding in enumerate(findings):
-        if finding.basis is Basis.NEEDED and _is_at_least(LARGE_PART, finding.harms, harms):
-            findings[index] = _add_redundant_faults(finding, singles, budget)
     findings.append(Finding(_unexplained(harms, findings), Basis.UNKNOWN))
-    return [finding for finding in findings if finding.harms]
+    completed = []
+    for finding in findings:
+        if finding.basis is Basis.NEEDED and _is_at_least(LARGE_PART, finding.harms, harms):
+            completed += _add_redundant_faults(finding, singles, budget)
+        else:
+            completed.append(finding)
+    return [finding for finding in completed if finding.harms]
 
 
 def _leave_each_out(groups: Sequence[Harms], suspects: Causes, budget: RerunBudget) -> dict[Cause, Comparison]:
@@ -219,21 +223,33 @@ def _find_enough(harms: Harms, circles: Sequence[Causes], budget: RerunBudget) -
     return Finding(harms, Basis.ENOUGH, enough.sets, enough.is_exhaustive)
 
 
-def _add_redundant_faults(finding: Finding, singles: Mapping[Cause, Comparison], budget: RerunBudget) -> Finding:
-    """Add the faults of which the finding's causes needed any one, such as a node's isolation and its later crash."""
-    [needed] = finding.alternatives
-    if any(isinstance(cause, Omission) for cause in needed):
-        return finding
-    others = [suspect for suspect in singles if isinstance(suspect, FaultCause) and suspect not in needed]
-    middle = sorted(finding.harms, key=lambda harm: harm.key.sent_us)[len(finding.harms) // 2]
-    in_force = in_time_order(fault for fault in others if fault.at_us <= middle.key.sent_us < fault.until_us)
-    if len(in_force) < 2:
-        return finding
-    enough = SufficiencySearch(finding.harms, budget).run([in_force])
+def _add_redundant_faults(finding: Finding, singles: Mapping[Cause, Comparison], budget: RerunBudget) -> list[Finding]:
+    """Split off the part that also needed any one of several faults, such as a node's isolation or its later crash."""
+    others = _other_faults_in_force(finding, tuple(singles))
+    if len(others) < 2:
+        return [finding]
+    comparison = budget.without(others, decided_by(finding.harms))
+    part: Harms = _among(finding.harms, comparison.gone) if comparison else []
+    if len(part) >= NEARLY_ALL * len(finding.harms):
+        part = finding.harms
+    elif not _is_worth_splitting(part, finding.harms):
+        return [finding]
+    enough = SufficiencySearch(part, budget).run([others])
     if len(enough.sets) < 2:
-        return finding
+        return [finding]
+    [needed] = finding.alternatives
     alternatives = tuple(in_time_order((*needed, *faults)) for faults in enough.sets)
-    return Finding(finding.harms, Basis.ENOUGH, alternatives, enough.is_exhaustive)
+    completed = Finding(part, Basis.ENOUGH, alternatives, enough.is_exhaustive)
+    return [completed, replace(finding, harms=_unexplained(finding.harms, [completed]))]
+
+
+def _other_faults_in_force(finding: Finding, suspects: Causes) -> Causes:
+    [needed] = finding.alternatives
+    if any(isinstance(cause, Omission) for cause in needed):  # its item names nothing else
+        return ()
+    middle_us = median_high(harm.key.sent_us for harm in finding.harms)
+    faults = [suspect for suspect in suspects if isinstance(suspect, FaultCause) and suspect not in needed]
+    return in_time_order(fault for fault in faults if fault.at_us <= middle_us < fault.until_us)
 
 
 def _earlier(suspects: Causes, harms: Harms) -> Causes:

@@ -190,9 +190,11 @@ def test_every_choice_of_three_crashes_among_four_is_named_once():
     assert main.cause == "any 3 of n2 down at 0:02, n3 down at 0:02, n4 down at 0:02 and n5 down at 0:02"
 
 
-def test_cut_into_halves_also_needed_the_loss_of_the_fifth_node():
-    main, *_ = items_of("man-overboard", strategy="raft")
-    assert main.cause == "PORT cut off from DEPOT at 0:18 + (n5 cut off at 0:02 or n5 down, wiped at 0:12)"
+@pytest.mark.parametrize("seed", ["WAVE", "JOWA8"])
+def test_the_leaders_half_fails_only_because_the_fifth_node_is_lost_too(seed):
+    causes = {view.item.regions[0]: view.cause for view in items_of("man-overboard", strategy="raft", seed=seed)[:3]}
+    assert causes["port"] == "PORT cut off from DEPOT at 0:18"
+    assert causes["depot"] == "PORT cut off from DEPOT at 0:18 + (n5 cut off at 0:02 or n5 down, wiped at 0:12)"
 
 
 def test_broken_contract_does_not_leave_the_other_meter_unmeasured():
