@@ -11,6 +11,7 @@ __version__ = "0.8.0"
 
 TYPE_CHECKING = False  # importing `typing` would double the time that this module takes
 if TYPE_CHECKING:
+    from capgame.api.account import AccountItem, Cause
     from capgame.api.fixture_types import RunFixture, StartFixture
     from capgame.api.game import ConditionNotMet, Game, GameOver, InjectedFault, MoveRefused
     from capgame.api.histories import HistoryCheck, check_history, read_history
@@ -26,6 +27,7 @@ else:
     __getattr__, __dir__ = lazy.lazy_exports(
         __name__,
         {
+            "capgame.api.account": "AccountItem Cause",
             "capgame.api.fixture_types": "RunFixture StartFixture",
             "capgame.api.game": "ConditionNotMet Game GameOver InjectedFault MoveRefused",
             "capgame.api.histories": "HistoryCheck check_history read_history",
@@ -41,8 +43,10 @@ else:
     )
 
 __all__ = [
+    "AccountItem",
     "BadInput",
     "CapgameError",
+    "Cause",
     "ConditionNotMet",
     "Desk",
     "Game",

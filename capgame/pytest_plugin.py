@@ -26,7 +26,7 @@ from __future__ import annotations
 import os
 import re
 import sys
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import replace
 from difflib import get_close_matches
 from enum import Enum, auto
@@ -38,7 +38,9 @@ import pytest
 
 if TYPE_CHECKING:
     from capgame.api.fixture_types import RunFixture, StartFixture
+    from capgame.api.game import Game
     from capgame.api.pytest_support import GameRecorder
+    from capgame.api.result import Result
     from capgame.levels.expectations import ClaimFailed
     from capgame.levels.level import Level
     from capgame.levels.playtest import Playtest
@@ -192,7 +194,12 @@ def _capgame_recorder(pytestconfig: pytest.Config, tmp_path_factory: pytest.Temp
             return pytestconfig.invocation_params.dir / str(folder)
         return tmp_path_factory.getbasetemp() / "capgame-replays"
 
-    recorder = GameRecorder(replay_folder)
+    def explain(games: Sequence[Game | Result], message: str) -> list[str]:
+        from capgame.report.failed_test import explain_failure  # a passing test doesn't need it
+
+        return explain_failure(games, message)
+
+    recorder = GameRecorder(replay_folder, explain)
     pytestconfig.pluginmanager.register(recorder)
     return recorder
 
@@ -490,27 +497,20 @@ class PlayItem(pytest.Item):
         return self.path, int(line[0]) - 1 if line else None, f"{self.level.id}: {self.play.name}"
 
     def _report(self, outcome: PlayOutcome) -> str:
+        from capgame.report.failed_test import explain_run
+
         result = outcome.run.result
         ended = f"it was {result.outcome} with {result.score} points and {result.stars} of 3 stars"
         return "\n".join(
             [
                 f"{self.play.where}: {self.level.id}, {self.play.name}: {ended}",
                 *(f"  {failed}, {_describe_instant(failed, outcome)}" for failed in outcome.failed),
+                *explain_run(outcome.run),
+                "",
                 f"again: {self._rerun_command(outcome)}",
                 *filter(None, [self._file.pin_advice(), self._save_replay(outcome)]),
-                *self._messages(outcome),
             ]
         )
-
-    def _messages(self, outcome: PlayOutcome) -> list[str]:
-        """List the messages behind a wrong answer of the user's own strategy. A level's plays usually expect some."""
-        from capgame.api.explanation import first_anomaly_lines
-        from capgame.api.result import Result
-        from capgame.strategies.user_strategies import is_built_in
-
-        if all(is_built_in(part.strategy) for part in outcome.run.config.parts):
-            return []
-        return first_anomaly_lines(Result.of(outcome.run.result, outcome.run.session))
 
     def _save_replay(self, outcome: PlayOutcome) -> str:
         from capgame.api.pytest_support import save_failed_game

@@ -17,9 +17,13 @@ from capgame.account.recording import Recording
 from capgame.account.reruns import NightPlayer
 from capgame.account.suspects import list_omissions, list_suspects
 from capgame.errors import CapgameError
-from capgame.game.headless import HeadlessRun
+from capgame.game.config import RunConfig
+from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
 from capgame.game.outlook.run import can_replay_run
+from capgame.game.results.schema import RunResult, worst_product_index
+from capgame.levels.level import Level
 from capgame.nemesis.runner import ActiveFault
+from capgame.trials.snapshots import TimedMoves
 
 # Plays the night without some causes, up to a time. It returns None if that run crashes.
 PlayAgain = Callable[[Causes, int], Rerun | None]
@@ -27,31 +31,46 @@ PlayAgain = Callable[[Causes, int], Rerun | None]
 
 def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
     """Return the account of a run's weakest product, for a budget of `events`."""
-    uptime = run.result.uptime
-    is_unharmed = uptime.in_time == uptime.offered and not run.service.judge.charges
-    if is_unharmed or not can_replay_run(run.judged):
+    if not _has_harm(run.result) or not can_replay_run(run.judged):
         return observed_account(run)
     moves = tuple((record.at, record.move) for record in run.judged.operator.records)
-    with closing(NightPlayer(run.judged.config, moves, _end_us(run))) as player:
-        try:
-            recording = player.record()
-        except CapgameError:
-            return observed_account(run)
-        if recording.session.timeline.trace.history_digest != run.judged.timeline.trace.history_digest:
-            return observed_account(run)
-        return Investigation(recording, [run.service.name], player.rerun, events).finish()
+    return _investigate(run.judged.config, moves, run.result, events) or observed_account(run)
+
+
+def account_of_result(level: Level, result: RunResult) -> Account | None:
+    """Return the account of a result's weakest product, or None if its run can't be repeated."""
+    if not _has_harm(result):
+        return Account()
+    config = RunChoices.of_result(result, level).config(level)
+    return _investigate(config, tuple(build_move_script(config, result.script)), result, EVENT_BUDGET)
 
 
 def observed_account(run: HeadlessRun, product: str | None = None) -> Account:
     """Return what was seen of a product, by default the weakest. It plays nothing again, and so has no causes."""
-    recording = Recording(run.judged, range(_end_us(run)))
+    recording = Recording(run.judged, range(_end_us(run.judged.duration, run.result)))
     name = run.service.name if product is None else product
     harms = [harm for harm in read_harms(run.judged, recording.shift) if harm.key.product == name]
     return AccountBuilder(recording).build([Finding([harm for harm in harms if not harm.is_waived], Basis.UNKNOWN)])
 
 
-def _end_us(run: HeadlessRun) -> int:
-    return run.judged.duration if run.result.stopped_us is None else run.result.stopped_us
+def _investigate(config: RunConfig, moves: TimedMoves, result: RunResult, events: int) -> Account | None:
+    with closing(NightPlayer(config, moves, _end_us(config.level.duration_us, result))) as player:
+        try:
+            recording = player.record()
+        except CapgameError:
+            return None
+        if recording.history_digest(is_stopped=result.stopped_us is not None) != result.history_digest:
+            return None
+        weakest = recording.session.services[worst_product_index(result.products)]
+        return Investigation(recording, [weakest.name], player.rerun, events).finish()
+
+
+def _has_harm(result: RunResult) -> bool:
+    return result.uptime.in_time < result.uptime.offered or bool(result.counts)
+
+
+def _end_us(duration_us: int, result: RunResult) -> int:
+    return duration_us if result.stopped_us is None else result.stopped_us
 
 
 class _TurnOver(Exception):

@@ -20,7 +20,7 @@ class Recording:
     session: Session
     shift: range  # from the start of the night to its end, or to where it was stopped
     failures: FailureLog = field(default_factory=FailureLog)
-    unsettled_digest: str = ""  # of the history at the end of the shift; a stopped run's result has this one
+    unsettled_digest: str = ""  # of the history at the end of the shift
     _times: list[int] = field(default_factory=list)
     _event_counts: list[int] = field(default_factory=list)
 
@@ -33,6 +33,10 @@ class Recording:
         self._times.append(session.now)
         self._event_counts.append(session.timeline.events)
         self.failures.sample(session, self.shift.start)
+
+    def history_digest(self, *, is_stopped: bool) -> str:
+        """Return the digest that the run's result has. That of a stopped run ends before its settling."""
+        return self.unsettled_digest if is_stopped else self.session.timeline.trace.history_digest
 
     def events_by(self, at: int) -> int:
         """Return the session's count of events at the first sample from `at` on, or else at the last."""

@@ -7,7 +7,7 @@ the module that it needs.
 - `headless`: plays a level to its end, for `run` and the commands.
 - `real_runs`: `run` on real servers.
 - `game`, `policy`: what a test and what a bot can do to a running level. Both step a `simulation`.
-- `observation`, `forecast`, `result`, `request_result`: what they get back.
+- `observation`, `forecast`, `result`, `account`, `request_result`: what they get back.
 - `strategies`: registers the user's own.
 - `levels`, `faults`, `durations`: their arguments.
 - `histories`, `history_export`: reading, checking and writing histories.

@@ -62,6 +62,7 @@ class Game:
         self._closed = False
         self._last_page_us = -1
         self._injected: list[InjectedFault] = []
+        self._sent: dict[int, RequestResult] = {}  # by index among the level's requests, for a failed test's report
 
     def __enter__(self) -> Self:
         return self
@@ -260,7 +261,9 @@ class Game:
             assert report is not None, "the loader accepts only requests within the shift"
             # Stop after the reply's instant, so that a fault injected next cannot come before the reply.
             if self.ended or (report.operation.ended or self._now_us) < self._now_us:
-                return RequestResult.of(report.operation)
+                answer = RequestResult.of(report.operation)
+                self._sent[len(level.requests)] = answer
+                return answer
 
     def result(self) -> Result:
         """Return the result so far, without changing the game. This also works after `finish` and `close`.

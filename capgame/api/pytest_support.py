@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections import deque
 from collections.abc import Callable, Generator, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from itertools import count
@@ -31,18 +30,31 @@ MAX_FILE_STEM = 100  # characters
 REPORT_SECTION = "capgame"
 
 
+# Takes a failed test's games and its error message, and returns lines for its report.
+Explain = Callable[[Sequence[Game | Result], str], list[str]]
+
+
+class _Fixture(partial[Played]):
+    """A fixture's function, with a short repr for pytest's list of a failed test's arguments."""
+
+    def __repr__(self) -> str:
+        play, seed = self.args[:2]
+        return f"<capgame.{play.__name__}, seed {seed}>" if seed else f"<capgame.{play.__name__}>"
+
+
 class GameRecorder:
     """A pytest plugin that remembers the current test's games, and saves their replays if it fails."""
 
-    def __init__(self, replay_folder: Callable[[], Path]) -> None:
+    def __init__(self, replay_folder: Callable[[], Path], explain: Explain) -> None:
+        self._explain = explain
         self._replay_folder = replay_folder
         self._games: deque[Game | Result] = deque(maxlen=MAX_REPORTED_GAMES)
 
     def starter(self, default_seed: str) -> Callable[..., Game]:
-        return partial(self._record, runs.start, default_seed)
+        return _Fixture(self._record, runs.start, default_seed)
 
     def runner(self, default_seed: str) -> Callable[..., Result]:
-        return partial(self._record, runs.run, default_seed)
+        return _Fixture(self._record, runs.run, default_seed)
 
     def _record(self, play: Callable[..., Played], default_seed: str, level: Any, **options: Any) -> Played:
         __tracebackhide__ = True
@@ -62,14 +74,15 @@ class GameRecorder:
                 game._session.shared_state.report()
 
     @pytest.hookimpl(hookwrapper=True)
-    def pytest_runtest_makereport(self, item: pytest.Item) -> Generator[None, Any, None]:
+    def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
         report = (yield).get_result()
         if report.failed and self._games:
             # Hypothesis runs the smallest failing example last.
             is_property_test = getattr(getattr(item, "obj", None), "is_hypothesis_test", False)
             games = [self._games[-1]] if is_property_test else list(self._games)
             results = [save_failed_game(game, item.nodeid, self._replay_folder) for game in games]
-            _add_section(report, "\n".join([*_latest_messages(games), *results]))
+            explanation = self._explain(games, call.excinfo.exconly() if call.excinfo else "")
+            _add_section(report, "\n".join([*explanation, "", *results]))
         if report.failed or report.when == "teardown":
             self._games.clear()
 
@@ -84,17 +97,6 @@ def save_failed_game(played: Game | Result, test_id: str, folder: Callable[[], P
         return tr("api.no-replay", seed=played.seed, why=why)
     command = shell.join(["capgame", "replay", "--look", *load_arguments_for(result._level), str(path)])
     return tr("api.failed-game", level=result.level.id, offer=result.offer, seed=result.seed) + f"\n  {command}"
-
-
-def _latest_messages(games: Sequence[Game | Result]) -> list[str]:
-    """Return the messages behind the first wrong answer of the last game that has one."""
-    from capgame.api.explanation import first_anomaly_lines  # imported late: a passing test doesn't need it
-
-    for game in reversed(games):
-        with suppress(CapgameError):  # `save_failed_game` reports it
-            if lines := first_anomaly_lines(game.result() if isinstance(game, Game) else game):
-                return [*lines, ""]
-    return []
 
 
 def _reserve_path(folder: Path, test_id: str) -> Path:

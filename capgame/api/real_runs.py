@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from os import PathLike
 from pathlib import Path
-from typing import Any
+from typing import Any, NoReturn
 
 from capgame.api.result import Result
 from capgame.errors import BadInput, Problem, Undecided
@@ -29,6 +29,10 @@ class RealResult(Result):
     def save_replay(self, path: str | PathLike[str]) -> Path:  # noqa: ARG002
         """Raise BadInput: a real run cannot be replayed."""
         raise BadInput(_simulator_only("save_replay", self.backend["name"]))
+
+    def account(self) -> NoReturn:
+        """Raise BadInput: a real run cannot be played again."""
+        raise BadInput(_simulator_only("account", self.backend["name"]))
 
     def share_code(self) -> str:
         """Raise BadInput: a real run cannot be replayed."""

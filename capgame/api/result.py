@@ -6,13 +6,13 @@ import io
 from dataclasses import dataclass, field, fields
 from os import PathLike, fspath
 from pathlib import Path
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 
 from capgame.api.argument_types import require_type
 from capgame.api.history_export import ProductHistory, product_histories, write_histories
 from capgame.api.observation import product_index
 from capgame.checkers.anomaly import IsolationAnomalyKind
-from capgame.errors import BadInput, Problem, suggest_name
+from capgame.errors import BadInput, Problem, Undecided, suggest_name
 from capgame.game.results.schema import RunResult, TruthResult
 from capgame.game.results.serialization import as_json
 from capgame.game.scoring.budgets import RunOutcome
@@ -25,6 +25,9 @@ from capgame.levels.schema.suggestions import suggest_word
 from capgame.levels.schema.vocabulary import ANOMALY_NAMES
 from capgame.runtime.named_files import write_text
 from capgame.values.wire import wire_fields
+
+if TYPE_CHECKING:
+    from capgame.api.account import AccountItem
 
 
 class UnknownNameWarning(UserWarning):
@@ -45,11 +48,13 @@ class Result(RunResult):
         return cls(**values, _level=session.level, _histories=product_histories(session), _went_back=went_back)
 
     def __repr__(self) -> str:
-        """Stay on one line, because pytest prints this in a failed assertion."""
-        return (
-            f"<Result {self.level.id}, {self.offer}, seed {self.seed}: {self.outcome}, "
-            f"score {self.score}, {self.stars} of 3 stars, anomalies {dict(self.counts)}>"
-        )
+        """Stay on one line and name what broke, because pytest prints this in a failed assertion."""
+        from capgame.views.debrief.ending import describe_broken_limits
+
+        run = f"{self.level.id}, {self.offer}, seed {self.seed}"
+        if limits := describe_broken_limits(self._level, self):
+            return f"<Result {run}: lost, score {self.score}. {limits}>"
+        return f"<Result {run}: {self.outcome}, score {self.score}, {self.stars} of 3 stars>"
 
     @property
     def correctness(self) -> TruthResult:
@@ -76,6 +81,19 @@ class Result(RunResult):
         if kind not in (*ANOMALY_NAMES, *IsolationAnomalyKind):  # a program may loop over the kinds of `check` too
             raise BadInput(Problem("kind", kind, tr("authoring.an-anomaly"), suggest_word(kind, ANOMALY_NAMES)))
         return any(kind in part.counts for part in self.products or (self,))
+
+    def account(self) -> tuple[AccountItem, ...]:
+        """Return where the points went and why, the worst item first. Each call plays the night again several times.
+
+        Raises Undecided if the run can't be repeated.
+        """
+        from capgame.account.investigation import account_of_result
+        from capgame.api.account import public_items
+
+        account = account_of_result(self._level, self)
+        if account is None:
+            raise Undecided(tr("transcript.unrepeatable"))
+        return public_items(self._level, self, account)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the document that `capgame run --json` prints, without `wall_s`."""

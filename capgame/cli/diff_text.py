@@ -3,16 +3,28 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import zip_longest
 
+from capgame.account.items import Account
 from capgame.errors import sanitize, shorten
-from capgame.i18n import tr
+from capgame.game.results.schema import RunResult
+from capgame.i18n import punctuate, tr
+from capgame.levels.level import Level
 from capgame.moves.parser import parse_timed_move
 from capgame.records.share_text import format_outcome
-from capgame.render.text import clip_middle, pad
+from capgame.render.text import hanging_indent, pad, wrap_document
+from capgame.report.result_text import PAGE_WIDTH, join_paragraphs, wrap_text
 from capgame.values.units import SECOND_US, format_clock, format_tenths
-from capgame.views.debrief.diff import DiffSide, RunDiff
+from capgame.views.account.items import leading_items
+from capgame.views.debrief.diff import DiffSide, RunDiff, diff_results
+from capgame.views.debrief.ending import weakest_product
+from capgame.views.debrief.meters import final_meters
+from capgame.views.debrief.notes import result_items
 
-LABEL_WIDTH, COLUMN_WIDTH = 20, 22
+LABEL_WIDTH = 28
+COLUMN_WIDTH = 26
+ABSENT = "-"
 MAX_MOVES = 3
 SETUP_DIFFERENCE_MESSAGES = {
     "level": "pages.diff-level",
@@ -22,34 +34,75 @@ SETUP_DIFFERENCE_MESSAGES = {
 }
 
 
-def format_diff(diff: RunDiff, names: tuple[str, str] = ("A", "B")) -> str:
-    return sanitize("\n".join(_diff_lines(diff, names)))
+@dataclass(frozen=True, slots=True)
+class ComparedRun:
+    name: str
+    level: Level
+    result: RunResult
+    account: Account | None = None
 
 
-def _diff_lines(diff: RunDiff, names: tuple[str, str]) -> Iterator[str]:
-    left, right = diff.sides
+def format_diff(left: ComparedRun, right: ComparedRun) -> str:
+    diff = diff_results(left.result, right.result)
+    paragraphs = [_divergence_lines(diff, (left.name, right.name)), _table_lines(left, right)]
+    if diff.second is not None:
+        paragraphs += [_item_lines(left), _item_lines(right)]
+    return sanitize(join_paragraphs(*map(list, paragraphs)))
+
+
+def _divergence_lines(diff: RunDiff, names: tuple[str, str]) -> Iterator[str]:
     if diff.second is None:
         yield tr("pages.diff-same")
-    else:
-        if diff.setup_differences:
-            yield tr(SETUP_DIFFERENCE_MESSAGES[diff.setup_differences[0]], one=left.night, other=right.night)
-        until = format_clock((diff.second - 1) * SECOND_US, tenths=False)
-        yield tr("pages.diff-until", until=until) if diff.second > 1 else tr("pages.diff-moves")
-        idle = tr("pages.diff-no-move") if diff.setup_differences else tr("pages.diff-no-other")
+        return
+    left, right = diff.sides
+    if diff.setup_differences:
+        message_id = SETUP_DIFFERENCE_MESSAGES[diff.setup_differences[0]]
+        yield from wrap_text(tr(message_id, one=left.night, other=right.night))
+    until = format_clock((diff.second - 1) * SECOND_US, tenths=False)
+    if diff.second > 1:
+        yield tr("pages.diff-until", until=until)
+    if left.unique_moves or right.unique_moves:
+        idle = tr("pages.diff-no-move" if diff.setup_differences else "pages.diff-no-other")
         for name, moves in zip(names, _moves_texts(diff.sides), strict=True):
-            yield f"  {name}: {moves or idle}"
-    yield _table_row("", *names)
-    for label in ("level", "night", "strategy"):
-        field = "offer" if label == "strategy" else label
-        yield _table_row(tr(f"cli.head-{label}"), getattr(left, field), getattr(right, field))
-    yield _table_row(
-        tr("pages.came-to"), *(format_outcome(side.outcome, side.stars, side.score) for side in (left, right))
-    )
-    yield _table_row(tr("pages.uptime-points"), left.uptime_points, right.uptime_points)
-    yield _table_row(tr("pages.truth-points"), left.correctness_points, right.correctness_points)
-    if diff.second is not None:
-        yield _table_row(tr("pages.since-unserved"), left.unserved, right.unserved)
-        yield _table_row(tr("pages.since-wrong"), left.wrong, right.wrong)
+            yield from hanging_indent("  ", f"{name}: {moves or idle}", PAGE_WIDTH)
+
+
+def _table_lines(left: ComparedRun, right: ComparedRun) -> Iterator[str]:
+    one = left.result
+    other = right.result
+    yield from _table_row("", left.name, right.name)
+    yield from _table_row(tr("cli.head-level"), one.level.id, other.level.id)
+    yield from _table_row(tr("cli.head-night"), one.seed, other.seed)
+    yield from _table_row(tr("cli.head-strategy"), one.offer, other.offer)
+    for knob, value in one.knobs.items():
+        if other.knobs.get(knob, value) != value:
+            yield from _table_row(knob, value, other.knobs[knob])
+    left_cells = _result_cells(left)
+    right_cells = _result_cells(right)
+    for label in left_cells | right_cells:
+        yield from _table_row(label, left_cells.get(label, ABSENT), right_cells.get(label, ABSENT))
+
+
+def _result_cells(run: ComparedRun) -> dict[str, str]:
+    """Return the outcome, meters and contracts by their labels. Another level or product has other ones."""
+    result = run.result
+    cells = {tr("pages.came-to"): format_outcome(result.outcome, result.stars, result.score)}
+    if result.products:
+        cells[tr("result.weakest")] = weakest_product(result)
+    for meter in final_meters(run.level, result):
+        cells[meter.name.harm] = punctuate("{} ({})", meter.reading.figure, meter.limit)
+    for contract, status in result.contracts.items():
+        cells[contract] = tr("result.broken" if status == "broken" else "pages.budget-kept")
+    return cells
+
+
+def _item_lines(run: ComparedRun) -> Iterator[str]:
+    """Yield the largest items, without their letters, since those would be taken for the runs' names."""
+    items = leading_items(result_items(run.level, run.result, run.account)) if run.account else []
+    if items:
+        yield tr("transcript.cost-of", name=run.name)
+    for view in items:
+        yield from hanging_indent("- ", view.heading, PAGE_WIDTH)
 
 
 def _moves_texts(sides: Sequence[DiffSide]) -> list[str]:
@@ -70,7 +123,10 @@ def _first_moves(moves: Sequence[str]) -> str:
     return ", ".join([*map(shorten, moves[:MAX_MOVES]), *rest])
 
 
-def _table_row(label: str, left: object, right: object) -> str:
-    width, half = COLUMN_WIDTH - 2, COLUMN_WIDTH // 2 - 1
-    columns = (pad(clip_middle(str(text), width, half), COLUMN_WIDTH, str.rjust) for text in (left, right))
-    return pad(label, LABEL_WIDTH) + "".join(columns)
+def _table_row(label: str, left: str, right: str) -> Iterator[str]:
+    """Yield a row, whose long cells go on in further lines."""
+    labels = wrap_document(label, LABEL_WIDTH)
+    columns = [wrap_document(text, COLUMN_WIDTH - 2) for text in (left, right)]
+    for head, *cells in zip_longest(labels, *columns, fillvalue=""):
+        line = pad(head, LABEL_WIDTH) + "".join(pad(cell, COLUMN_WIDTH, str.rjust) for cell in cells)
+        yield line.rstrip()

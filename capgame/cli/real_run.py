@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import argparse
 import time
+from typing import Any
 
 from capgame.account.investigation import observed_account
+from capgame.api.account import public_items
 from capgame.api.history_export import product_histories, write_histories
 from capgame.api.real_runs import play_real, reject_simulator_options
 from capgame.cli.output import print_error, print_json
@@ -19,7 +21,8 @@ from capgame.i18n import tr
 from capgame.levels.validation.claims import claim_warnings
 from capgame.real.headless import RealRun
 from capgame.render.text import wrap_document
-from capgame.report.text import PAGE_WIDTH, debrief_text, min_wrong_answers, min_wrong_answers_line
+from capgame.report.result_text import PAGE_WIDTH
+from capgame.report.text import report_without_command
 from capgame.views.debrief.summary import DebriefSummary
 
 SIMULATOR_OPTIONS = ("policy", "until", "save", "trace")
@@ -41,7 +44,7 @@ def run_on_real_servers(options: argparse.Namespace) -> int:
     if options.history is not None:
         write_histories(product_histories(run.session), options.history, "--history")
     if options.json:
-        result = {"outcome": "inconclusive"} if run.result is None else as_json(run.result)
+        result = _document(run, with_account=options.account)
         edition = resolved.edition_document()
         print_json({**result, "backend": run.describe(), **({"edition": edition} if edition else {}), "wall_s": wall_s})
     if run.result is None:
@@ -49,19 +52,30 @@ def run_on_real_servers(options: argparse.Namespace) -> int:
     command = sanitize(rerun_command(run.result, request.level, request.level_arguments))
     command += f" --backend {options.backend}"
     if not options.json:
-        print(_report(run), command, sep="\n")
+        print(_report(run, all_items=options.account), command, sep="\n")
     failed = claims.failed(run.result)
     for judgement in failed:
         print_error(f"{judgement}\n  {command}")
     return 1 if failed else 0
 
 
-def _report(run: RealRun) -> str:
+def _document(run: RealRun, *, with_account: bool) -> dict[str, Any]:
+    if run.result is None:
+        return {"outcome": "inconclusive"}
+    document: dict[str, Any] = as_json(run.result)
+    if with_account:
+        document["account"] = as_json(public_items(run.session.level, run.result, observed_account(_as_headless(run))))
+    return document
+
+
+def _report(run: RealRun, *, all_items: bool) -> str:
     """Return the debrief without its analysis of causes, which would need simulated reruns."""
-    assert run.result is not None
-    session = run.session
-    fewest = min_wrong_answers_line(len(session.judge.standing_charges), min_wrong_answers(session.judge))
-    played_on = tr("real.played-on", server=session.server, worst=session.lag.worst_us // 1000)
-    account = observed_account(HeadlessRun(session.config, (), session, run.result, session))
-    report = debrief_text(run.result, session.level, DebriefSummary(account), fewest)
+    finished = _as_headless(run)
+    report = report_without_command(finished, DebriefSummary(observed_account(finished)), all_items=all_items)
+    played_on = tr("real.played-on", server=run.session.server, worst=run.session.lag.worst_us // 1000)
     return "\n".join([report, "", *wrap_document(played_on, PAGE_WIDTH, 2)])
+
+
+def _as_headless(run: RealRun) -> HeadlessRun:
+    assert run.result is not None
+    return HeadlessRun(run.session.config, (), run.session, run.result, run.session)

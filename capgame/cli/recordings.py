@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from capgame.account.items import Account
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.errors import BadInput, CapgameError, Problem
@@ -269,9 +270,13 @@ def _read(path: str) -> bytes:
 
 
 def verify_with_progress(
-    recording: Recording, on_start: SessionHook = no_hook, hooks: Sequence[tuple[int, SessionHook]] = ()
+    recording: Recording,
+    on_start: SessionHook = no_hook,
+    hooks: Sequence[tuple[int, SessionHook]] = (),
+    *,
+    announced: Container[str] = (),
 ) -> VerifiedRun:
-    """Call `verify` with a progress bar, and warn if the recording brings its own level."""
+    """Call `verify` with a progress bar. Warn if the recording brings its own level, unless that id was `announced`."""
 
     def begin(session: Session) -> None:
         runs.begin(session)
@@ -281,6 +286,14 @@ def verify_with_progress(
     runs = RunProgress(1 if replay.until_us is None else 2)
     with DelayedProgressBar(replay.level, runs.fraction):
         run = verify(replay, begin, hooks)
-    if not run.level.shipped and not (run.level.is_attack and original_puzzle(run.level)):
+    is_known = run.level.shipped or run.level.id in announced
+    if not is_known and not (run.level.is_attack and original_puzzle(run.level)):
         print_error(tr("cli.own-level", id=run.level.id))
     return run
+
+
+def account_with_progress(run: VerifiedRun) -> Account:
+    from capgame.account.investigation import account_of_result  # `--json` doesn't need it
+
+    with DelayedProgressBar(tr("cli.tracing"), lambda: None):
+        return account_of_result(run.level, run.result) or Account()

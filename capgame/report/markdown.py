@@ -6,18 +6,16 @@ import re
 from collections.abc import Iterable, Iterator
 
 from capgame.errors import sanitize
-from capgame.game.results.schema import RunResult
 from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
 from capgame.report.trade_off import comparison_lines, comparison_text
-from capgame.values.units import format_clock, format_fraction
-from capgame.views.debrief.ending import correctness_usage
+from capgame.values.units import format_clock
+from capgame.views.debrief.meters import final_meters
 from capgame.views.debrief.notes import describe_hidden_costs, quote_checker
 from capgame.views.ledger import final_ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
-from capgame.views.wording.correctness import CorrectnessUsage, format_cost
 
 MAX_TIMELINE_ROWS = 60
 _MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>|&~#])")
@@ -36,11 +34,7 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
         [tr("overview.chart-about")],
         [f"{number}. {escape_markdown(line)}" for number, line in enumerate(comparison_lines(captured), 1)],
         *_lesson_parts(captured),
-        [
-            _heading("pages.impact"),
-            "",
-            *_budget_table(result, correctness_usage(captured.level, result)),
-        ],
+        [_heading("pages.impact"), "", *_meter_table(captured)],
         _impact_lines(captured),
         [_heading("pages.timeline"), "", *_timeline_table(captured)],
         [_heading("pages.causes"), "", *_cause_lines(captured)],
@@ -97,19 +91,12 @@ def _closing_parts(captured: CapturedRun, file_name: str, site: str) -> Iterator
     ]
 
 
-def _budget_table(result: RunResult, usage: CorrectnessUsage) -> list[str]:
-    def row(name: str, *cells: str) -> str:
-        status = tr("pages.overspent" if result.halves[name].overspent else "pages.budget-kept")
-        return _table_row(tr(f"cli.head-{name}"), *cells, status)
-
-    uptime = result.uptime
-    spent = tr("pages.spent", spent=uptime.spent, budget=uptime.budget)
-    return [
-        _table_row("", tr("pages.head-promised"), tr("pages.came-to"), tr("pages.budget-spent"), ""),
-        "|---|---:|---:|---:|---|",
-        row("uptime", format_fraction(uptime.slo), format_fraction(uptime.value), spent),
-        row("truth", f"≤ {format_cost(usage.allowed)}", format_cost(usage.used), usage.text),
-    ]
+def _meter_table(captured: CapturedRun) -> Iterator[str]:
+    yield _table_row("", tr("overview.this-run"), tr("transcript.limit"), "")
+    yield "|---|---:|---:|---|"
+    for meter in final_meters(captured.level, captured.result):
+        status = tr("overview.over-limit" if meter.is_over else "pages.budget-kept")
+        yield _table_row(meter.label, meter.reading.figure, meter.limit, status)
 
 
 def _impact_lines(captured: CapturedRun) -> list[str]:

@@ -6,9 +6,9 @@ import argparse
 
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
-from capgame.cli.diff_text import format_diff
+from capgame.cli.diff_text import ComparedRun, format_diff
 from capgame.cli.output import print_json
-from capgame.cli.recordings import load_one_recording, verify_with_progress
+from capgame.cli.recordings import account_with_progress, load_one_recording, verify_with_progress
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr_lazy
 from capgame.views.debrief.diff import diff_results
@@ -27,11 +27,14 @@ def run_diff(options: argparse.Namespace) -> int:
     recordings = [load_one_recording(word, "diff") for word in (options.a, options.b)]
     if week_codes.has_week_codes(recordings):
         return week_codes.diff_weeks(recordings, options)
-    diff = diff_results(*(verify_with_progress(recording).result for recording in recordings))
+    first = verify_with_progress(recordings[0])
+    second = verify_with_progress(recordings[1], announced=() if first.level.shipped else (first.level.id,))
     if options.json:
-        print_json({"format": DIFF_FORMAT, **as_json(diff)})
+        print_json({"format": DIFF_FORMAT, **as_json(diff_results(first.result, second.result))})
     else:
-        print(format_diff(diff))
+        left = ComparedRun("A", first.level, first.result, account_with_progress(first))
+        right = ComparedRun("B", second.level, second.result, account_with_progress(second))
+        print(format_diff(left, right))
     return 0
 
 

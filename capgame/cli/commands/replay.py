@@ -12,6 +12,7 @@ from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.invitation import print_invitation, recording_arguments
 from capgame.cli.output import print_error, print_json
 from capgame.cli.recordings import (
+    account_with_progress,
     load_distinct_recordings,
     load_recordings,
     narrow_to_one,
@@ -26,7 +27,7 @@ from capgame.i18n import join_names, tr, tr_lazy
 from capgame.puzzles.defence import describe_attack
 from capgame.records.recording import Recording
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
-from capgame.records.share_code import encode_run_if_it_fits
+from capgame.records.share_code import clean_code, encode_run_if_it_fits
 from capgame.records.verification import Unverified, VerifiedRun
 from capgame.render.text import to_printable
 from capgame.runtime.named_files import write_text
@@ -90,10 +91,17 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
 
 
 def _print_run(recording: Recording, run: VerifiedRun, words: Sequence[str]) -> None:
+    from capgame.report.result_text import result_lines  # `--json` doesn't need it
+
     replay = recording.replay
     code = encode_run_if_it_fits(run.result, run.level, replay.went_back) if replay.whole else ""
     source = recording_arguments(recording, words, code)
+    own_code = clean_code(recording.code) or code
+    if own_code and own_code in source and not run.level.shipped:  # it holds the whole level, so it is printed once
+        code = own_code
+        source = source.replace(code, "CODE")
     print(_verified_line(run.result, replay))
+    print(*result_lines(run.level, run.result, account_with_progress(run)), "", sep="\n")
     if run.level.is_attack:
         invitation = tr("puzzles.attack-try", command=f"capgame try {source}")
         print(*map(sanitize, (*describe_attack(run.level, run.result), invitation)), sep="\n")
@@ -118,9 +126,10 @@ def _open_replay_screen(replay: Replay, result: RunResult, *, verified: bool = T
 def _replay_many(recordings: Sequence[Recording], options: argparse.Namespace) -> int:
     """Verify each recording, continuing after errors. Return the lowest nonzero exit code, or 0."""
     codes, documents = [], []
+    announced: set[str] = set()
     for recording in recordings:
         try:
-            result = verify_with_progress(recording).result
+            run = verify_with_progress(recording, announced=announced)
         except CapgameError as error:
             if recording.is_optional:
                 print_skipped(recording.describe_error(error))
@@ -129,6 +138,9 @@ def _replay_many(recordings: Sequence[Recording], options: argparse.Namespace) -
             codes.append(error.exit_code)
             documents.append(_refusal_json(recording, error))
             continue
+        result = run.result
+        if not run.level.shipped:
+            announced.add(run.level.id)
         document = {"name": recording.name, "verified": True, "result": as_json(result)}
         documents.append(document | _assisted_json(recording.replay))
         if not options.json:

@@ -50,6 +50,7 @@ RUN_ARGUMENTS = (
     CliArgument("--save", tr_lazy("usage.run-save"), "FILE"),
     CliArgument("--history", tr_lazy("usage.run-history"), "FILE"),
     CliArgument("--trace", tr_lazy("usage.run-trace"), "FILE"),
+    CliArgument("--account", tr_lazy("transcript.help-account")),
     arguments.JSON,
     arguments.LEVELS,
 )
@@ -78,9 +79,10 @@ def run_headless(options: argparse.Namespace) -> int:
     _write_outputs(options, run)
     if options.json:
         edition = resolved.edition_document()
-        print_json({**as_json(run.result), **({"edition": edition} if edition else {}), "wall_s": wall_s})
+        document = _result_json(run, with_account=options.account)
+        print_json({**document, **({"edition": edition} if edition else {}), "wall_s": wall_s})
     else:
-        print(_debrief_text(run))
+        print(_debrief_text(run, all_items=options.account))
         if options.save is not None:
             print_if_interactive(tr("cli.saved", path=Path(options.save).absolute()))
     for at, node in sorted(abort for service in run.session.services for abort in service.cluster.aborts):
@@ -126,11 +128,26 @@ def _meets_expectations(request: RunRequest, until_us: int | None) -> bool:
     )
 
 
-def _debrief_text(run: HeadlessRun) -> str:
+def _result_json(run: HeadlessRun, *, with_account: bool) -> dict[str, object]:
+    document: dict[str, object] = as_json(run.result)
+    if with_account:
+        document["account"] = _account_json(run)
+    return document
+
+
+def _account_json(run: HeadlessRun) -> object:
+    from capgame.account.investigation import account_of
+    from capgame.api.account import public_items
+
+    with DelayedProgressBar(tr("cli.tracing"), lambda: None):
+        return as_json(public_items(run.config.level, run.result, account_of(run)))
+
+
+def _debrief_text(run: HeadlessRun, *, all_items: bool) -> str:
     from capgame.report.text import text_report
 
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):
-        return text_report(run)
+        return text_report(run, all_items=all_items)
 
 
 def _write_outputs(options: argparse.Namespace, run: HeadlessRun) -> None:

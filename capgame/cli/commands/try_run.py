@@ -9,7 +9,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.commands.playground import open_shared_playground
 from capgame.cli.commands.week import open_week
-from capgame.cli.diff_text import format_diff
+from capgame.cli.diff_text import ComparedRun, format_diff
 from capgame.cli.invitation import recording_arguments
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar
@@ -23,7 +23,6 @@ from capgame.records.share_code import is_playground_code
 from capgame.records.verification import Unverified, load_replay_level, older_rules_notice
 from capgame.rewind.race import Opponent
 from capgame.runtime import shell
-from capgame.views.debrief.diff import diff_results
 from capgame.week.rival import WeekStanding
 
 TRY_ARGUMENTS = (
@@ -61,11 +60,8 @@ def run_try(options: argparse.Namespace) -> int:
     attempts = [result for result in results if (result.level, result.seed) == (rival.result.level, rival.result.seed)]
     if attempts:
         best = max(attempts, key=lambda result: result.score)
-        print(
-            format_diff(
-                diff_results(rival.result, best), (rival.name or tr("pages.diff-theirs"), tr("pages.diff-yours"))
-            )
-        )
+        theirs = ComparedRun(rival.name or tr("pages.diff-theirs"), rival.level, rival.result)
+        print(format_diff(theirs, ComparedRun(tr("pages.diff-yours"), rival.level, best)))
     return code
 
 

@@ -58,7 +58,7 @@ def _turns(level: Level, choices: RunChoices, stopped_us: int | None) -> Generat
         session = recording.session
         weakest = min(session.services, key=_standing)
         investigation = Investigation(recording, [weakest.name], player.rerun)
-        digest = session.timeline.trace.history_digest if stopped_us is None else recording.unsettled_digest
+        digest = recording.history_digest(is_stopped=stopped_us is not None)
         progress = AccountProgress(investigation.so_far(), read_outcome(weakest), digest)
         account = None
         while account is None:

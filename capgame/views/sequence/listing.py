@@ -13,19 +13,25 @@ MARKS = {RowKind.FAULT: "!", RowKind.REPAIR: "!", RowKind.MOVE: "!", RowKind.WRO
 
 
 def listing_lines(log: MessageLog) -> Iterator[str]:
-    """Yield the operations, then a line per row. The middle of a very long log is left out."""
+    for head, text in listing_rows(log):
+        yield sanitize(head + text).rstrip()
+
+
+def listing_rows(log: MessageLog) -> Iterator[tuple[str, str]]:
+    """Yield the operations and then the rows, each as its columns and its text. A very long log loses its middle."""
     for letter, description in log.legend:
-        yield sanitize(f"{letter}  {description}")
-    yield ""
-    rows, half = log.rows, MAX_ROWS // 2
+        yield f"{letter}  ", description
+    yield "", ""
+    rows = log.rows
+    half = MAX_ROWS // 2
     time_width = len(format_milliseconds(rows[-1].at_us))
     route_width = max(len(_route(row)) for row in rows)
     for index, row in enumerate(rows):
         if index < half or index >= len(rows) - half:
-            text = f"{MARKS[row.kind]:<2} " if row.kind in MARKS else f"{row.label:<2} {_route(row):<{route_width}}  "
-            yield sanitize(f"{format_milliseconds(row.at_us):>{time_width}}  {text}{row.text}  {row.remark}").rstrip()
+            route = f"{MARKS[row.kind]:<2} " if row.kind in MARKS else f"{row.label:<2} {_route(row):<{route_width}}  "
+            yield f"{format_milliseconds(row.at_us):>{time_width}}  {route}", f"{row.text}  {row.remark}".rstrip()
         elif index == half:
-            yield tr("messages.left-out", count=len(rows) - MAX_ROWS)
+            yield "", tr("messages.left-out", count=len(rows) - MAX_ROWS)
 
 
 def _route(row: MessageRow) -> str:

@@ -88,19 +88,30 @@ class MessageRecording:
     def explain(self, anomaly: Anomaly, ops: Sequence[Operation], *, with_rare: bool = False) -> MessageLog:
         """Return the messages of `ops` up to the anomaly. `with_rare` adds those, such as votes, that none caused."""
         messages = [message for message in self._messages if message.sent_us <= anomaly.at]
-        lettered = list(zip(ascii_uppercase, ops, strict=False))
-        labels = dict.fromkeys(_rare_messages(messages) if with_rare else (), "")
+        context = _rare_messages(messages) if with_rare else []
         if all(op.ended != anomaly.at for op in ops):  # no answer revealed it
-            labels |= dict.fromkeys(self._final_reads(anomaly.key), "")
+            context += self._final_reads(anomaly.key)
+        log = self._log_of(ops, context, 0 if with_rare else ops[0].at, anomaly.at)
+        wrong = MessageRow(max((anomaly.at, *(row.at_us for row in log.rows))), str(anomaly.sentence), RowKind.WRONG)
+        return replace(log, rows=(*log.rows, wrong))
+
+    def follow(self, ops: Sequence[Operation], until_us: int) -> MessageLog:
+        """Return the messages of `ops` up to a time."""
+        return self._log_of(ops, (), ops[0].at, until_us)
+
+    def _log_of(
+        self, ops: Sequence[Operation], context: Sequence[SentMessage], since_us: int, until_us: int
+    ) -> MessageLog:
+        messages = [message for message in self._messages if message.sent_us <= until_us]
+        lettered = list(zip(ascii_uppercase, ops, strict=False))
+        labels = dict.fromkeys(context, "")
         for letter, op in lettered:
             for message in self._related(op, messages):
                 if not labels.get(message) or self.attempts.caused(op, message):
                     labels[message] = letter
         shown = [message for message in self._messages if message in labels]
-        log = self._builder.build(shown, labels, 0 if with_rare else ops[0].at, anomaly.at)
-        wrong = MessageRow(max((anomaly.at, *(row.at_us for row in log.rows))), str(anomaly.sentence), RowKind.WRONG)
         legend = tuple((letter, str(describe_operation(op, self._versions))) for letter, op in lettered)
-        return replace(log, rows=(*log.rows, wrong), legend=legend)
+        return replace(self._builder.build(shown, labels, since_us, until_us), legend=legend)
 
     def everything(self, since_us: int, key: str = "") -> MessageLog:
         """Return all messages from `since_us` on, or those about one key."""

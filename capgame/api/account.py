@@ -1,0 +1,80 @@
+"""A run's account as users get it, from `Result.account` and `capgame run --json --account`."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.account import causes
+from capgame.account.items import Account
+from capgame.game.results.schema import RunResult
+from capgame.levels.level import Level
+from capgame.views.account.items import ItemView
+from capgame.views.debrief.notes import result_items
+
+
+@dataclass(frozen=True, slots=True)
+class Cause:
+    """A fault, a move, or a move that was left out after a heal."""
+
+    kind: str  # "fault", "move" or "omission"
+    name: str  # "cut", "promote"
+    target: str  # "us | eu", "n2"
+    at_us: int
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class AccountItem:
+    """Failed requests or wrong answers that have the same causes."""
+
+    product: str
+    meter: str  # "uptime" or "correctness"
+    kind: str | None  # of anomaly; None for failed requests, and for a remainder of several kinds
+    count: int
+    cost: float  # its part of the meter's `spent`
+    basis: str  # "needed", "enough", "strategy", "unknown" or "pooled"
+    causes: tuple[Cause, ...]
+    alternatives: tuple[tuple[Cause, ...], ...]
+    regions: tuple[str, ...]
+    first_us: int
+    last_us: int
+    operations: tuple[int, ...]
+    text: str  # as on the screen
+    why: str
+
+    def __repr__(self) -> str:
+        return f"<AccountItem {self.text}>"
+
+
+def public_items(level: Level, result: RunResult, account: Account) -> tuple[AccountItem, ...]:
+    return tuple(map(_public_item, result_items(level, result, account)))
+
+
+def _public_item(view: ItemView) -> AccountItem:
+    item = view.item
+    return AccountItem(
+        product=item.product,
+        meter=item.meter.value,
+        kind=None if item.kind is None else str(item.kind),
+        count=item.count,
+        cost=float(item.cost),
+        basis=item.basis.name.lower(),
+        causes=_public_causes(item.causes),
+        alternatives=tuple(map(_public_causes, item.alternatives)),
+        regions=item.regions,
+        first_us=item.first_us,
+        last_us=item.last_us,
+        operations=item.operations,
+        text=view.heading,
+        why=view.detail,
+    )
+
+
+def _public_causes(found: causes.Causes) -> tuple[Cause, ...]:
+    return tuple(map(_public_cause, causes.in_time_order(found)))
+
+
+def _public_cause(cause: causes.Cause) -> Cause:
+    if isinstance(cause, causes.FaultCause):
+        return Cause("fault", str(cause.fault.word), cause.target, cause.at_us)
+    kind = "omission" if isinstance(cause, causes.Omission) else "move"
+    return Cause(kind, str(cause.move.verb), " ".join(cause.move.args), cause.at_us)

@@ -1,0 +1,136 @@
+"""Explains a failed test: it follows the test's own request, or else shows the result."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from capgame.account.investigation import account_of
+from capgame.account.items import Account, Meter
+from capgame.api.game import Game
+from capgame.api.observation import product_index
+from capgame.api.result import Result
+from capgame.checkers.anomaly import Anomaly
+from capgame.errors import sanitize
+from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
+from capgame.history.operation import Operation
+from capgame.i18n import tr
+from capgame.render.text import hanging_indent
+from capgame.report.result_text import PAGE_WIDTH, result_lines, title_lines, wrap_text
+from capgame.strategies.user_strategies import is_built_in
+from capgame.views.sequence.listing import listing_rows
+from capgame.views.sequence.messages import MessageRecording, proof_operations, record_messages
+from capgame.views.sequence.view import MessageLog
+
+MAX_OWN_REQUESTS = 3  # to one key
+
+
+def explain_failure(games: Sequence[Game | Result], message: str) -> list[str]:
+    """Explain the request or result whose repr is in the failure's `message`, or else what the test did last."""
+    return _without_raising(partial(_explain_failure, games, message))
+
+
+def explain_run(run: HeadlessRun) -> list[str]:
+    """Explain the run of a play whose claims failed. A level's plays expect wrong answers of a built-in strategy."""
+    return _without_raising(partial(_explain_run, run, traces_built_in=False))
+
+
+def _without_raising(explain: Callable[[], list[str]]) -> list[str]:
+    try:
+        return explain()
+    except Exception as error:  # this runs the user's code inside a report hook, where an error would end the session
+        return wrap_text(tr("transcript.not-explained", why=sanitize(f"{type(error).__name__}: {error}")))
+
+
+def _explain_failure(games: Sequence[Game | Result], message: str) -> list[str]:
+    for game in reversed(games):
+        sent = game._sent if isinstance(game, Game) else {}
+        if named := [index for index, request in sent.items() if repr(request) in message]:
+            return _explain_request(_result_of(game), named[-1])
+    results = [_result_of(game) for game in games]
+    for result in reversed(results):
+        if repr(result) in message:
+            return _explain_result(result)
+    last = games[-1]
+    if isinstance(last, Game) and last._sent and not results[-1].finished:
+        return _explain_request(results[-1], max(last._sent))
+    return _explain_result(results[-1])
+
+
+def _result_of(game: Game | Result) -> Result:
+    return game.result() if isinstance(game, Game) else game
+
+
+def _repeat(result: Result) -> HeadlessRun | None:
+    """Return None if the run comes out differently, as one from real servers does."""
+    run = RunChoices.of_result(result, result._level).run(result._level, until_us=result.stopped_us, traced=False)
+    return run if run.result.history_digest == result.history_digest else None
+
+
+def _explain_result(result: Result) -> list[str]:
+    level = result._level
+    run = _repeat(result)
+    lines = _explain_run(run, traces_built_in=True) if run else result_lines(level, result, Account())
+    return [*title_lines(level, result), *lines]
+
+
+def _explain_run(run: HeadlessRun, *, traces_built_in: bool) -> list[str]:
+    account = account_of(run)
+    lines = result_lines(run.config.level, run.result, account)
+    is_about_answers = account.main_item is not None and account.main_item.meter is Meter.CORRECTNESS
+    if is_built_in(run.service.config.strategy) and not (traces_built_in and is_about_answers):
+        return lines
+    anomalies = next((item.anomalies for item in account.items if item.anomalies), ())
+    return [*lines, "", *_explain_anomaly(run, anomalies[0])] if anomalies else lines
+
+
+def _explain_anomaly(run: HeadlessRun, anomaly: Anomaly) -> list[str]:
+    proof = proof_operations(run.service.judge.history.operations, anomaly)
+    recording = _record(run, run.judged.services.index(run.service), proof[0].at, anomaly.at)
+    heading = tr("transcript.wrong-answer", kind=anomaly.kind)
+    return _listing(heading, recording.explain(anomaly, proof))
+
+
+def _explain_request(result: Result, index: int) -> list[str]:
+    """List the messages of the level's request with this index, and the checker's proof if its answer was wrong."""
+    run = _repeat(result)
+    if run is None:
+        return wrap_text(tr("transcript.unrepeatable"))
+    request = run.config.level.requests[index]
+    product = product_index([service.name for service in run.judged.services], request.product)
+    judge = run.judged.services[product].judge
+    own = _own_operations(run, index)
+    op = own[-1]
+    anomaly = next((charge.anomaly for charge in judge.charges if charge.anomaly.operations[0] == op.id), None)
+    if anomaly is None:
+        until_us = op.ended or run.config.level.duration_us
+        log = _record(run, product, own[0].at, until_us).follow(own, until_us)
+    else:
+        proof = proof_operations(judge.history.operations, anomaly)
+        log = _record(run, product, proof[0].at, anomaly.at).explain(anomaly, proof)
+    heading = tr("transcript.own-request", operation=op.f, key=op.key, node=op.asked)
+    return _listing(heading, log)
+
+
+def _own_operations(run: HeadlessRun, index: int) -> list[Operation]:
+    """Return the last few of the test's requests to one key, up to that with this index."""
+    requests = run.config.level.requests
+    wanted = requests[index]
+    operations = []
+    for number, request in enumerate(requests[: index + 1]):
+        is_related = (request.product, request.key) == (wanted.product, wanted.key) and request.at <= wanted.at
+        if is_related and (report := run.judged.request_report(number)):
+            operations.append(report.operation)
+    return sorted(operations, key=lambda op: op.at)[-MAX_OWN_REQUESTS:]
+
+
+def _record(run: HeadlessRun, product: int, since_us: int, until_us: int) -> MessageRecording:
+    script = build_move_script(run.config, run.result.script)
+    return record_messages(run.config, script, since_us, until_us, product=product, stopped_us=run.result.stopped_us)
+
+
+def _listing(heading: str, log: MessageLog) -> list[str]:
+    lines = [*wrap_text(heading), ""]
+    for head, text in listing_rows(log):
+        lines += hanging_indent(head, text, PAGE_WIDTH)
+    return lines

@@ -1,0 +1,105 @@
+"""The parts of a result as plain text: verdict, meters and items. `run`, `replay`, `diff` and pytest share them."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+
+from capgame.account.items import Account
+from capgame.game.results.schema import RunResult
+from capgame.game.scoring.budgets import RunOutcome
+from capgame.i18n import join_sentences, punctuate, tr, tr_prose
+from capgame.levels.catalogue import pinned_name
+from capgame.levels.level import Level
+from capgame.records.share_text import OUTCOME_LABELS
+from capgame.render.text import hanging_indent, pad, text_width, wrap_document
+from capgame.values.units import WHOLE_PPM
+from capgame.views.account.items import describe_theorem
+from capgame.views.debrief.ending import describe_broken_limits
+from capgame.views.debrief.meters import FinalMeter, final_meters
+from capgame.views.debrief.notes import quote_checker, result_items
+
+PAGE_WIDTH = 80
+MAX_ITEMS = 3
+BAR_CELLS = 16  # up to the limit
+SPILL_CELLS = 3  # beyond it
+
+
+def title_lines(level: Level, result: RunResult) -> list[str]:
+    """Return the run's name and its outcome. Scripts match these two lines, so they don't change."""
+    stars = "★" * result.stars or tr("pages.no-star")
+    if result.outcome is RunOutcome.PENDING:
+        stars = tr("pages.not-counted")
+    name = tr(
+        "pages.headline", title=tr_prose(level.title), id=pinned_name(level), offer=result.offer, seed=result.seed
+    )
+    outcome = tr("pages.outcome", outcome=tr(f"records.ended-{result.outcome}"), score=result.score, stars=stars)
+    return [*wrap_document(name, PAGE_WIDTH, 1), outcome]
+
+
+def result_lines(level: Level, result: RunResult, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
+    """Return what follows a line with the outcome: what broke, the meters and the largest items."""
+    lines = [*_product_lines(result), *wrap_text(describe_broken_limits(level, result))]
+    lines += ["", *meter_lines(level, result)]
+    if account.items:
+        lines += ["", *item_lines(level, result, account, max_items)]
+    return lines
+
+
+def meter_lines(level: Level, result: RunResult) -> list[str]:
+    """Return a bar for each meter, and the state of the contracts."""
+    meters = final_meters(level, result)
+    label_width = max(text_width(meter.label) for meter in meters)
+    figure_width = max(len(meter.reading.figure) for meter in meters)
+    gauges = [f"{_bar(meter)}  {meter.reading.figure:>{figure_width}}  {meter.limit}" for meter in meters]
+    fits_beside = label_width + 2 + max(map(text_width, gauges)) <= PAGE_WIDTH
+    lines = []
+    for meter, gauge in zip(meters, gauges, strict=True):
+        if fits_beside:
+            lines += wrap_text(f"{pad(meter.label, label_width)}  {gauge}")
+        else:
+            lines += [*wrap_text(meter.label), gauge]
+    if result.contracts:
+        states = [tr(f"pages.contract-{status}", name=name) for name, status in result.contracts.items()]
+        lines += wrap_text(tr("pages.contracts", kept=" · ".join(states)))
+    return lines
+
+
+def item_lines(level: Level, result: RunResult, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
+    """Return the largest items. As in the details, the checker is quoted unless the level has a simple screen."""
+    views = result_items(level, result, account)
+    first_wrong = next((view for view in views if view.is_wrong_answer), None)
+    lines = []
+    for view in views[:max_items]:
+        detail = join_sentences(punctuate("{}.", view.place), view.detail)
+        if view is first_wrong and level.show is None:
+            detail = join_sentences(detail, quote_checker(result, view.item))
+        lines += hanging_indent(f"{view.mark} ", view.heading, PAGE_WIDTH)
+        lines += hanging_indent("  ", detail, PAGE_WIDTH)
+    if len(views) > max_items:
+        lines.append(tr("transcript.more-items", count=len(views) - max_items))
+    return lines + wrap_text(describe_theorem(views))
+
+
+def wrap_text(text: str) -> list[str]:
+    return wrap_document(text, PAGE_WIDTH)
+
+
+def join_paragraphs(*paragraphs: Sequence[str]) -> str:
+    return "\n\n".join("\n".join(lines) for lines in paragraphs if lines)
+
+
+def _product_lines(result: RunResult) -> list[str]:
+    """Return each product's result, if there are several. The rest of the page covers the worst."""
+    if not result.products:
+        return []
+    outcomes = [f"{product.name} {OUTCOME_LABELS[product.outcome]} {product.score}" for product in result.products]
+    return wrap_text(tr("pages.worst-of", shown=" · ".join(outcomes)))
+
+
+def _bar(meter: FinalMeter) -> str:
+    """Round up, so that any harm shows, and so does any excess."""
+    used = math.ceil(BAR_CELLS * (WHOLE_PPM - meter.reading.left_ppm) / WHOLE_PPM)
+    within = "█" * min(used, BAR_CELLS)
+    beyond = "█" * min(used - len(within), SPILL_CELLS)
+    return f"{within:·<{BAR_CELLS}}┃{beyond:<{SPILL_CELLS}}"

@@ -1,0 +1,49 @@
+"""A result's two meters, with the names and figures that the game shows. Text reports and tables format them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from decimal import Decimal
+
+from capgame.game.results.schema import RunResult
+from capgame.levels.level import Level
+from capgame.views.debrief.ending import correctness_usage, weakest_product_level
+from capgame.views.debrief.rows import Reading
+from capgame.views.shift.budget_usage import uptime_units
+from capgame.views.wording.correctness import displayed_budget, format_limit, format_total
+from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
+
+
+@dataclass(frozen=True, slots=True)
+class FinalMeter:
+    name: MeterName
+    reading: Reading
+    limit: str  # "max 75"
+
+    @property
+    def label(self) -> str:
+        return f"{self.name.harm} {self.name.promise}"
+
+    @property
+    def is_over(self) -> bool:
+        return self.reading.left_ppm < 0
+
+
+def final_meters(level: Level, result: RunResult) -> tuple[FinalMeter, FinalMeter]:
+    """Return the uptime and the correctness of the weakest product."""
+    return _uptime(level, result), _correctness(level, result)
+
+
+def _uptime(level: Level, result: RunResult) -> FinalMeter:
+    uptime = result.uptime
+    spent = Decimal(str(uptime.spent))
+    allowed = displayed_budget(spent, Decimal(str(uptime.budget)))
+    unit = uptime_units(weakest_product_level(level, result))[0]
+    reading = Reading.of(format_total(spent), uptime.spent, uptime.budget)
+    return FinalMeter(uptime_name(unit), reading, format_limit(allowed))
+
+
+def _correctness(level: Level, result: RunResult) -> FinalMeter:
+    usage = correctness_usage(level, result)
+    reading = Reading.of(format_total(usage.used), result.truth.spent, result.truth.budget)
+    return FinalMeter(correctness_name(usage), reading, format_limit(usage.allowed))
