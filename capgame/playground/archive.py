@@ -5,12 +5,14 @@ browser.
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from itertools import count
 from typing import Any
 
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, describe_os_error
 from capgame.i18n import tr
 from capgame.levels.discovery import LEVEL_SUFFIX
+from capgame.levels.level import Level
 from capgame.levels.loader import load_file
 from capgame.levels.schema.value_types import read_slug
 from capgame.playground.drafts import ARCHIVE_DRAFTS_KEY, DraftStore
@@ -93,6 +95,13 @@ def import_level(progress: Progress, name: str, title: str, text: str) -> None:
     file = next(path for path in paths if not path.exists() or path.read_bytes() == data)
     files.write_atomically(file, data)
     register_own_level(progress, file, title or name)
+
+
+def keep_received_level(progress: Progress, level: Level) -> None:
+    """List a level that came with another player's run among the player's own, unless it is one of them."""
+    if all(own.hash != level.hash for own in list_own_levels(progress)):
+        with suppress(OSError):  # it can still be played, and the save reports a folder that can't be written
+            import_level(progress, level.id, level.title, level.source)
 
 
 def describe_contents(progress: Progress, location: object) -> str:

@@ -1,4 +1,4 @@
-"""The levels that the player has written. The save records their paths, so that the game can list them."""
+"""The levels that the player has written or received. The save records their paths, so that they can be listed."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from capgame.errors import BadInput
+from capgame.levels.index import level_key
 from capgame.levels.loader import load_file
 from capgame.records.progress import Progress
 
@@ -22,6 +23,8 @@ class OwnLevel(NamedTuple):
     stars: int | None = None  # None: never played
     score: int = 0
     error: str = ""  # why the file does not load; empty if it does
+    hash: str = ""
+    is_from_earlier_text: bool = False  # the stars and the score are
 
 
 def register_own_level(progress: Progress, file: Path, title: str) -> None:
@@ -60,6 +63,9 @@ def _load_own_level(progress: Progress, file: Path, title: str) -> OwnLevel:
         from capgame.playground.cleanup import describe_first_problem  # imported late: the home screen needs no YAML
 
         return OwnLevel(file, title, error=describe_first_problem(error))
-    best = progress.best(level.id)
+    is_earlier = progress.is_from_earlier_text(level)
+    results = progress if is_earlier else progress.for_text(level)
+    best = results.best(level_key(level))
+    stars = best.stars if best.played else None
     offers = tuple(offer.name for offer in level.offers)
-    return OwnLevel(file, level.title, offers, best.stars if best.played else None, best.score)
+    return OwnLevel(file, level.title, offers, stars, best.score, hash=level.hash, is_from_earlier_text=is_earlier)

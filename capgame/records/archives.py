@@ -70,14 +70,25 @@ def _is_clutter(member: zipfile.ZipInfo) -> bool:
 
 
 def _decode_paths(infos: Sequence[zipfile.ZipInfo], name: str, decoder: Decoder) -> Iterator[str]:
-    """Windows writes names in the machine's code page, without saying which."""
-    paths = [_path(info, decoder) for info in infos]
+    """Decode all names that declare no encoding with the same one. Windows writes them in the machine's code page."""
+    paths = [_path(info) for info in infos]
     undecoded = b"\n".join(path for path in paths if isinstance(path, bytes))
-    encoding = decoder.choose_encoding(undecoded, name, ZIP_NAME_ENCODINGS) if undecoded else ""
+    encoding = "utf-8"
+    if not _is_utf8(undecoded, decoder):
+        encoding = decoder.choose_encoding(undecoded, name, ZIP_NAME_ENCODINGS)
     return (path.decode(encoding, "replace") if isinstance(path, bytes) else path for path in paths)
 
 
-def _path(info: zipfile.ZipInfo, decoder: Decoder) -> str | bytes:
+def _is_utf8(names: bytes, decoder: Decoder) -> bool:
+    """macOS writes UTF-8 without saying so, but some names in GBK are valid UTF-8 too."""
+    try:
+        names.decode()
+    except UnicodeError:
+        return False
+    return "utf-8" in decoder.best_fitting(names, ("utf-8", *ZIP_NAME_ENCODINGS))
+
+
+def _path(info: zipfile.ZipInfo) -> str | bytes:
     """Return the path, as bytes if its encoding is unknown."""
     if info.flag_bits & _UTF8_NAME or info.orig_filename.isascii():
         return info.filename
@@ -85,9 +96,6 @@ def _path(info: zipfile.ZipInfo, decoder: Decoder) -> str | bytes:
     with suppress(UnicodeError):
         if declared := _unicode_path(info.extra, raw):
             return declared
-        path = raw.decode()  # macOS writes UTF-8 without saying so, but some names in GBK are valid UTF-8 too
-        if "utf-8" in decoder.best_fitting(raw, ("utf-8", *ZIP_NAME_ENCODINGS)):
-            return path
     return raw
 
 

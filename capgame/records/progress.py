@@ -6,6 +6,7 @@
 4. A level that was unlocked once stays unlocked, even if the unlock rules change.
 5. Levels are stored by `level_key`, so each pack has its own progress.
 6. The best run has the most stars, then the highest score. Stars come first because their thresholds vary by cause.
+7. A level that is not shipped may be edited. Its entry covers all its texts, and `for_text` has the results on one.
 """
 
 from __future__ import annotations
@@ -29,8 +30,10 @@ from capgame.records.save_entries import (
     RecentRun,
     SaveEntry,
     best_without_rewind,
+    entry_for_text,
     fewest_moves,
     recent_runs,
+    record_for_text,
     record_result,
     stars_and_score,
     table_at,
@@ -99,6 +102,20 @@ class Progress:
     def won_any(self) -> bool:
         """Whether any level was ever won. This decides whether the game starts in the first shift or at home."""
         return any(self.best(level).won for level in self._levels)
+
+    def for_text(self, level: Level) -> Progress:
+        """Return the results that can be compared with a run of the level as it is now. They are only to be read."""
+        if level.shipped:
+            return self
+        key = level_key(level)
+        results = TemporaryProgress(self)
+        results._file.document = {"levels": {key: entry_for_text(self._levels.get(key, {}), level.hash)}}
+        return results
+
+    def is_from_earlier_text(self, level: Level) -> bool:
+        """Return whether the level was played, but not since it was edited."""
+        key = level_key(level)
+        return self.best(key).played > 0 and not self.for_text(level).best(key).played
 
     def best(self, level: str, offer: str = "") -> LevelStats:
         """Return the statistics of a level, or of one of its offers."""
@@ -186,19 +203,30 @@ class Progress:
     def _document(self) -> SaveDocument:
         return self._file.document
 
-    def record(self, result: RunResult, *, went_back: bool = False, key: str = "") -> None:
+    def record(self, result: RunResult, *, went_back: bool = False, key: str = "", is_editable: bool = False) -> None:
         """Record a run, unless it was stopped before its end.
 
         `went_back` says whether the player rewound. `key` is the level's key, if that is not its id.
         """
         if result.outcome == "pending":
             return
-        self._file.change(lambda document: record_result(document, result, went_back=went_back, key=key))
+
+        def change(document: SaveDocument) -> None:
+            if is_editable:
+                record_for_text(document, result, went_back=went_back, key=key or result.level.id)
+            record_result(document, result, went_back=went_back, key=key)
+
+        self._file.change(change)
         if self._on_over is not None:
             self._on_over(result)
 
-    def record_distinction(self, level: str, distinction: Distinction) -> None:
-        self._file.change(lambda document: add_distinction(table_at(table_at(document, "levels"), level), distinction))
+    def record_distinction(self, level: str, distinction: Distinction, level_hash: str = "") -> None:
+        def change(document: SaveDocument) -> None:
+            entry = table_at(table_at(document, "levels"), level)
+            add_distinction(entry, distinction)
+            add_distinction(entry_for_text(entry, level_hash), distinction)
+
+        self._file.change(change)
 
     def earn(self, deeds: Iterable[str], result: RunResult, key: str = "") -> None:
         """Record achievements with the level and seed of the run that first earned them."""

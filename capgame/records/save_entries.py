@@ -6,11 +6,12 @@ Malformed values under those keys are treated as absent.
 
 from __future__ import annotations
 
+from copy import deepcopy
 from dataclasses import dataclass
 from typing import Any
 
 from capgame.game.results.schema import RunResult
-from capgame.records.save_file import SaveDocument, is_count
+from capgame.records.save_file import SaveDocument, is_count, is_valid_save
 from capgame.values.units import WHOLE_PPM
 
 SaveEntry = dict[str, Any]
@@ -19,6 +20,8 @@ FEWEST_MOVES_KEY, RECENT_RUNS_KEY = "fewest", "tries"
 POSITION_KEY = "ppm"
 RECENT_RUNS_MAX = 9
 ALL_STARS = 3
+TEXTS_KEY = "texts"  # in the entry of a level that can be edited: an entry of the same shape for each hash
+TEXTS_MAX = 10
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,7 +110,37 @@ PUZZLES_KEY, WRONG_GUESS_KEY = "chair", "missed"
 
 
 def record_result(document: SaveDocument, result: RunResult, *, went_back: bool, key: str = "") -> None:
-    level = document.setdefault("levels", {}).setdefault(key or result.level.id, {})
+    _add_result(_level_entry(document, key or result.level.id), result, went_back=went_back)
+
+
+def record_for_text(document: SaveDocument, result: RunResult, *, went_back: bool, key: str) -> None:
+    """Record a run of an editable level under its text's hash. Call it before `record_result`."""
+    level = _level_entry(document, key)
+    entry = deepcopy(entry_for_text(level, result.level.hash))
+    _add_result(entry, result, went_back=went_back)
+    others = [(name, other) for name, other in text_entries(level).items() if name != result.level.hash]
+    level[TEXTS_KEY] = dict([*others, (result.level.hash, entry)][-TEXTS_MAX:])
+
+
+def text_entries(level: SaveEntry) -> dict[str, SaveEntry]:
+    """Return a level's valid entries by hash, the one played last at the end."""
+    stored = table_at(level, TEXTS_KEY)
+    return {name: entry for name, entry in stored.items() if is_valid_save({"levels": {name: entry}})}
+
+
+def entry_for_text(level: SaveEntry, level_hash: str) -> SaveEntry:
+    """Return the results on one text of a level. Those from before texts were told apart count for any."""
+    if TEXTS_KEY not in level:
+        return level
+    return text_entries(level).get(level_hash, {})
+
+
+def _level_entry(document: SaveDocument, key: str) -> SaveEntry:
+    entry: SaveEntry = document.setdefault("levels", {}).setdefault(key, {})
+    return entry
+
+
+def _add_result(level: SaveEntry, result: RunResult, *, went_back: bool) -> None:
     update_run_history(level, result)  # first, because it may need the previous best run
     if went_back or NO_REWIND_KEY in level:
         level[NO_REWIND_KEY] = best_entry(

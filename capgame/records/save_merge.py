@@ -16,12 +16,14 @@ from capgame.records.save_entries import (
     PUZZLES_KEY,
     RECENT_RUNS_KEY,
     RECENT_RUNS_MAX,
+    TEXTS_KEY,
     WRONG_GUESS_KEY,
     best_entry,
     best_without_rewind,
     fewest_moves_run,
     stars_and_score,
     table_at,
+    text_entries,
     update_player_values,
 )
 from capgame.records.save_file import COUNTER_KEYS, SaveDocument
@@ -59,6 +61,13 @@ def _merge_entries(local: SaveDocument, imported: SaveDocument) -> SaveDocument:
         merged[RECENT_RUNS_KEY] = _merge_lists(imported.get(RECENT_RUNS_KEY), local.get(RECENT_RUNS_KEY))[
             -RECENT_RUNS_MAX:
         ]
+    if TEXTS_KEY in merged:
+        local_texts = text_entries(local)
+        imported_texts = text_entries(imported)
+        merged[TEXTS_KEY] = {
+            name: _merge_entries(local_texts.get(name, {}), imported_texts.get(name, {}))
+            for name in imported_texts | local_texts
+        }
     if "offers" in merged:
         local_offers, imported_offers = local.get("offers", {}), imported.get("offers", {})
         merged["offers"] = {

@@ -84,6 +84,7 @@ class LevelRecord:
     hollow_stars: int = 0  # stars that were won only with rewinding
     best_without_rewind: int | None = None  # the best score without rewinding, if that is lower
     distinction: Distinction | None = None  # the largest lead over the best known play
+    is_from_earlier_text: bool = False  # the level was edited since, so no run can be compared with this
 
 
 @dataclass(frozen=True, slots=True)

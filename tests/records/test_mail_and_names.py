@@ -145,6 +145,18 @@ def test_the_roster_decides_the_code_page_of_a_zip(name, encoding):
     assert ranked("a.zip", *STUDENTS) == [name]
 
 
+@pytest.mark.parametrize("encoding", ["gbk", "utf-8"])
+def test_all_names_of_a_zip_have_one_encoding(encoding):
+    """In GBK, 郑伟 alone would pass for UTF-8."""
+    students = ["王芳", "李娜", "张敏", "郑伟"]
+    raw_names = [f"{student}.txt".encode(encoding) for student in students]
+    archive = zipped({seed * len(raw): code(seed) for seed, raw in zip("ABCD", raw_names, strict=True)})
+    for seed, raw in zip("ABCD", raw_names, strict=True):
+        archive = archive.replace(seed.encode() * len(raw), raw)
+    write({"a.zip": archive})
+    assert sorted(names("a.zip")) == sorted(students)
+
+
 def test_the_roster_does_not_claim_a_strangers_file():
     write({"a.zip": windows_zip("王明.txt".encode("gbk"))})
     assert ranked("a.zip", *STUDENTS) == []

@@ -46,22 +46,25 @@ def anomaly(kind: str) -> dict[str, Any]:
     return {"kind": kind, "at_us": 14_250_000, "price": 2, "sentence": "c2 read v3, then v2 from n4. " * 12}
 
 
-def test_report_shows_outcome_score_budgets_and_counts(level: Level) -> None:
-    page = QuotableText(debrief_text(result(), level, NO_ITEMS))
-    for shown in (
-        quote("pages.outcome", outcome=tr("records.ended-lost"), score=412),
-        "85.61%",
-        "93%",
-        "258",
-        "125.5",
-        quote("pages.counts", offered=1793),
-    ):
-        assert shown in page
+def test_report_starts_with_the_verdict_and_the_meters(level: Level) -> None:
+    assert debrief_text(result(), level, NO_ITEMS).splitlines()[:7] == [
+        "A Small Cut (small-cut) · raft · night KIWI",
+        "lost · 412 out of 1000 · 0 stars",
+        "258 failed requests (max 125).",
+        "",
+        "FAILED REQUESTS (uptime)     ████████████████┃███  258  max 125",
+        "WRONG ANSWERS (correctness)  ················┃       0  max 100",
+        "contracts: no-lost-writes kept",
+    ]
 
 
-def test_percentages_are_rounded_down(level: Level) -> None:
-    """Only a perfect result shows 100%."""
-    assert "99.99%" in debrief_text(result(uptime={"value": 0.99999}), level, NO_ITEMS)
+@pytest.mark.parametrize(
+    ("spent", "budget", "bar"),
+    [(1, 900, "█" + "·" * 15 + "┃ "), (900, 900, "█" * 16 + "┃ "), (901, 900, "┃█ "), (1, 0, "┃███"), (0, 0, "·" * 16)],
+)
+def test_a_bar_shows_any_harm_and_passes_the_mark_only_over_the_limit(level, spent, budget, bar) -> None:
+    page = debrief_text(result(uptime={"spent": spent, "budget": budget}), level, NO_ITEMS)
+    assert bar in next(line for line in page.splitlines() if line.startswith("FAILED"))
 
 
 def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
@@ -83,8 +86,7 @@ def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
     shown = " ".join(page.split())
     assert shown.count("It went wrong.") == 15
     assert shown.count("Try it again.") == 16
-    listed = sum(line.startswith("  - ") for line in lines)
-    assert tr("pages.and-more", count=len(items) - listed) in page
+    assert tr("transcript.more-items", count=len(items) - 3) in page
 
 
 def test_terminal_escapes_are_removed(level: Level) -> None:
@@ -107,10 +109,10 @@ def test_rerun_command_has_only_what_differs_from_the_level(level: Level) -> Non
     )
 
 
-def test_every_finished_run_shows_the_lesson(level: Level) -> None:
-    assert "Someone waits" in debrief_text(result(outcome="won"), level, NO_ITEMS)
-    assert "Someone waits" in debrief_text(result(), level, NO_ITEMS)
-    assert "Someone waits" not in debrief_text(result(outcome="pending", virtual_s=12.5), level, NO_ITEMS)
+def test_all_items_are_listed_on_request(level: Level) -> None:
+    summary = DebriefSummary(Account(tuple(failed_item(count) for count in (90, 70, 50, 30))))
+    assert "D 30 failed requests" not in debrief_text(result(), level, summary)
+    assert "D 30 failed requests" in debrief_text(result(), level, summary, all_items=True)
 
 
 def test_minimum_wrong_answers_line_appears_only_if_lower() -> None:

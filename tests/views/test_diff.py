@@ -17,6 +17,7 @@ from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
 from capgame.views.debrief.diff import diff_results
@@ -51,7 +52,7 @@ def test_diff_of_different_seeds_says_so_and_lists_all_moves(capsys: pytest.Capt
     assert run(["diff", *(encode_run(each.result, FIRST) for each in made)]) == 0
     output = capsys.readouterr().out.splitlines()
     assert output[0] == tr("pages.diff-night", one="KIWI", other="MANGO")
-    assert output[1:4] == [tr("pages.diff-moves"), "  A: 3s route eu n1", "  B: 3s route eu n1"]
+    assert output[1:3] == ["  A: 3s route eu n1", "  B: 3s route eu n1"]
 
 
 @pytest.mark.slow
@@ -87,3 +88,40 @@ def test_file_with_several_runs_is_rejected(tmp_path: Path, capsys: pytest.Captu
     (tmp_path / "chat.txt").write_text("cap1:00 cap1:00")
     assert run(["diff", str(tmp_path / "chat.txt"), "cap1:00"]) == 2
     assert quote("cli.holds-many", count=2) in QuotableText(capsys.readouterr().err)
+
+
+OWN_LEVEL = """
+capgame: 1
+id: own
+cluster: {regions: {us: {nodes: n1 n2, clients: 3/s}, eu: {nodes: n3, clients: 7/s}}}
+strategies: {quorum: {r: 2, w: 2}}
+plan: {knobs: [r, w]}
+workload: {kind: register}
+duration: 8s
+faults: [{at: 3s, for: 3s, cut: us | eu}]
+score: {uptime: 80%}
+"""
+
+
+def own_code(**knobs: str) -> str:
+    level = load_text(OWN_LEVEL)
+    return encode_run(run_level(level, knobs=knobs).result, level)
+
+
+def test_knobs_that_differ_stand_side_by_side_and_the_notice_comes_once(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["diff", own_code(w="3"), own_code()]) == 0
+    output = capsys.readouterr()
+    rows = [line.split() for line in output.out.splitlines()]
+    assert ["w", "3", "2"] in rows
+    assert ["r", "2", "2"] not in rows
+    assert "EU cut off from US at 0:03" in output.out
+    assert output.err.count("built-in") == 1
+
+
+def test_replay_shows_the_result_and_prints_a_custom_levels_code_once(capsys: pytest.CaptureFixture[str]) -> None:
+    code = own_code()
+    assert run(["replay", code]) == 0
+    output = capsys.readouterr().out
+    assert output.startswith("verified: own")
+    assert "EU cut off from US at 0:03" in output
+    assert output.count(code) == 1

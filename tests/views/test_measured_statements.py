@@ -182,18 +182,11 @@ def test_a_bad_link_is_named_with_both_effects_since_either_may_do_the_harm(effe
     assert main_view(level).cause == "messages delayed and lost between A and B at 0:04"
 
 
-def test_the_report_states_no_bound_and_its_score_and_load_once():
+def test_the_report_states_no_bound_and_its_score_once():
     run = run_level(case("no-majority-in-time"))
-    text, uptime = text_report(run), run.result.uptime
+    text = text_report(run)
     assert "could have" not in text
-    for figure in (run.result.score, uptime.offered):
-        assert text.split().count(str(figure)) == 1
-
-
-@pytest.mark.parametrize(("price", "ending"), [(1, "the rest diverged"), (3, "61 diverged")])
-def test_the_ledgers_line_has_its_last_count_unless_the_table_has_it(price, ending):
-    level = case("forced-fork", "score: {", f"score: {{prices: {{diverged-write: {price}}}, ")
-    assert f"72 writes: 11 kept, {ending}\n" in text_report(run_level(level, moves=["5s force n3"]))
+    assert text.split().count(str(run.result.score)) == 1
 
 
 @pytest.mark.parametrize("fault", ["link: n2 <-> n3, loss: 1%", "slow: n3, factor: 2", "crash: n3", "cut: n3 | n1 n2"])

@@ -21,7 +21,7 @@ from capgame.runtime.files import saves_folder
 from capgame.runtime.user_errors import holding_notices
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.options import default_options, external_overrides
-from capgame.tui.progress.campaign import find_first_level
+from capgame.tui.progress.campaign import Campaign, find_first_level
 from capgame.tui.terminal.capabilities import Platform, configured_site_url
 from capgame.tui.terminal.crashes import save_crash_report
 from capgame.tui.terminal.signals import handle_exit_signals, schedule_exit
@@ -61,12 +61,15 @@ def launch_game(
     mode = RenderMode(ink) if ink else None
     options, overrides = default_options(ink=mode), external_overrides(ink=mode)
     progress = Progress(saves_folder(saves), on_over)
+    is_visit = against is not None or is_received
+    is_senders_own = is_visit and not chosen.shipped
+    is_in_campaign = not (chosen.is_puzzle or is_senders_own)
     app = CapgameApp(
-        find_first_level(folders) if chosen.is_puzzle else chosen,  # a puzzle is in no campaign
+        chosen if is_in_campaign else find_first_level(folders),
         progress,
         skip_home=level is not None,
         offer=offer,
-        seed=seed,
+        seed="" if is_senders_own else seed,
         options=options,
         overrides=overrides,
         folders=with_pack_of(chosen, folders),
@@ -76,7 +79,10 @@ def launch_game(
         platform=Platform(site=configured_site_url(), offers_servers=True),
         first_screen=partial(_puzzle_screen, chosen) if chosen.is_puzzle else first_screen,
     )
-    if against or is_received:
+    if is_senders_own:
+        app.campaign.is_visiting = True  # so that home opens where the player left off
+        app.campaign = Campaign(chosen, progress, seed=seed)
+    if is_visit:
         app.campaign.mark_received(against)
     if notice:
         app.call_later(app.notify, notice, severity="warning", timeout=NOTICE_S, markup=False)

@@ -529,9 +529,9 @@ class Navigator:
         from capgame.views.debrief.view import WinScore
 
         campaign, result = self.campaign, message.result
-        previous_best = campaign.progress.best(campaign.key)
-        run = campaign.progress.best_run(campaign.key) or previous_best  # an older save may have no run
-        earlier = campaign.progress.tries(campaign.key)
+        previous_best = campaign.results.best(campaign.key)
+        run = campaign.results.best_run(campaign.key) or previous_best  # an older save may have no run
+        earlier = campaign.results.tries(campaign.key)
         achievements: tuple[Achievement, ...] = ()
         if not (message.watched or message.left or self._borrowed):
             samples = None if message.played is None else message.played.race.samples

@@ -150,7 +150,9 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         if night:
             seed = tr("screens.night", night=night)
             parts.append(Span(tr("chooser.night-explained", night=seed) if self.is_wide else seed, "muted"))
-        if best is not None:
+        if best is not None and best.is_from_earlier_text:
+            parts.append(Span(tr("saving.earlier-best", score=best.score), "muted"))
+        elif best is not None:
             score = Span(f" {best.score} ", bold=True)
             parts.append([Span(tr("screens.best"), "muted"), score, stars(best.stars, best.hollow_stars)])
         if best is not None and best.is_replayable:

@@ -244,7 +244,7 @@ class DebriefAnalysis:
 
     async def save_distinction(self, progress: Progress, key: str) -> None:
         if distinction := await self.find_distinction():
-            progress.record_distinction(key, distinction)
+            progress.record_distinction(key, distinction, self.level.hash)
 
     async def _point(self, choices: RunChoices) -> PlayPoint | None:
         async with self._measuring:

@@ -54,6 +54,8 @@ def _name_level(message_id: str, level: str) -> StyledText:
 
 
 def _best_run(best: LevelRecord, share_hint: StyledText) -> StyledText:
+    if best.is_from_earlier_text:
+        return Span(tr("saving.earlier-best", score=best.score), "muted")
     moves = tr("screens.moves", count=best.moves) if best.moves else tr("screens.no-moves")
     night = tr("screens.and-night", night=best.night) if best.night else ""
     in_one_go = best.best_without_rewind

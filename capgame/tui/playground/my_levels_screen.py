@@ -77,6 +77,8 @@ class MyLevelsScreen(WidgetScreen):
         record: StyledText = Span(tr("screens.never-played"), "muted")
         if level.stars is not None:
             record = [stars(level.stars), Span(f" {level.score}", bold=True)]
+        if level.is_from_earlier_text:
+            record = Span(tr("saving.earlier-best", score=level.score), "muted")
         return [title, COLUMN, record, "  ", Span(", ".join(level.offers), "data")]
 
     def update_body(self) -> None:

@@ -81,6 +81,11 @@ class Campaign:
         """The name of the selected level in saves, links and messages."""
         return level_key(self.level)
 
+    @property
+    def results(self) -> Progress:
+        """The results on the selected level's current text."""
+        return self.progress.for_text(self.level)
+
     @cached_property
     def catalogue(self) -> Catalogue:
         return self._load() if self._load else Catalogue((), ())
@@ -219,7 +224,7 @@ class Campaign:
         """Save the run's score over time if it is the level's best run."""
         from capgame.rewind.storage import format_samples
 
-        best_score, run = self._best_course().get("score"), self.progress.best_run(self.key)
+        best_score, run = self.progress.table(COURSES_SAVE_KEY, self.key).get("score"), self.results.best_run(self.key)
         if not isinstance(best_score, int) or (
             (run.night, run.score) == (result.seed, result.score) if run else result.score >= best_score
         ):
@@ -230,12 +235,14 @@ class Campaign:
             self.progress.choose(**{COURSES_SAVE_KEY: {**self.progress.table(COURSES_SAVE_KEY), self.key: best}})
 
     def _best_course(self) -> dict[str, Any]:
+        if not self.level.shipped and self.best_run is None:  # it may be from an earlier text
+            return {}
         return self.progress.table(COURSES_SAVE_KEY, self.key)
 
     @property
     def best_run(self) -> SavedRun | None:
         """The level's best run, if enough of it was saved to replay it."""
-        return _saved_best_run(self.progress, self.key)
+        return _saved_best_run(self.progress, self.level)
 
     @property
     def best_plan(self) -> RewindableRun | None:
@@ -323,8 +330,8 @@ class Campaign:
         self, result: RunResult, course: Sequence[ScoreSample] | None, *, went_back: bool = False
     ) -> tuple[Achievement, ...]:
         """Record a finished run and return the achievements that it newly earned."""
-        self.progress.record(result, went_back=went_back, key=self.key)
-        if course is not None and (not went_back or self.progress.best_went_back(self.key)):
+        self.progress.record(result, went_back=went_back, key=self.key, is_editable=not self.level.shipped)
+        if course is not None and (not went_back or self.results.best_went_back(self.key)):
             self.save_course(result, course)
         return () if self.level.is_attack else self.award_achievements(result)
 
@@ -369,7 +376,7 @@ class Campaign:
     def experience(self) -> LevelExperience:
         from capgame.views.briefing.chooser import LevelExperience
 
-        bests = {offer.name: self.progress.best(self.key, offer.name) for offer in self.level.offers}
+        bests = {offer.name: self.results.best(self.key, offer.name) for offer in self.level.offers}
         lost_with = [name for name, best in bests.items() if best.played and not best.won]
         return LevelExperience(self.unlocked, lost_with, {name: self.knobs(name) for name in bests})
 
@@ -398,6 +405,12 @@ class Campaign:
     def mark_received(self, opponent: Opponent | None, *, is_visiting: bool = True) -> None:
         """Note that the selected level came with another player's run, which is no opponent if it can't be replayed."""
         self._received, self.opponent, self.is_visiting = self.level, opponent, is_visiting
+        if self.level.shipped or self.level.is_attack:
+            return
+        if all(level.hash != self.level.hash for level in self.catalogue.levels):
+            from capgame.playground.archive import keep_received_level
+
+            keep_received_level(self.progress, self.level)
 
     @property
     def is_senders_own_level(self) -> bool:
@@ -450,7 +463,7 @@ class Campaign:
         main, career = in_map_order(self._levels_in(MAIN_CAMPAIGN)), self._campaign_progress
         act = [level for level in main if level.act == self.level.act]
         played = [level for level in act if not level.branch or level.id in career.stars]
-        runs = {key: run.choices for key in map(level_key, played) if (run := _saved_best_run(self.progress, key))}
+        runs = {level_key(level): run.choices for level in played if (run := _saved_best_run(self.progress, level))}
         following = self._level_after_act()
         others = self._levels_in(ON_CALL_CAMPAIGN) if self.level.act == FINALE_ACT else ()
         on_call = level_to_resume(others, career) if others else None
@@ -478,11 +491,13 @@ class Campaign:
         return next_level(self._levels_in(self.level.campaign), self._campaign_progress, self.key)
 
 
-def _saved_best_run(progress: Progress, level: str) -> SavedRun | None:
+def _saved_best_run(progress: Progress, level: Level) -> SavedRun | None:
     """Return the saved replay data if it matches the best run; an older version may have played that run."""
     from capgame.rewind.storage import parse_saved_run
 
-    run, best = parse_saved_run(progress.table(COURSES_SAVE_KEY, level)), progress.best_run(level)
+    key = level_key(level)
+    run = parse_saved_run(progress.table(COURSES_SAVE_KEY, key))
+    best = progress.for_text(level).best_run(key)
     same = run and best and (run.score, run.choices.offer, run.choices.seed) == (best.score, best.offer, best.night)
     return run if same else None
 
@@ -494,14 +509,26 @@ def _level_records(progress: Progress, levels: Iterable[Level]) -> dict[str, Lev
     records: dict[str, LevelRecord] = {}
     for level in levels:
         key = level_key(level)
-        run, best = progress.best_run(key), progress.best(key)
-        if run is not None:
-            won_with = tuple(offer.name for offer in level.offers if progress.best(key, offer.name).won)
-            records[key] = LevelRecord(
-                run.score, best.stars, run.offer, run.moves, best.played, run.night, won_with,
-                progress.fewest(key), _saved_best_run(progress, key) is not None,
-                progress.hollow(key), progress.best_in_one_go(key), next(iter(progress.distinctions(key)), None),
-            )  # fmt: skip
+        is_earlier = progress.is_from_earlier_text(level)
+        results = progress if is_earlier else progress.for_text(level)
+        run = results.best_run(key)
+        if run is None:
+            continue
+        records[key] = LevelRecord(
+            score=run.score,
+            stars=results.best(key).stars,
+            offer=run.offer,
+            moves=run.moves,
+            played=progress.best(key).played,
+            night=run.night,
+            won_with=tuple(offer.name for offer in level.offers if results.best(key, offer.name).won),
+            fewest_moves=None if is_earlier else results.fewest(key),
+            is_replayable=_saved_best_run(progress, level) is not None,
+            hollow_stars=results.hollow(key),
+            best_without_rewind=results.best_in_one_go(key),
+            distinction=next(iter(progress.for_text(level).distinctions(key)), None),
+            is_from_earlier_text=is_earlier,
+        )
     return records
 
 

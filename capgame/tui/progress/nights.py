@@ -3,7 +3,8 @@
 Rules:
 1. Nights do not repeat, unless the player asks for the same one to compare plans.
 2. A requested night is used for the first attempt.
-3. A player's very first shift uses the level's own seed.
+3. A player's very first shift uses the level's own seed. So does the first on each text of a level that is not
+   shipped, because that is the night on which its author has tested it.
 4. An attack always uses the night that it was made for.
 5. The choice page shows the night's limits and forecast, so that night is reserved as the page opens. Its shift ends
    the reservation, even a watched one, whose result reveals the night.
@@ -12,6 +13,7 @@ Rules:
 from __future__ import annotations
 
 import os
+import zlib
 
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
@@ -20,6 +22,7 @@ from capgame.records.progress import Progress
 from capgame.values.seed import pronounceable_seed
 
 NIGHT_COUNTER_SAVE_KEY = "nights"  # the number of the next night
+TESTED_SAVE_KEY = "tested"  # by level: the checksum of the text that was last played on its own seed
 
 
 class NightPicker:
@@ -59,16 +62,21 @@ class NightPicker:
         reserved = self._reserved.pop(level_key(level), "")
         night = wanted or requested or reserved or self._new_night(level)
         self._tried.setdefault(level_key(level), []).append(night)
+        if night == level.seed and not level.shipped:
+            self._progress.choose(**{TESTED_SAVE_KEY: {level_key(level): _checksum(level)}})
         return night
 
     @property
     def _is_first(self) -> bool:
         return self._progress.chosen(NIGHT_COUNTER_SAVE_KEY) is None and not self._progress.played
 
+    def _is_untested(self, level: Level) -> bool:
+        return not level.shipped and self._progress.table(TESTED_SAVE_KEY).get(level_key(level)) != _checksum(level)
+
     def _new_night(self, level: Level) -> str:
         if level.is_attack:
             return level.seed
-        first = self._is_first
+        first = self._is_first or self._is_untested(level)
         initial_count = int.from_bytes(os.urandom(4))  # so that players get different nights
         stale = self._stale_causes(level)
         while True:
@@ -107,3 +115,8 @@ class FixedNightPicker(NightPicker):
 
     def next(self, level: Level, wanted: str = "", *, watch: bool = False) -> str:  # noqa: ARG002 (as above)
         return self._seed
+
+
+def _checksum(level: Level) -> int:
+    """Unlike the level's hash, this changes with its seed, plays and prose too."""
+    return zlib.crc32(level.source.encode(errors="replace"))

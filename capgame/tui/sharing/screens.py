@@ -74,7 +74,7 @@ async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunRe
 
 async def _copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
     platform = screen.game.platform
-    earned = screen.game.campaign.progress.distinctions(level_key(level))
+    earned = screen.game.campaign.progress.for_text(level).distinctions(level_key(level))
     known = next((run.known for run in earned if (run.night, run.score) == (result.seed, result.score)), None)
     page = partial(
         own_code_view,
@@ -118,6 +118,9 @@ def replay_best_run(best: SavedRun, level: Level) -> tuple[Level, RunResult | No
 def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
     """Share the selected level's best run. It is replayed first, because saves hold no full result."""
     level, best = campaign.level, campaign.best_run
+    if campaign.progress.is_from_earlier_text(level):
+        screen.notify(tr("saving.earlier-not-shared"), markup=False)
+        return
     if best is None:
         played = campaign.progress.best(campaign.key).played
         screen.notify(tr("game.best-not-kept") if played else tr("game.nothing-to-share"), markup=False)
@@ -127,7 +130,7 @@ def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
         # Use a thread: the analysis worker may be busy for long, and this page has no frames to delay.
         edition, result = await asyncio.to_thread(replay_best_run, best, level)
         if result is not None and result.score == best.score:
-            await _copy_code(page, edition, result, campaign.progress.best_went_back(campaign.key))
+            await _copy_code(page, edition, result, campaign.results.best_went_back(campaign.key))
             return
         today = (
             tr("game.unplayable") if result is None else tr("game.other-score", score=result.score, score2=best.score)

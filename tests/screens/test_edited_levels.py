@@ -1,0 +1,119 @@
+"""An author's level opens on the night that it was tested on, and its scores belong to its text."""
+
+import json
+
+import pytest
+from players import playing
+
+from capgame.game.headless import run_level
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_file, load_text
+from capgame.playground.own_levels import list_own_levels, register_own_level
+from capgame.records.progress import Progress
+from capgame.rewind.race import Opponent
+from capgame.tui.app import launch
+from capgame.tui.progress.campaign import Campaign
+
+TEXT = """
+capgame: 1
+id: kiosk
+title: The Kiosk
+cluster: {regions: {east: {nodes: [n1, n2], clients: 4/s}, west: {nodes: [n3], clients: 4/s}}}
+strategies: {raft: {leader: n1}}
+workload: {kind: register}
+duration: 12s
+seed: PEAR
+faults: [{at: 2.5s, for: 2s, cut: east | west}]
+score: {uptime: 60%}
+"""
+KIOSK = load_text(TEXT)
+HARDER = load_text(TEXT.replace("for: 2s", "for: 6s"))
+
+
+def open_level(folder, level, **options):
+    return Campaign(level, Progress(folder), **options)
+
+
+def play(folder, level):
+    result = run_level(level).result
+    open_level(folder, level).record_result(result, ())
+    return result.score
+
+
+def test_each_text_opens_once_on_its_own_seed_unless_a_night_is_asked_for(tmp_path):
+    Progress(tmp_path).choose(nights=7)  # not a new player
+    for level in (KIOSK, HARDER, load_text(HARDER.source + "story: New words.")):
+        assert open_level(tmp_path, level, seed="FIG").next_night() == "FIG"
+        open_level(tmp_path, level).chooser({})  # looking doesn't use it up
+        assert open_level(tmp_path, level).next_night() == "PEAR"
+        assert open_level(tmp_path, level).next_night() != "PEAR"
+    shipped = find_level("sold-out")
+    assert open_level(tmp_path, shipped).next_night() != shipped.seed
+
+
+def test_best_of_an_earlier_text_is_marked_and_is_no_rival(tmp_path):
+    score = play(tmp_path, KIOSK)
+    assert open_level(tmp_path, KIOSK).race("PEAR").name
+    edited = open_level(tmp_path, HARDER)
+    best = edited.briefing().best
+    assert (best.score, best.is_from_earlier_text, best.is_replayable) == (score, True, False)
+    assert not edited.race("PEAR").name
+    assert edited.best_plan is None
+
+
+def test_lower_score_on_the_new_text_is_its_best_and_the_old_one_is_kept(tmp_path):
+    before = play(tmp_path, KIOSK)
+    after = play(tmp_path, HARDER)
+    assert after < before
+    assert open_level(tmp_path, HARDER).best_run.score == after
+    assert open_level(tmp_path, KIOSK).briefing().best.score == before
+    assert Progress(tmp_path).best("kiosk").score == before
+
+
+def test_new_prose_leaves_the_best_current(tmp_path):
+    play(tmp_path, KIOSK)
+    assert open_level(tmp_path, load_text(TEXT + "story: New words.")).briefing().best.is_replayable
+
+
+def test_imported_save_keeps_the_texts_apart(tmp_path):
+    scores = [play(tmp_path / "home", KIOSK), play(tmp_path / "work", HARDER)]
+    progress = Progress(tmp_path / "home")
+    progress.take_in(json.loads((tmp_path / "work" / "progress.json").read_text(encoding="utf-8")))
+    assert [progress.for_text(level).best("kiosk").score for level in (KIOSK, HARDER)] == scores
+
+
+@pytest.mark.parametrize("texts", [7, {KIOSK.hash: {"best": []}}])
+def test_malformed_texts_in_a_save_count_as_absent(tmp_path, texts):
+    (tmp_path / "progress.json").write_text(json.dumps({"levels": {"kiosk": {"texts": texts}}}), encoding="utf-8")
+    score = play(tmp_path, KIOSK)
+    assert open_level(tmp_path, KIOSK).briefing().best.score == score
+
+
+@pytest.mark.slow
+async def test_screens_mark_the_earlier_best_and_compare_nothing_with_it(tmp_path):
+    score = play(tmp_path, KIOSK)
+    async with playing(tmp_path, size=(80, 24), level=HARDER, skip_home=True) as player:
+        assert tr("saving.earlier-best", score=score) in player.text
+        await player.end_with(run_level(HARDER).result)
+        assert player.app.screen.report.best is None
+
+
+def test_received_level_is_listed_once_with_the_players_own_and_in_no_campaign(tmp_path, monkeypatch):
+    apps = []
+    monkeypatch.setattr(launch, "run_app", lambda app, **_: apps.append(app))
+    for _ in range(2):
+        launch.launch_game(KIOSK, seed="FIG", saves=str(tmp_path), against=Opponent(KIOSK, run_level(KIOSK).result, ""))
+    [listed] = list_own_levels(Progress(tmp_path))
+    assert load_file(listed.file).hash == KIOSK.hash
+    assert apps[0].campaign.next_night() == "FIG"
+    assert "kiosk" not in [level.id for level in apps[0]._navigation._player_campaign.levels]
+
+
+def test_received_level_never_replaces_an_own_one_with_its_id(tmp_path):
+    own = tmp_path / "kiosk.yaml"
+    own.write_text(TEXT, encoding="utf-8")
+    register_own_level(Progress(tmp_path), own, "The Kiosk")
+    open_level(tmp_path, HARDER).mark_received(None)
+    assert {level.hash for level in list_own_levels(Progress(tmp_path))} == {KIOSK.hash, HARDER.hash}
+    assert own.read_text(encoding="utf-8") == TEXT
