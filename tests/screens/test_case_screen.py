@@ -31,11 +31,11 @@ async def test_loser_steps_through_the_case_and_returns_to_the_debrief(tmp_path:
         assert screen.animation.is_playing
         assert quote("tutorial.waiting") in player.text
         await player.frames(1, real_us=10_000_000)
-        assert "seat 305 of 300" in player.text
+        assert "seat 300 of 300" in player.text
         await player.press("enter", "enter")  # the second one ends the animation
-        assert "✕ seat 308 of 300" in player.text
+        assert "✕ seat 301 of 300" in player.text
         await player.press("left")
-        assert "seat 308" not in player.text
+        assert "seat 301" not in player.text
         await player.press("enter", "enter", "enter")
         assert quote("case.tickets-oversold") in player.text
         await player.press("enter")

@@ -16,7 +16,7 @@ from capgame.render.flow import Flow
 from capgame.render.pages.comparison import ComparisonRow, table_cells
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
-from capgame.report.text import debrief_text
+from capgame.report.result_text import meter_lines
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 from capgame.views.wording.correctness import usage_wordings
@@ -28,7 +28,8 @@ OVERBOOKED = find_level("overbooked")
 
 def test_the_text_summary_counts_seats():
     result = idle_result("overbooked", strategy="crdt")
-    assert re.search(rf"\(oversold seats\) +{result.counts['oversold']} +59 ", debrief_text(result, OVERBOOKED))
+    meter = meter_lines(OVERBOOKED, result)[1]
+    assert re.fullmatch(rf"OVERSOLD SEATS .* {result.counts['oversold']}  max 59", meter)
 
 
 def test_the_playgrounds_meter_counts_seats():
