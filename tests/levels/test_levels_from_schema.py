@@ -12,11 +12,13 @@ import pytest
 from jsonschema import Draft202012Validator
 from quotes import refusal
 
+from capgame.account.items import Meter
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.levels.schema.vocabulary import MODEL_NAMES
 from capgame.nemesis.kinds import COMMON_KEYS
+from capgame.report.text import text_report
 from capgame.strategies import STRATEGIES
 from capgame.views.debrief.summary import summarize_run
 
@@ -185,7 +187,9 @@ def check(seed):
     for offer in level.offers:
         run = run_level(level, strategy=offer.name)
         assert run.result.outcome in ("won", "lost")
-        assert summarize_run(level, run, advice="").cost
+        summary = summarize_run(level, run, advice="")
+    assert float(summary.account.total(Meter.UPTIME)) == pytest.approx(run.result.uptime.spent)
+    assert text_report(run, summary)
     return refused
 
 

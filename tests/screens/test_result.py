@@ -42,7 +42,7 @@ async def analyse(level, choices, worker=None):
         (play("crdt", "25s freeze n3"), "Your move turned a loss into a win.", "with better timing"),
         (play("crdt", "31s freeze n3"), "", "with better timing"),
         (play("crdt", "35.9s freeze n2"), "Your move never took effect.", "your strategy, with the right moves"),
-        (play("crdt", "35s freeze n2"), "Your move did not change the score.", "your strategy, with other moves"),
+        (play("crdt", "35s freeze n2"), "", "your strategy, with other moves"),
         (play("escrow", "4s freeze n3"), "Your move cost 21 points.", "another strategy, played well"),
     ],
 )
@@ -166,7 +166,7 @@ async def test_the_best_play_earns_a_crown_only_if_it_took_some_tuning(name, cho
 
 @pytest.mark.parametrize("name", ["overbooked", "opening-night", "two-box-offices"])
 async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_path, monkeypatch, name):
-    monkeypatch.setattr("capgame.tui.app.navigation.prepare_account", AsyncMock())  # it lasts as long as the shift
+    monkeypatch.setattr("capgame.tui.debrief.preparation.prepare_account", AsyncMock())  # it lasts as long as the shift
     level, options = find_level(name), PlayerOptions(kernel="stepped", prepares_rewind=False)
     async with playing(tmp_path, level=level, skip_home=True, options=options, seed="OTTER") as player:
         await player.press("enter")

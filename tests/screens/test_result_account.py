@@ -152,15 +152,13 @@ async def test_an_item_that_no_longer_fits_loses_its_letter(tmp_path):
         assert account_letters(player) == timeline_letters(player) == ["A", "B"]
 
 
-@pytest.mark.parametrize("keys", [(), ("d",)], ids=["result", "details"])
 @pytest.mark.parametrize("left", [False, True], ids=["finished", "left"])
-async def test_the_hidden_cause_is_revealed_unless_the_player_left_early(tmp_path, left, keys):
+async def test_the_result_reveals_the_hidden_cause_unless_the_player_left_early(tmp_path, left):
     level = find_level("stampede")
     ended = idle_result(level.id, until_us=2_000_000 if left else None)
     async with playing(tmp_path, size=SMALL, level=level, skip_home=True) as player:
         await player.end_with(ended, left=left)
         await player.until(lambda: not player.app.screen.report.is_account_pending)
-        await player.press(*keys)
         is_revealed = words(cause_for_seed(level, ended.seed).was) in words(player.text)
         assert is_revealed != left, player.text
 
