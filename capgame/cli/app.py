@@ -126,7 +126,7 @@ def _run_reporting_errors(argv: Sequence[str], language: str) -> int:
         set_language(language or chosen)
         return _dispatch(argv)
     except CapgameError as error:
-        print_error(str(error))
+        print_error(str(error), (*error.subjects, *argv))
         return error.exit_code
     except KeyboardInterrupt:
         print_error(tr("cli.interrupted"))

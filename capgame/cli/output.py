@@ -11,10 +11,11 @@ from collections.abc import Iterable, Sequence
 from itertools import chain, repeat
 
 from capgame import errors
+from capgame.cli.wrapping import PAGE_WIDTH, wrap_message
 from capgame.i18n import tr
 from capgame.render.text import hanging_indent, pad, text_width, to_printable
 
-TABLE_WIDTH = 80
+TABLE_WIDTH = ERROR_WIDTH = PAGE_WIDTH
 
 
 def print_json(document: object) -> None:
@@ -22,9 +23,19 @@ def print_json(document: object) -> None:
     print(json.dumps(document, indent=2, ensure_ascii=True))
 
 
-def print_error(text: str) -> None:
-    """Print a message on standard error, without terminal control characters."""
+def print_error(text: str, names: Iterable[str] = ()) -> None:
+    """Print a message on standard error, wrapped, but never inside one of the file `names`."""
+    print_log("\n".join(wrap_message(errors.sanitize(str(text)), names, ERROR_WIDTH)))
+
+
+def print_log(text: str) -> None:
+    """Print a log or a traceback on standard error, line for line, without terminal control characters."""
     print(errors.sanitize(str(text)), file=sys.stderr)
+
+
+def print_message(text: str) -> None:
+    """Print a message on standard output, wrapped like an error."""
+    print("\n".join(wrap_message(errors.sanitize(str(text)))))
 
 
 def print_if_interactive(text: str) -> None:
@@ -48,3 +59,12 @@ def print_table(head: Sequence[str], rows: Iterable[Sequence[str]], details: Seq
         print("\n".join(hanging_indent(leading, row[-1], width)))
         if detail:
             print("\n".join(hanging_indent(" " * (widths[0] + 4), to_printable(detail), width)))
+
+
+def print_entry(name: str, name_width: int, columns: str, text: str) -> None:
+    """Print a row of a listing: a name, short `columns`, and wrapped text. An overlong name gets its own line."""
+    name = to_printable(name)
+    if text_width(name) > name_width:
+        print(name)
+        name = ""
+    print("\n".join(hanging_indent(f"{pad(name, name_width)}  {columns}", text, TABLE_WIDTH)))

@@ -40,7 +40,7 @@ class LintReport:
 
 def unused_key_findings(level: Level) -> tuple[LintFinding, ...]:
     unused = (
-        LintFinding(SCHEMA_RULE, warning.where, warning.thing, warning.complaint, is_note=True)
+        LintFinding(SCHEMA_RULE, warning.where, warning.thing, warning.complaint, is_note=True, advice=warning.advice)
         for warning in level.warnings
     )
     return (*unused, *score_notes(level))

@@ -265,7 +265,7 @@ def _unbreakable_runs(text: str) -> Iterator[tuple[str, str]]:
         begin = 0
         letters = [cell for cell in split_cells(word) if cell]
         for index in range(1, len(letters)):
-            if _can_break_between(letters[index - 1], letters[index]):
+            if can_break_between(letters[index - 1], letters[index]):
                 yield spaces, "".join(letters[begin:index])
                 begin = index
                 spaces = ""
@@ -273,7 +273,7 @@ def _unbreakable_runs(text: str) -> Iterator[tuple[str, str]]:
 
 
 @lru_cache(4096)
-def _can_break_between(before: str, after: str) -> bool:
+def can_break_between(before: str, after: str) -> bool:
     """Return whether a line may break between two characters that have no space between them."""
     is_closing = unicodedata.category(after[0]) in _CLOSING_CATEGORIES
     is_small_kana = "LETTER SMALL" in unicodedata.name(after[0], "")  # as in kya and tta

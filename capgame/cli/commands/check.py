@@ -24,7 +24,7 @@ from capgame.cli.checking.summary import (
     worst_exit_code,
 )
 from capgame.cli.checking.workers import HistoryInput, check_in_parallel, job_count
-from capgame.cli.output import print_error, print_json, print_table
+from capgame.cli.output import print_json, print_log, print_table
 from capgame.errors import BadInput, Problem
 from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import punctuate, tr, tr_lazy
@@ -127,7 +127,7 @@ def _worker_lost_result(plan: CheckPlan, history: HistoryInput, why: str) -> Che
 
 def _report_crash(checked: CheckedHistory) -> None:
     if checked.traceback:
-        print_error(checked.traceback)
+        print_log(checked.traceback)
 
 
 def _write_junit(options: argparse.Namespace, checked: Sequence[CheckedHistory]) -> None:

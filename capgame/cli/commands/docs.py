@@ -9,7 +9,7 @@ from pathlib import Path
 
 from capgame.cli.arguments import CliArgument, CliCommand, select_one_or_all
 from capgame.cli.man_page import commands_markdown
-from capgame.cli.output import column_headings, print_if_interactive, print_table
+from capgame.cli.output import column_headings, print_if_interactive, print_message, print_table
 from capgame.i18n import ENGLISH, current_language, tr, tr_lazy
 from capgame.levels.discovery import shipped_folder
 
@@ -25,6 +25,8 @@ def run_docs(options: argparse.Namespace) -> int:
     if options.topic is None:
         titles = {name: _read_title(_find_translation(path) or path) for name, path in manual_topics().items()}
         print_table(column_headings("topic", "about"), [(COMMANDS_TOPIC, tr("usage.commands")), *titles.items()])
+        print()
+        print_message(tr("cli.docs-next"))
         return 0
     (path,) = select_one_or_all("topic", options.topic, {COMMANDS_TOPIC: None, **manual_topics()}).values()
     text = _read_page(path) if path else "\n".join(commands_markdown())

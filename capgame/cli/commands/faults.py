@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 
 from capgame.cli.arguments import JSON, CliArgument, CliCommand, select_one_or_all
-from capgame.cli.output import column_headings, print_json, print_table
+from capgame.cli.output import column_headings, print_json, print_message, print_table
 from capgame.i18n import tr, tr_lazy
 from capgame.nemesis.descriptions import describe_fault
 from capgame.nemesis.faults import Fault
@@ -23,10 +23,9 @@ def run_faults(options: argparse.Namespace) -> int:
         for spec in chosen:
             _print_fault(spec)
     else:
-        print_table(
-            column_headings("fault", "example", "happens"),
-            [(spec.word, _example_text(spec), spec.help) for spec in chosen],
-        )
+        print_table(column_headings("fault", "happens"), [(_example_text(spec), spec.help) for spec in chosen])
+        print()
+        print_message(tr("cli.faults-next"))
     return 0
 
 

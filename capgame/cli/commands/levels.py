@@ -9,18 +9,21 @@ from itertools import groupby
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand, level_folders
 from capgame.cli.catalogue import load_and_warn
-from capgame.cli.output import print_json, print_table
+from capgame.cli.output import column_headings, print_entry, print_json, print_message, print_table
 from capgame.errors import BadInput, Problem
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
-from capgame.levels.campaign import Act, act_for_level, in_map_order, levels_in_campaign, position_label
+from capgame.levels.campaign import Act, act_for_level, in_map_order, is_in_pack, levels_in_campaign, position_label
 from capgame.levels.catalogue import Catalogue, find_level, load_edition, load_puzzles, shipped_editions
 from capgame.levels.editions import Edition
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.levels.packs import Pack
 from capgame.real import SIMULATOR, find_backend, supported_offers
+from capgame.render.text import text_width
 
 EDITION_COLUMNS = ("edition", "hash", "date", "commit", "releases")
+HASH_DIGITS = 8  # enough to select an edition; the JSON has them all
+MAX_NAME_WIDTH = 48  # of a row's position and id, so that its title has room
 
 
 def list_editions(level: Level, *, as_json: bool) -> None:
@@ -34,14 +37,15 @@ def list_editions(level: Level, *, as_json: bool) -> None:
         return
     print_table([tr(f"editions.head-{column}") for column in EDITION_COLUMNS], map(_edition_row, editions))
     print()
-    print(tr("editions.current", level=level.id, name=current.name))
+    print_message(tr("editions.current", level=level.id, name=current.name))
+    print_message(tr("cli.level-offers", names=", ".join(offer.name for offer in level.offers)))
     if earlier:
-        print(tr("editions.pin-example", name=earlier[-1].name))
+        print_message(tr("editions.pin-example", name=earlier[-1].name))
 
 
 def _edition_row(edition: Edition) -> tuple[str, ...]:
     span = "..".join(dict.fromkeys((*edition.releases[:1], *edition.releases[-1:])))
-    return edition.name, edition.hash, edition.date or "-", edition.commit or "-", span or "-"
+    return edition.name, edition.hash[:HASH_DIGITS], edition.date or "-", edition.commit or "-", span or "-"
 
 
 def _edition_json(edition: Edition, current: bool) -> dict[str, object]:
@@ -89,23 +93,43 @@ def run_levels(options: argparse.Namespace) -> int:
             }
         )
         return 0
-    width = max(len(level_key(level)) for level in catalogue.levels)
-    for index, (heading, levels) in enumerate(_sections(catalogue)):
-        print("\n" if index else "", end="")
-        rows = [
-            (_position_label(level), f"{level_key(level):<{width}}", ", ".join(offer.name for offer in level.offers))
-            for level in levels
-        ]
-        print_table(heading, rows)
+    _print_catalogue(catalogue)
     return 0
 
 
-def _sections(catalogue: Catalogue) -> Iterator[tuple[Act, Iterable[Level]]]:
+def _print_catalogue(catalogue: Catalogue) -> None:
+    width = min(MAX_NAME_WIDTH, max(text_width(_row_name(level)) for level in catalogue.levels))
+    id_heading, title_heading = column_headings("level", "title")
+    print_entry(f"  {'#':3}  {id_heading}", width, "", title_heading)
+    for heading, levels in _sections(catalogue):
+        print_message(" ".join(heading.split()))
+        for level in levels:
+            print_entry(_row_name(level), width, "", tr_prose(level.title))
+        print()
+    print_message(tr("cli.levels-next"))
+
+
+def _row_name(level: Level) -> str:
+    """Return the start of a level's row. Scripts read the id as its second word."""
+    return f"  {_position_label(level):3}  {level_key(level)}"
+
+
+def _sections(catalogue: Catalogue) -> Iterator[tuple[str, Iterable[Level]]]:
+    """Yield the heading and the levels of each pack or act, and last the user's levels that are in no pack."""
+    packed = [level for level in catalogue.levels if is_in_pack(level)]
     for pack in catalogue.packs:
-        members = in_map_order(levels_in_campaign(catalogue.levels, pack.id))
+        members = in_map_order(levels_in_campaign(packed, pack.id))
         for act, levels in groupby(members, key=lambda level: act_for_level(level, catalogue.packs)):
-            name = punctuate("{}: {}", tr_prose(pack.title), act.name) if act.numeral else act.name
-            yield act._replace(name=name), levels
+            yield _heading(pack, act), levels
+    if loose := [level for level in catalogue.levels if not is_in_pack(level)]:
+        yield tr("cli.your-levels"), in_map_order(loose)
+
+
+def _heading(pack: Pack, act: Act) -> str:
+    name = act.name
+    if act.numeral:
+        name = punctuate("{}: {}", f"{tr_prose(pack.title)} {act.numeral}", name)
+    return f"{name} · {act.trouble}" if act.trouble else name
 
 
 def _pack_json(pack: Pack, levels: Sequence[Level]) -> dict[str, object]:

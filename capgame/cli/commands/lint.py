@@ -8,83 +8,29 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 
-from capgame import errors
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
+from capgame.cli.lint_text import report_lines, summary_lines
 from capgame.cli.output import print_error, print_json
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import DASK, allow_partial_results, make_pool
 from capgame.cli.streams import is_output_gone
 from capgame.errors import BadInput, Problem
-from capgame.i18n import punctuate, tr, tr_lazy
+from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import STDIN, find_level, load_with_id, problems_by_file
 from capgame.levels.discovery import LEVEL_SUFFIX, PLAYTEST_SUFFIX, level_files, shipped_folder
 from capgame.levels.index import index_levels
 from capgame.levels.level import Level
-from capgame.lint.findings import LintFinding
 from capgame.lint.linter import lint_levels
 from capgame.lint.outcome_cache import OutcomeCache, default_cache_folder
 from capgame.lint.report import (
     LintReport,
-    PackReport,
-    build_pack_report,
     reports_to_json,
     schema_only_report,
     unreadable_file_report,
 )
-from capgame.render.text import hanging_indent, pad, to_printable
-from capgame.report.text import PAGE_WIDTH
 from capgame.runtime.pools.base import Pool
 from capgame.strategies.user_strategies import load_strategies
-
-FINDING_INDENT = 20  # the width of the rule and verdict columns
-
-
-def report_lines(report: LintReport) -> Iterator[str]:
-    """Yield a level's report: the findings with their commands, the notes, and the passed and skipped rules."""
-    suffix = f" ({report.path})" if report.path != report.name else ""
-    yield errors.sanitize(punctuate("{}: {}", report.name + suffix, _verdict_text(report)))
-    for finding in sorted(report.findings, key=lambda finding: finding.is_note):
-        yield from _finding_lines(finding, report.path)
-    reported = {finding.rule for finding in report.findings} | set(report.skipped)
-    yield from (tr("pages.lint-ok", rule=rule) for rule in report.rules if rule not in reported)
-    if report.skipped:
-        yield from _wrap_beside(f"  {pad(tr('pages.lint-skipped'), 10)}  ", ", ".join(report.skipped))
-    if report.nights:
-        yield from _wrap_beside(f"  {'nights':10}  ", str(report.nights))
-
-
-def pack_lines(pack: PackReport) -> Iterator[str]:
-    """Yield the summary of several levels: one line per strategy, then the warnings."""
-    yield tr("pages.lint-together")
-    for standing in pack.standings:
-        won = [punctuate("{} ({})", level, how) for level, how in standing.wins.items()]
-        head = tr("pages.lint-wins", strategy=standing.strategy, count=len(standing.levels), won=len(won))
-        yield from _wrap_beside(pad(head, 32), ", ".join(won))
-    for warning in pack.warnings:
-        yield from _wrap_beside(
-            tr("pages.lint-warning", rule=warning.rule), f"{warning.tried} ({warning.where}): {warning.happened}"
-        )
-
-
-def _wrap_beside(head: str, text: str) -> list[str]:
-    return hanging_indent(to_printable(head), text, PAGE_WIDTH, break_words=False)
-
-
-def _verdict_text(report: LintReport) -> str:
-    count = sum(not finding.is_note for finding in report.findings)
-    verdict = tr("pages.lint-clean") if report.clean else tr("pages.lint-findings", count=count)
-    return tr("pages.lint-runs", verdict=verdict, count=report.runs) if report.runs else verdict
-
-
-def _finding_lines(finding: LintFinding, path: str) -> Iterator[str]:
-    head = f"  {finding.rule:10}  " + pad(tr("pages.lint-note") if finding.is_note else tr("pages.lint-found"), 6)
-    yield from _wrap_beside(head, tr("errors.of-thing", thing=finding.tried, problem=finding.happened))
-    # Locations and commands are never wrapped, so that they can be clicked or pasted.
-    for line in (finding.where, finding.rerun_command):
-        if line not in ("", path):
-            yield " " * FINDING_INDENT + errors.sanitize(line)
-
 
 LINT_ARGUMENTS = (
     CliArgument("PATH", tr_lazy("usage.lint-path"), repeatable=True),
@@ -108,6 +54,8 @@ def run_lint(options: argparse.Namespace) -> int:
     cache.remove_expired()
     # Load the levels before the pool forks, so that its processes inherit them.
     loaded = [] if options.watch else [*_check_packs(options.path), *_load_levels(options.path)]
+    if not options.json:
+        loaded.sort(key=lambda item: isinstance(item, Level))  # invalid files first: their errors need no runs
     with make_pool(options, max_jobs=0 if options.fast else None, isolated=not options.fast) as pool:
         lint = partial(_lint_and_print, options=options, pool=pool, cache=cache)
         if options.watch:
@@ -117,8 +65,9 @@ def run_lint(options: argparse.Namespace) -> int:
             lint(loaded, reports)
     if options.json:
         print_json(reports_to_json(reports))
-    elif (pack := build_pack_report(reports)) and (pack.standings or pack.warnings):
-        print("\n".join(pack_lines(pack)))
+    else:
+        for line in summary_lines(reports):
+            print(line)
     if len(reports) < len(loaded):
         print_error(tr("cli.lint-interrupted", count=len(loaded), done=len(reports)))
         return EXIT_INTERRUPTED

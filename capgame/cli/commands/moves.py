@@ -1,18 +1,20 @@
-"""`capgame moves`: list the moves with their cost and duration, or show one in detail."""
+"""`capgame moves`: list the moves with their costs, or show one in detail."""
 
 from __future__ import annotations
 
 import argparse
 
 from capgame.cli.arguments import JSON, CliArgument, CliCommand, select_one_or_all
-from capgame.cli.output import column_headings, print_json, print_table
-from capgame.i18n import tr, tr_lazy
+from capgame.cli.output import column_headings, print_entry, print_json, print_message, print_table
+from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.moves import VERBS, Verb
+from capgame.render.text import pad
 from capgame.strategies import STRATEGIES
 from capgame.values.units import format_duration
 
 MOVES_ARGUMENTS = (CliArgument("MOVE", tr_lazy("usage.moves-one"), optional=True), JSON)
 MOVES_EXAMPLES = ("capgame moves route", 'capgame run first-cut --move "16s route eu n1"')
+USAGE_WIDTH = 21  # the few longer usages get a line of their own
 
 
 def run_moves(options: argparse.Namespace) -> int:
@@ -23,10 +25,11 @@ def run_moves(options: argparse.Namespace) -> int:
         for verb in chosen:
             _print_move(verb)
     else:
-        rows = [
-            (verb.usage, str(verb.cost), format_duration(verb.takes_us), verb.key, _help_text(verb)) for verb in chosen
-        ]
-        print_table(column_headings("move", "cost", "takes", "key", "does"), rows)
+        rows = [(verb.usage, str(verb.cost), _help_text(verb)) for verb in chosen]
+        for usage, cost, text in (column_headings("move", "cost", "does"), *rows):
+            print_entry(usage, USAGE_WIDTH, f"{pad(cost, 4)}  ", text)
+        print()
+        print_message(tr("cli.moves-next"))
     return 0
 
 
@@ -64,7 +67,7 @@ def _print_move(verb: Verb) -> None:
 
 def _help_text(verb: Verb) -> str:
     if verb.protocol:
-        return f"{verb.help} ({', '.join(_supporting_strategies(verb))})"
+        return punctuate("{} ({})", verb.help, ", ".join(_supporting_strategies(verb)))
     return tr("cli.move-undoes", help=verb.help, undoes=verb.undoes) if verb.undoes else verb.help
 
 

@@ -3,16 +3,30 @@
 from __future__ import annotations
 
 import argparse
+from dataclasses import replace
 
 from capgame.cli.arguments import JSON, LOAD, CliArgument, CliCommand, select_one_or_all
-from capgame.cli.output import column_headings, print_json, print_table
+from capgame.cli.output import column_headings, print_json, print_message, print_table
+from capgame.game.config import configure_run
 from capgame.i18n import punctuate, tr, tr_lazy
+from capgame.levels.loader import load_text
+from capgame.levels.sections.offers import Offer
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import SWITCH_VALUES, Choice, Count, Duration, Knob, Switch
 from capgame.strategies.strategy import Strategy
+from capgame.views.briefing.cards import DESCRIBERS, strategy_card
 
 STRATEGIES_ARGUMENTS = (CliArgument("STRATEGY", tr_lazy("usage.strategies-one"), optional=True), LOAD, JSON)
 STRATEGIES_EXAMPLES = ("capgame strategies raft", "capgame strategies --json")
+# The game describes a strategy as a level offers it, so the listing needs a level too.
+SAMPLE_LEVEL = """
+capgame: 1
+id: sample
+cluster: {regions: {us: {nodes: n1 n2 n3}}}
+strategies: [raft]
+workload: {kind: register}
+score: {uptime: 90%}
+"""
 
 
 def run_strategies(options: argparse.Namespace) -> int:
@@ -24,16 +38,20 @@ def run_strategies(options: argparse.Namespace) -> int:
             _print_strategy(name, strategy)
     else:
         print_table(
-            column_headings("strategy", "promises"),
+            column_headings("strategy", "does"),
             [(name, _summary_line(strategy)) for name, strategy in chosen.items()],
         )
+        print()
+        print_message(tr("cli.strategies-next"))
     return 0
 
 
 def _summary_line(strategy: type[Strategy]) -> str:
-    if not (strategy.promises and strategy.fails and strategy.paper):  # a user's strategy may omit them
+    """Return the line that the game shows for the strategy at its default knobs, or what a user's own promises."""
+    if strategy.id not in DESCRIBERS:
         return str(strategy.promises or strategy.title)
-    return punctuate("{}; {} ({})", strategy.promises, strategy.fails, strategy.paper)
+    level = replace(load_text(SAMPLE_LEVEL), offers=(Offer(strategy.id, strategy.id),))
+    return strategy_card(configure_run(level)).description.summary
 
 
 def _strategy_json(name: str, strategy: type[Strategy]) -> dict[str, object]:
@@ -93,7 +111,7 @@ def _print_strategy(name: str, strategy: type[Strategy]) -> None:
     if strategy.probes:
         print()
         print_table(column_headings("probe", "rare"), list(strategy.probes.items()))
-    print(tr("cli.small-cluster", name=name))
+    print_message(tr("cli.small-cluster", name=name))
 
 
 def _timing_note(knob: Knob) -> str:

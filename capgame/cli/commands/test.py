@@ -36,7 +36,7 @@ from capgame.cli.maelstrom.options import (
     split_program_arguments,
 )
 from capgame.cli.maelstrom.runner_process import run_in_subprocess
-from capgame.cli.output import print_error, print_json
+from capgame.cli.output import print_error, print_json, print_log
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, sanitize
 from capgame.i18n import tr, tr_lazy
 from capgame.maelstrom import MaelstromPlan, MaelstromRecording, MaelstromReport, ReplayScript, VerdictLine
@@ -155,11 +155,11 @@ def _run_once(options: argparse.Namespace, plan: MaelstromPlan, script: ReplaySc
 
 def _logging_hooks(options: argparse.Namespace) -> maelstrom.HarnessHooks:
     def stderr(node: str, text: bytes) -> None:
-        print_error("\n".join(f"{node}  {line.expandtabs(4)}" for line in text.decode(errors="replace").splitlines()))
+        print_log("\n".join(f"{node}  {line.expandtabs(4)}" for line in text.decode(errors="replace").splitlines()))
 
     def trace(direction: str, line: str) -> None:
         if options.log_net_send if direction == "send" else options.log_net_recv:
-            print_error(f"{direction} {line}")
+            print_log(f"{direction} {line}")
 
     traced = options.log_net_send or options.log_net_recv
     return maelstrom.HarnessHooks(print_error, stderr if options.log_stderr else None, trace if traced else None)
