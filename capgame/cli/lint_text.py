@@ -62,7 +62,7 @@ def _finding_lines(finding: LintFinding, path: str) -> Iterator[str]:
     line = f"{finding.where or path}: {message}".replace("\n", " ")
     yield from wrap_message(sanitize(line), [path])
     if finding.rerun_command:
-        yield CONTINUATION + sanitize(finding.rerun_command)
+        yield 2 * CONTINUATION + sanitize(finding.rerun_command)
 
 
 def _verdict_text(report: LintReport) -> str:

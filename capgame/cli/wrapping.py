@@ -20,31 +20,28 @@ _QUOTED = r"""(?:"[^"]*"|(?<!\w)'[^']*')"""
 _PATH_MARK = r"(?:[/\\]|\.[a-z]{2})"
 _NEVER_BROKEN = (
     re.compile(r"`[^`]*`"),
-    re.compile(r"^[^:,;\uff1a]+\.\w+:\d+(?::\d+)?:"),  # a position, in a file whose name may have spaces
+    # A position, in a file whose name may have spaces. Editors look for the start of the message on the same line.
+    re.compile(r"^(?:[A-Z]:)?[^:,;\uff1a]+\.\w+:\d+(?::\d+)?: \S"),
     re.compile(rf"(?<!{_LETTER}){_LETTER}*{_PATH_MARK}{_LETTER}*"),
     re.compile(rf"(?<=[/\\])[\w-]+(?: [\w()-]+){{1,2}}{_PATH_MARK}"),  # a part of a path that has spaces
     # A command without backticks lasts to the end of its clause.
     re.compile(rf"(?<![`\w])(?:capgame|pipx?|uv) (?=[a-z-])(?:{_QUOTED}|(?![.,:;] | —)[^{_FULL_WIDTH_STOPS}])+"),
 )
 _BROKEN_ONLY_IF_LONG = re.compile(rf"{_QUOTED}|\{{[^—]*\}}|\[[^\[\]]*\]|\d m?s\b")
-_HERE_DOCUMENT = re.compile(r"<< ?'\w+'")
 
 
 def wrap_message(text: str, names: Iterable[str] = (), width: int = PAGE_WIDTH) -> list[str]:
     """Wrap each line of a message. `names` are files that it may mention, which stay whole despite their spaces.
 
-    Indented lines hold commands, source code or tracebacks, and stay as they are. So does a command's here-document.
+    Indented lines hold commands, source code or tracebacks, and stay as they are.
     """
     names = tuple(names)
     lines: list[str] = []
-    is_here_document = False
     for line in str(text).split("\n"):
-        if is_here_document or line.startswith(" ") or text_width(line) <= width:
+        if line.startswith(" ") or text_width(line) <= width:
             lines.append(line)
         else:
             lines += _fill(_unbreakable_pieces(line, names, width), width)
-        if _HERE_DOCUMENT.search(line):
-            is_here_document = True
     return lines
 
 

@@ -168,7 +168,7 @@ class _FaultReader:
             if value is not None:
                 options.append((option.name, value))
         if spec.needs_one and not any(option.name in self.mapping for option in spec.options):
-            names = ", ".join(option.name for option in spec.options)
+            names = ", ".join(f"`{option.name}: {_example_value(option)}`" for option in spec.options)
             advice = tr("faults.add-some", names=names) if len(spec.options) > 1 else tr("faults.add", names=names)
             self._add_problem(spec.word, "", tr("faults.does-nothing"), advice)
         return tuple(options)
@@ -412,3 +412,17 @@ def _check_other_alternatives(
             yield from (
                 replace(problem, column=problem.column + offset) if problem.column else problem for problem in problems
             )
+
+
+def _example_value(option: FaultOption) -> str:
+    match option.kind:
+        case OptionKind.CHOICE:
+            return option.choices[0]
+        case OptionKind.DURATION | OptionKind.OFFSET:
+            return "200ms"
+        case OptionKind.SHARE | OptionKind.DRIFT:
+            return "10%"
+        case OptionKind.FACTOR:
+            return "4"
+        case OptionKind.RATE:
+            return "50/s"

@@ -1,4 +1,4 @@
-"""`capgame strategies`, `faults` and `moves`, as tables and as JSON."""
+"""`capgame levels`, `strategies`, `faults` and `moves`, as tables and as JSON."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.i18n import tr
+from capgame.levels.template import new_level_text
 from capgame.moves import VERBS
 from capgame.nemesis.kinds import FAULTS
 from capgame.strategies import STRATEGIES
@@ -94,3 +95,24 @@ def test_fault_details_show_the_pager_text_for_the_example_target(word, capsys):
     assert quote(
         f"faults.{word}-say", target=spelt.get(word, FAULTS[word].example.replace(" -> ", "→"))
     ) in QuotableText(output)
+
+
+@pytest.mark.slow
+def test_each_level_has_one_row_with_its_id_second_and_then_its_title(capsys, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "my-inn.yaml").write_text(new_level_text("my-inn"), encoding="utf-8")
+    levels = json.loads(output_of(capsys, "levels --levels . --json"))["levels"]
+    heading, *lines = output_of(capsys, "levels --levels .").splitlines()
+    rows = [line.split(maxsplit=2)[1:] for line in lines if line.startswith(" ")]
+    assert heading.split() == ["#", "level", "title"]
+    assert sorted(rows) == sorted([level["id"], level["title"]] for level in levels)
+    assert "my-inn" in lines[lines.index(tr("cli.your-levels")) + 1]
+
+
+def test_strategies_have_the_games_one_line_and_papers_only_when_named(capsys):
+    table = output_of(capsys, "strategies").partition("\n\n")[0]
+    rows = dict(line.split(maxsplit=1) for line in table.splitlines()[1:])
+    assert list(rows) == list(STRATEGIES)
+    assert rows["raft"] == tr("cards.does-raft")
+    assert rows["quorum"] == tr("cards.does-quorum", n=3, r=2, w=2)
+    assert "Ongaro" in output_of(capsys, "strategies raft")

@@ -70,10 +70,17 @@ def follow(problem, text, mistake=""):
 
     if found := parameters(problem.advice, "loader.quote-this"):
         return text.replace(mistake, found["text"])
-    if found := parameters(problem.advice, "loader.add"):
+    pairs = re.findall(r"`([\w~-]+: [^`]+)`", problem.advice)
+    if parameters(problem.advice, "loader.add-keys"):
         if after.startswith("{"):
-            return f"{before}{{{found['example']}, {after[1:]}"
-        return f"{before}{found['example']}\n{' ' * (column - 1)}{after}"
+            return f"{before}{{{', '.join(pairs)}, {after[1:]}"
+        return before + "".join(f"{pair}\n{' ' * (column - 1)}" for pair in pairs) + after
+    if pairs and parameters(problem.advice, "loader.write"):
+        for pair in pairs:
+            after = re.sub(rf"{pair.partition(':')[0]}: \d+%", pair, after, count=1)
+        return before + after
+    if found := parameters(problem.advice, "loader.rename-key"):
+        return re.sub(r"\w+: $", f"{found['key']}: ", before) + after
     for message_id, name in (
         ("errors.did-you-mean", "names"),
         ("spelling.either", "first"),
@@ -259,4 +266,88 @@ def test_the_advice_fills_in_an_almost_empty_file():
     text = "id: bare\n"
     for problem in problems_of(text):
         text += parameters(problem.advice, "loader.add")["example"] + "\n"
+    assert problems_of(text) == ()
+
+
+WORKLOAD = "{kind: register, keys: 8, reads: 60%}"
+
+
+@pytest.mark.parametrize(
+    ("right", "mistake", "result"),
+    [
+        (WORKLOAD, "{kind: tickets, seats: 20}", "reserve: 50%, cancel: 10%, list: 40%"),
+        (WORKLOAD, "\n  kind: bank\n  accounts: 2", "\n  withdraw: 10%\n"),
+        (WORKLOAD, "{kind: counter}", "add: 60%"),
+        (WORKLOAD, "{kind: cart, carts: 2}", "view: 40%"),
+        (WORKLOAD, "{kind: feed, users: 2}", "post: 50%"),
+        (WORKLOAD, "{kind: tickets, seats: 20, reserve: 70%}", "list: 30%"),
+        (WORKLOAD, "{kind: tickets, seats: 20, list: 12.5%}", "reserve: 87.5%"),
+        (WORKLOAD, "{kind: tickets, rooms: 20, reserve: 100%}", "seats: 20"),
+        (WORKLOAD, "{kind: tickets, seats: 20, book: 70%, list: 30%}", "reserve: 70%"),
+        (WORKLOAD, "{kind: tickets, seats: 20, reserve: 70%, reads: 30%}", "list: 30%"),
+        (WORKLOAD, "{seats: 20, reserve: 100%}", "kind: tickets"),
+        ("reads: 60%", "read: 90%, write: 30%", "read: 75%, write: 25%"),
+        ("reads: 60%", "read: 0%, write: 0%", "read: 100%"),
+        ("reads: 60%", "reads: 60%, writes: 40%", "reads: 60%"),
+        ("reads: 60%", "rate: 7/s", "clients: 7/s"),
+        ("keys: 8", "keys: [ann, bo, cy]", "keys: 3"),
+        ("model: linearizable", "consistency: 95%", "correctness: 95%"),
+        ("model: linearizable", "model: causal, consistency: 95%", "correctness: 95%"),
+        ("model: linearizable", "model: 95%", "correctness: 95%"),
+        ("model: linearizable", "correctness: causal", "model: causal"),
+        ("model: linearizable", "latency: 300ms", "deadline: 300ms"),
+        ("duration: 20s", "consistency: 95%", "correctness: 95%"),
+        ("strategies:", "protocols:", "strategies:"),
+        ("\n  raft: {pre-vote: on}", " raft, crdt", "[raft, crdt]"),
+        ("raft: {pre-vote: on}", "safe: raft", "safe: {is: raft}"),
+        ("eu: {nodes: n3}", "asia: {nodes: n3}\n  rtt: 90ms", "us~asia: 90ms"),
+        ("eu: {nodes: n3}", "eu: {nodes: n3}\n    ap: 2", "ap1 ap2"),
+        ("cut: n3 | n1 n2", "slow: n3", "factor: 4"),
+        ("cut: n3 | n1 n2", "clock: n3", "jump: 200ms"),
+        ("cut: n3 | n1 n2", "link: n1 <-> n3", "loss: 10%"),
+        ("[outcome is lost]", "lost", "[outcome is lost]"),
+    ],
+)
+def test_one_mistake_gets_one_error_whose_advice_mends_it_at_once(right, mistake, result):
+    text = LEVEL.replace(right, mistake, 1)
+    (problem,) = problems_of(text)
+    mended = follow(problem, text)
+    assert problems_of(mended) == ()
+    assert result in mended
+
+
+@pytest.mark.parametrize(
+    ("key", "mistake", "result"),
+    [
+        *(("workload", kind, kind) for kind in ("register", "counter", "cart", "feed", "bank", "tickets")),
+        ("regions", "[east, west]", "west: {nodes: n2"),
+        ("strategies", "[]", "raft"),
+        ("fault", "cut", "bo | *"),
+        ("cut", "west", "west | *"),
+        ("cut", "east-west", "east | west"),
+        ("cut", "ann, bo", "ann | bo"),
+    ],
+)
+def test_an_example_fits_the_authors_own_names(key, mistake, result):
+    template = (
+        "capgame: 1\nid: x\nscore: {{uptime: 9%}}\ncluster:\n  regions: {regions}\n"
+        "strategies: {strategies}\nworkload: {workload}\nfaults:\n- {fault}\n- at: 1s\n  cut: {cut}\n"
+    )
+    values = {
+        "regions": "{east: {nodes: ann, clients: 2/s}, west: {nodes: bo}}",
+        "strategies": "raft",
+        "workload": WORKLOAD,
+        "fault": "{at: 3s, crash: leader}",
+        "cut": "east | west",
+    }
+    advice = problems_of(template.format_map({**values, key: mistake}))[0].advice
+    example = (parameters(advice, "loader.write") or parameters(advice, "loader.example"))["example"]
+    assert result in example
+    assert problems_of(template.format_map({**values, key: example})) == ()
+
+
+def test_the_advice_leads_from_a_blank_file_to_a_valid_level_in_two_steps():
+    text = ""
+    for _ in range(2):
+        text += "".join(problem.advice.split("`")[1] + "\n" for problem in problems_of(text))
     assert problems_of(text) == ()

@@ -29,7 +29,7 @@ def test_escrow_is_rejected_for_a_register_workload() -> None:
         "harbour.yaml:13:3: strategies.plain: "
         + is_not("escrow", "loader.for-workload", kind="register", reason=quote("strategies.escrow-no-stock"))
         + " — "
-        + quote("loader.offer-another-strategy")
+        + quote("spelling.remove-or", choices=quote("errors.choices", names="majority…chain"))
     )
 
 

@@ -84,7 +84,7 @@ def test_the_lint_skips_the_rules_that_need_a_winning_reference(tmp_path):
     (report,) = json.loads(capgame("lint", str(path), "--json", "--no-cache", "--jobs", "1").stdout)["levels"]
     assert {"in-time", "robust", "tricks", "causes"} <= report["skipped"].keys()
     assert not {"winnable", "plays", "stars"} & report["skipped"].keys()
-    assert "skipped     in-time, " in capgame("lint", str(path), "--jobs", "1").stdout
+    assert "skipped  in-time, " in capgame("lint", str(path), "--jobs", "1").stdout
 
 
 def test_the_monitors_detection_time_is_used_by_a_chain():

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from capgame.cli.commands.lint import report_lines
+from capgame.cli.lint_text import report_lines
 from capgame.levels.loader import load_text
 from capgame.lint.linter import OutcomeCache, lint_level
 from capgame.lint.variations import delayed_moves
@@ -34,7 +34,7 @@ def lint(text):
 def test_a_move_before_any_page_needs_a_forecast_and_findings_come_first():
     assert lint(ANNOUNCED).clean
     lines = list(report_lines(lint(ANNOUNCED.replace("{faults: range,", "{from: page 1, faults: range,"))))
-    assert lines[1].split()[:2] == ["winnable", "FOUND"]
+    assert lines[0].split()[1] == "[winnable]"
     assert sum("skipped" in line for line in lines) == 1
 
 

@@ -57,9 +57,8 @@ def test_lint_json_lists_findings_and_exits_1(quick: Path, capsys: pytest.Captur
 def test_lint_text_wraps_prose_but_not_paths_or_commands(quick: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["lint", str(quick), "--jobs", "1"]) == 1
     lines = capsys.readouterr().out.splitlines()
-    assert tr("pages.lint-ok", rule="schema") in lines
-    assert [line for line in lines if line.startswith("  left-alone  " + tr("pages.lint-found"))]
-    assert [line for line in lines if line.strip().startswith(f"{quick}:")]
+    assert lines[0].startswith(f"{quick}:")
+    assert any("[left-alone]" in line for line in lines)
     long = [line for line in lines if len(line) > 80]
     assert all(line.strip().startswith(("capgame run ", str(quick), "quick (")) for line in long)
 
@@ -125,9 +124,8 @@ def test_lint_watch_reports_a_change_and_exits_130_on_interrupt(tmp_path: Path) 
         assert shell.stderr is not None
         try:
             assert shell.stdout.readline().startswith("mine (")
-            assert shell.stdout.readline() == tr("pages.lint-ok", rule="schema") + "\n"
             path.write_text(new_level_text("mine").replace("act: 1", "act: one"), encoding="utf-8")
-            assert tr("pages.lint-findings", count=1) in shell.stdout.readline()
+            assert shell.stdout.readline().startswith(f"{path}:7:6:")
             time.sleep(0.1)
             shell.send_signal(signal.SIGINT)
             assert shell.wait(timeout=10) == 130
@@ -162,3 +160,13 @@ def test_new_like_copies_a_level_under_a_new_name(tmp_path: Path, capsys: pytest
     assert run(["new", str(tmp_path / "other.yaml"), "--like", "first-cat"]) == 2
     assert quote("errors.did-you-mean", names="first-cut…") in QuotableText(capsys.readouterr().err)
     assert not (tmp_path / "other.yaml").exists()
+
+
+def test_lint_of_a_folder_starts_with_the_invalid_file_and_names_it_last(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    Path("good.yaml").write_text(new_level_text("good"), encoding="utf-8")
+    Path("worse.yaml").write_text("", encoding="utf-8")
+    assert run(["lint", "--fast", "."]) == 1
+    lines = capsys.readouterr().out.splitlines()
+    assert lines[0].startswith("worse.yaml:1:1: ")
+    assert lines[-1] == tr("lint.failed", failed=1, total=2, names="worse.yaml")

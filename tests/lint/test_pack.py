@@ -80,7 +80,7 @@ def test_linting_a_folder_adds_pack_warnings(tmp_path: Path, capsys: pytest.Capt
     assert (
         quote("pages.lint-together")
         + " "
-        + quote("pages.lint-warning", rule="clash")
+        + quote("unused.warning", problem="[clash]")
         + " "
         + quote("linter.place", act=1, number=1)
         + " (one, two)"

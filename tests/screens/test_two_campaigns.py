@@ -25,7 +25,7 @@ def win(progress, level):
 def test_levels_command_names_each_campaign():
     levels = json.loads(capgame("levels", "--json").stdout)["levels"]
     assert [level["campaign"] for level in levels[:35]] == [ON_CALL_CAMPAIGN] * 23 + [MAIN_CAMPAIGN] * 12
-    assert capgame("levels").stdout.lstrip().startswith("Pick a Side")
+    assert capgame("levels").stdout.splitlines()[1].startswith("Pick a Side")
 
 
 def test_each_campaign_unlocks_its_own_levels():

@@ -20,8 +20,9 @@ from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import ENGLISH, join_names, tr, using_language
+from capgame.levels.schema.cluster_advice import cluster_advice
 from capgame.levels.schema.keys import key_rows
-from capgame.levels.schema.suggestions import suggest_key
+from capgame.levels.schema.suggestions import key_for_value, suggest_key, suggest_known_key
 from capgame.levels.yaml.tree import (
     FilePosition,
     YamlMapping,
@@ -153,18 +154,22 @@ def _translate_error_detail(
     if error_type == DIAGNOSTICS_ERROR_TYPE:
         for diagnostic in detail["ctx"]["found"]:
             mark = diagnostic.mark or node_at(tree, loc).mark
-            yield locate_problem(
-                mark, replace(diagnostic.problem, thing=(path + diagnostic.below).removeprefix(".")), name
-            )
+            problem = replace(diagnostic.problem, thing=(path + diagnostic.below).removeprefix("."))
+            advice = _value_advice(tree, loc, name) or problem.advice
+            yield locate_problem(mark, replace(problem, advice=advice), name)
     elif error_type == "missing":
-        yield locate_problem(node_at(tree, loc[:-1]).mark, _missing_key_problem(cls, loc, name), name)
+        if not _is_misnamed(cls, tree, loc):
+            yield locate_problem(node_at(tree, loc[:-1]).mark, _missing_key_problem(cls, loc, name), name)
     elif error_type == "extra_forbidden":
         parent = node_at(tree, loc[:-1])
         assert isinstance(parent, YamlMapping), "only mappings have keys"
         yield locate_problem(parent.key_marks[str(loc[-1])], _unknown_key_problem(cls, loc, parent), name)
     else:
         node = node_at(tree, loc)
-        advice = _list_advice(node, loc) if error_type == "tuple_type" else _mapping_advice(cls, node, loc)
+        if error_type == "tuple_type":
+            advice = _list_advice(node, loc)
+        else:
+            advice = cluster_advice(tree, node, loc) or _mapping_advice(cls, node, loc)
         problem = Problem(path, _abbreviate_node(node), _expected_container(error_type), advice)
         yield locate_problem(node.mark, problem, name)
 
@@ -204,6 +209,28 @@ def split_value_advice(key: str, parent: YamlMapping, keys_of_names: Collection[
     return tr("loader.write", example=f"{owners[-1]}: {format_flow([str(first), *rest])}")
 
 
+def _value_advice(tree: YamlMapping, loc: KeyPath, name: str) -> str:
+    """Return advice for an invalid value that takes more to mend than its own reader knows, or ""."""
+    if loc == ("id",) and (file := _LEVEL_FILE_NAME.fullmatch(PurePath(name).name)):
+        return tr("loader.write", example=file[1])
+    if loc[-2:-1] == ("score",):
+        meant = key_for_value(str(loc[-1]), node_at(tree, loc))
+        score = node_at(tree, loc[:-1])
+        if isinstance(score, YamlMapping) and not any(suggest_known_key(key, (meant,)) for key in score):
+            return tr("loader.rename-key", key=meant)
+    return ""
+
+
+def _is_misnamed(cls: type, tree: YamlMapping, loc: KeyPath) -> bool:
+    """Return whether an unknown key stands for this missing one. To add one and rename the other would clash."""
+    parent = node_at(tree, loc[:-1])
+    if not isinstance(parent, YamlMapping):
+        return False
+    known = _model_fields_at(cls, loc[:-1])
+    free = [key for key in known if key not in parent]
+    return any(suggest_known_key(key, free) == loc[-1] for key in parent if key not in known)
+
+
 def _missing_key_problem(cls: type, loc: KeyPath, name: str) -> Problem:
     key = str(loc[-1])
     field = _model_fields_at(cls, loc[:-1])[key]
@@ -227,7 +254,12 @@ def _unknown_key_problem(cls: type, loc: KeyPath, parent: YamlMapping) -> Proble
         if key in getattr(field.validation_alias, "choices", ()):  # a former name is extra only next to the current one
             expected = tr("loader.only-current-name", name=name)
             return Problem("key", key, expected, tr("loader.drop-former", former=key))
-    return Problem("key", key, expected, suggest_key(key, known, parent, _nearest_first(_key_paths(cls), loc[0])))
+    meant = key_for_value(key, parent[key])
+    if loc[-2:] == ("score", "latency"):
+        meant = "deadline"  # anywhere else it is the network's `rtt`
+    if meant != key and meant in parent:
+        return Problem("key", key, expected, tr("spelling.same-key", key=key, other=meant))
+    return Problem("key", key, expected, suggest_key(meant, known, parent, _nearest_first(_key_paths(cls), loc[0])))
 
 
 def _nearest_first(paths: Iterable[str], section: int | str) -> list[str]:
@@ -323,6 +355,12 @@ def _mapping_advice(cls: type, node: YamlNode, loc: KeyPath) -> str:
 
 
 def _list_advice(node: YamlNode, loc: KeyPath) -> str:
+    if isinstance(node, YamlMapping) and loc[-1] in _LISTS_OF_MAPPINGS:
+        return tr("loader.one-item-advice")
+    if loc[-1] == "allow" and node in ("all", "any", "*"):
+        return tr("loader.name-the-moves")
+    if loc[-1] == "expect" and node in ("won", "lost"):
+        return tr("loader.write", example=f"[outcome is {node}]")
     if isinstance(node, YamlScalar) and node and loc[-1] not in _LISTS_OF_MAPPINGS:
         items = [str(node)] if loc[-1] in _LISTS_OF_SENTENCES else node.replace(",", " ").split()
         return tr("loader.write", example=format_flow(items))

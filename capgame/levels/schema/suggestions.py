@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable
 
 from capgame.errors import list_choices, suggest_name
 from capgame.i18n import tr
-from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, SCORE_SYNONYMS
+from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, MODEL_NAMES, SCORE_SYNONYMS
 
 KEY_SIMILARITY_MIN = 0.7
 TYPO_SIMILARITY_MIN = 0.75  # `rafr` is a typo, and `my-raft` is not
@@ -113,6 +113,21 @@ def suggest_key(key: str, known: Iterable[str], present: Collection[str], elsewh
     if meant:
         return tr("errors.did-you-mean", names=meant)
     return tr("spelling.remove-or", choices=list_choices(free)) if free else tr("loader.remove-it")
+
+
+def key_for_value(key: str, value: object) -> str:
+    """Return the key that an ambiguous one means with this value, or else `key`.
+
+    `consistency: 95%` is a promise and `consistency: causal` a model.
+    """
+    if not isinstance(value, str):
+        return key
+    if suggest_known_key(key, ("model", "correctness")):
+        if value[:1].isdigit():
+            return "correctness"
+        if _our_word_for(value, MODEL_NAMES):
+            return "model"
+    return key
 
 
 def suggest_known_key(key: str, known: Collection[str]) -> str:

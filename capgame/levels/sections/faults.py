@@ -34,6 +34,7 @@ FLAP_KEY = "flap"
 PAGE_KEY = "page"
 WHOLE_FAULT = "fault"  # the `Problem.thing` of an error about the fault as a whole
 NEVER_DELAY_US = 10 * MINUTE_US
+_CUT_EXAMPLE = "n3 | *"  # fits a cluster of any size
 _KIND_KEYS = ("type", "kind", "fault")  # where other tools put the kind of a fault
 _END_TIME_KEYS = ("until", "till", "to", "end", "ends", "end-at", "stop-at", "heal-at")
 _HEALING_WORDS = ("heal", "healed", "recover", "restore", "resume", "reconnect", "unpause", "repair")
@@ -75,10 +76,8 @@ def _without_key(node: YamlMapping, key: str) -> YamlMapping:
 def try_read_fault(node: YamlNode, names: DeclaredNames, notes: DiagnosticCollector) -> Fault | None:
     """Parse a fault, recording its problems in `notes`. Return None if it cannot be parsed."""
     if not isinstance(node, YamlMapping):
-        notes.note(
-            node.mark,
-            Problem("", "", tr("cli.a-fault"), tr("loader.example", example="{at: 12s, for: 30s, cut: n3 | n1 n2}")),
-        )
+        example = _with_own_nodes(f"{{at: 2s, for: 10s, cut: {_CUT_EXAMPLE}}}", names)
+        notes.note(node.mark, Problem("", "", tr("cli.a-fault"), tr("loader.example", example=example)))
         return None
     readable = {
         key: value for key, value in node.items() if key != FLAP_KEY or _check_flap_shape(value, notes.within(".flap"))
@@ -90,7 +89,8 @@ def try_read_fault(node: YamlNode, names: DeclaredNames, notes: DiagnosticCollec
         fault = parse_variable_fault(keys, names.topology)
     except BadInput as error:
         for problem in error.problems:
-            _report_at_key(_with_better_advice(problem, node), node, notes)
+            advice = _target_advice(problem, node, names) or problem.advice
+            _report_at_key(_with_better_advice(replace(problem, advice=advice), node, names), node, notes)
         return None
     if names.duration_us is not None and _latest_start_us(fault) >= names.duration_us:
         late = Problem(
@@ -124,7 +124,28 @@ def _plain_value(node: YamlNode) -> str | dict[str, str]:
     return {str(key): str(value) for key, value in node.items()} if isinstance(node, YamlMapping) else {}
 
 
-def _with_better_advice(problem: Problem, fault: YamlMapping) -> Problem:
+def _target_advice(problem: Problem, fault: YamlMapping, names: DeclaredNames) -> str:
+    """Return the cut that the level's places stand for if they lack a `|`, as in `eu` or `us-eu`, or else ""."""
+    spec = FAULTS.get(problem.thing)
+    if spec is None or spec.target is not TargetKind.CUT or not problem.value:
+        return ""
+    places = (*names.regions, *names.nodes)
+    text = str(fault[problem.thing])
+    for separator in (r"[ ,~/]+", "-"):  # a name may have a hyphen
+        first, *others = re.split(separator, text)
+        if all(word in places for word in (first, *others)):
+            return tr("loader.write", example=double_quote(f"{first} | {' '.join(others) or '*'}"))
+    return ""
+
+
+def _with_own_nodes(example: str, names: DeclaredNames) -> str:
+    """Replace the nodes `n1`, `n2`, ... of an example with nodes that the level has."""
+    if not names.nodes:
+        return example
+    return re.sub(r"\bn(\d)", lambda match: names.nodes[min(int(match[1]), len(names.nodes)) - 1], example)
+
+
+def _with_better_advice(problem: Problem, fault: YamlMapping, names: DeclaredNames) -> Problem:
     """Improve a problem of the fault parser with what only a level has: `never`, `if` and other tools' words."""
     key = problem.thing
     if key == PAGE_KEY:
@@ -145,12 +166,19 @@ def _with_better_advice(problem: Problem, fault: YamlMapping) -> Problem:
     if advice := _ending_advice(key, fault, has_kind=bool(kinds)):
         return replace(problem, advice=advice)
     if key in _KIND_KEYS and not kinds:
-        kind = str(fault[key])
-        spec = FAULTS[kind if kind in FAULTS else "cut"]
-        return replace(problem, advice=tr("loader.write", example=f"`{spec.word}: {spec.example}`"))
+        return replace(problem, advice=_kind_advice(str(fault[key]), names))
     if not kinds and not suggest_known_key(key, [name for name in known if name not in fault]):
-        return replace(problem, advice=list_choices(FAULTS))  # the fault needs a type, so removing the key is no fix
+        # The fault needs a type, so removing the key is a fix only if another key gives one.
+        has_type = any(name in fault for name in _KIND_KEYS)
+        return replace(problem, advice=tr("loader.target-after-type") if has_type else list_choices(FAULTS))
     return replace(problem, advice=suggest_key(key, known, fault))
+
+
+def _kind_advice(kind: str, names: DeclaredNames) -> str:
+    """Return what to write instead of `type: KIND`."""
+    spec = FAULTS.get(suggest_known_key(kind, FAULTS), FAULTS["cut"])
+    target = _CUT_EXAMPLE if spec.target is TargetKind.CUT else spec.example
+    return tr("loader.write", example=f"`{spec.word}: {_with_own_nodes(target, names)}`")
 
 
 def _ending_advice(key: str, fault: YamlMapping, *, has_kind: bool) -> str:

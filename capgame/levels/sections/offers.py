@@ -23,7 +23,7 @@ from capgame.levels.schema.json_schema import (
     or_list_schema,
     register_schema_message,
 )
-from capgame.levels.schema.suggestions import suggest_key, suggest_strategy
+from capgame.levels.schema.suggestions import suggest_key, suggest_known_key, suggest_strategy
 from capgame.levels.schema.value_types import declared_names_in, read_choice, read_switch
 from capgame.levels.schema.vocabulary import UNLOCK_CONDITIONS
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, make_scalar
@@ -63,19 +63,25 @@ def read_offers(node: YamlNode, info: ValidationInfo) -> tuple[Offer, ...]:
     if isinstance(node, YamlMapping) and node:
         offers = [_read_offer(name, node, names, notes.within(f".{name}")) for name in node]
     else:
-        notes.note(node.mark, Problem("", "", tr("loader.some-offers"), tr("loader.example", example=OFFER_EXAMPLE)))
+        notes.note(
+            node.mark, Problem("", "", tr("loader.some-offers"), tr("loader.example", example=f"{{{OFFER_EXAMPLE}}}"))
+        )
     notes.close()
     return tuple(offers)
 
 
 def _read_offer(name: str, offers: YamlMapping, names: DeclaredNames, notes: DiagnosticCollector) -> Offer:
     keys = offers[name]
+    if isinstance(keys, str) and keys in STRATEGIES:
+        advice = tr("loader.write", example=f"{{is: {keys}}}")
+        notes.note(keys.mark, Problem("", str(keys), tr("loader.a-mapping"), advice))
+        return Offer(str(name), str(keys))
     if not isinstance(keys, YamlMapping):
         if keys:  # a bare `raft:` is valid and has no presets
             notes.note(keys.mark, Problem("", "", tr("loader.a-mapping"), tr("loader.example", example=OFFER_EXAMPLE)))
         keys = YamlMapping()
     strategy_node = keys.get("is", make_scalar(name, offers.key_marks[name]))
-    strategy = notes.attempt(strategy_node, _read_strategy)
+    strategy = notes.attempt(strategy_node, partial(_read_strategy, keys))
     unlock = notes.within(".unlock").attempt(keys["unlock"], _read_unlock) if "unlock" in keys else ""
     presets = {knob: value for knob, value in keys.items() if knob not in OFFER_KEYS}
     if strategy:
@@ -141,10 +147,21 @@ def read_live_knob(text: str, names: DeclaredNames) -> str:
     return read_choice(text, live, tr("loader.a-live-knob"))
 
 
-def _read_strategy(text: str) -> str:
+def _read_strategy(offer: YamlMapping, text: str) -> str:
     if text not in STRATEGIES:
-        raise BadInput(Problem("", text, tr("cli.a-strategy"), suggest_strategy(text, STRATEGIES)))
+        raise BadInput(Problem("", text, tr("cli.a-strategy"), _strategy_advice(offer, text)))
     return text
+
+
+def _strategy_advice(offer: YamlMapping, text: str) -> str:
+    """Return advice for an unknown strategy, which may be several in one string, or an offer's name without `is`."""
+    words = text.replace(",", " ").split()
+    if len(words) > 1 and not offer and all(word in STRATEGIES for word in words):
+        return tr("loader.write", example=f"[{', '.join(words)}]")
+    fitting = [name for name, strategy in STRATEGIES.items() if offer.keys() <= strategy.knobs.keys()]
+    if len(fitting) == 1 and not suggest_known_key(text, fitting):
+        return tr("authoring.or-load", advice=tr("loader.add", example=f"is: {fitting[0]}"))
+    return suggest_strategy(text, STRATEGIES)
 
 
 def _read_unlock(text: str) -> str:

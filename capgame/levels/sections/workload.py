@@ -8,14 +8,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import ENGLISH, tr, tr_lazy, using_language
-from capgame.levels.schema.diagnostics import DiagnosticCollector
+from capgame.levels.schema.diagnostics import DiagnosticCollector, not_scalar_problem
 from capgame.levels.schema.json_schema import (
     DURATION_SCHEMA,
     RATE_SCHEMA,
@@ -32,7 +32,8 @@ from capgame.levels.schema.keys import ReferenceRow
 from capgame.levels.schema.suggestions import suggest_key, suggest_known_key
 from capgame.levels.schema.value_types import as_inline_code, read_choice, read_switch
 from capgame.levels.schema.vocabulary import ALL_OPERATIONS
-from capgame.levels.yaml.tree import YamlMapping, YamlNode
+from capgame.levels.sections.workload_advice import example_shares, intended_key, shares_advice
+from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlSequence
 from capgame.values.units import WHOLE_PPM, format_share, parse_duration, parse_rate, parse_share, parse_whole_number
 from capgame.values.wire import wire
 from capgame.workloads import WORKLOADS
@@ -88,7 +89,7 @@ def read_workload(node: YamlNode, _: ValidationInfo) -> WorkloadSpec:
 def try_read_workload(node: YamlNode, notes: DiagnosticCollector) -> WorkloadSpec | None:
     """Parse a workload, recording its problems in `notes`. Return None if its kind is missing or unknown."""
     if not isinstance(node, YamlMapping):
-        notes.note(node.mark, Problem("", "", tr("loader.a-mapping"), tr("loader.example", example=WORKLOAD_EXAMPLE)))
+        notes.note(node.mark, Problem("", "", tr("loader.a-mapping"), tr("loader.example", example=_example_for(node))))
         return None
     if "kind" not in node:
         _report_missing_kind(node, notes)
@@ -99,9 +100,12 @@ def try_read_workload(node: YamlNode, notes: DiagnosticCollector) -> WorkloadSpe
     if kind is None:
         return None
     workload = WORKLOADS[kind]
-    _report_unknown_keys(node, workload, notes)
-    shares = _read_shares(node, workload, notes)
-    values = {parameter.name: _read_parameter(parameter, node, notes) for parameter in _parameters_of(workload)}
+    misnamed = _report_unknown_keys(node, workload, notes)
+    shares = _read_shares(node, workload, misnamed, notes)
+    values = {
+        parameter.name: None if parameter.name in misnamed else _read_parameter(parameter, node, notes)
+        for parameter in _parameters_of(workload)
+    }
     retry = values.pop("retry", 0) or 0
     identity = values.pop("identity", True)
     if values.get("own") is False:
@@ -142,20 +146,50 @@ def _report_missing_kind(node: YamlMapping, notes: DiagnosticCollector) -> None:
         expected, advice = tr("loader.a-key-of", home="workload"), tr("errors.did-you-mean", names="kind")
         notes.note(node.key_marks[misspelled], Problem("", str(misspelled), expected, advice))
         return
-    advice = tr("loader.add", example="kind: register")
+    likeliest = max(WORKLOADS.values(), key=lambda workload: sum(key in node for key in workload_keys(workload)))
+    advice = tr("loader.add", example=f"kind: {likeliest.id}")
     notes.note(node.mark, Problem("", "", tr("loader.missing", key="kind"), advice))
 
 
-def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: DiagnosticCollector) -> None:
+def _example_for(node: YamlNode) -> str:
+    """Return a complete workload, of the kind that `node` names if it names one."""
+    workload = WORKLOADS.get(str(node))
+    if workload is None:
+        return WORKLOAD_EXAMPLE
+    pairs = [f"kind: {workload.id}"]
+    required = [parameter for parameter in workload.parameters if parameter.default is None]
+    pairs += [f"{parameter.name}: {PARAMETER_TYPES[parameter.takes].example}" for parameter in required]
+    if "write" not in workload.operations:
+        pairs += [f"{name}: {format_share(ppm)}" for name, ppm in example_shares(workload).items()]
+    return f"{{{', '.join(pairs)}}}"
+
+
+def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: DiagnosticCollector) -> list[str]:
+    """Record each unknown key. Return the keys that they stand for, which must not also be reported as missing."""
     known = workload_keys(workload)
+    taken = set(node)
+    if READS_KEY in node and READS_KEY in known:
+        taken.update(workload.operations)
+    if taken.intersection(workload.operations):
+        taken.add(READS_KEY)
+    misnamed: list[str] = []
     for key in node:
-        if key not in known:
-            expected = tr("loader.a-workload-key", id=workload.id)
-            notes.note(node.key_marks[key], Problem("", str(key), expected, suggest_key(str(key), known, node)))
+        if key in known:
+            continue
+        free = [name for name in known if name not in taken and name not in misnamed]
+        if suggest_known_key(key, ("clients",)) and str(node[key]).endswith("/s"):
+            advice = tr("spelling.belongs-under", key="clients", parent="cluster.regions.*")
+        elif meant := intended_key(key, node, workload, free):
+            misnamed.append(meant)
+            advice = tr("errors.did-you-mean", names=meant)
+        else:
+            advice = suggest_key(str(key), free, node)
+        notes.note(node.key_marks[key], Problem("", str(key), tr("loader.a-workload-key", id=workload.id), advice))
+    return misnamed
 
 
 def _read_shares(
-    node: YamlMapping, workload: type[Workload], notes: DiagnosticCollector
+    node: YamlMapping, workload: type[Workload], misnamed: Collection[str], notes: DiagnosticCollector
 ) -> tuple[tuple[str, int], ...]:
     """Return each operation's share in ppm, in the workload's declaration order."""
     written = {
@@ -176,23 +210,20 @@ def _read_shares(
     if not written and "write" in workload.operations:
         return ("read", DEFAULT_READS_PPM), ("write", WHOLE_PPM - DEFAULT_READS_PPM)
     total = sum(ppm for _, ppm in shares)
-    if not written:
-        example = next(iter(workload.operations))
-        notes.note(
-            node.mark, Problem("", "", tr("loader.missing", key=example), tr("loader.add", example=f"{example}: 70%"))
-        )
-    elif total != WHOLE_PPM and None not in written.values():
-        notes.note(
-            node.mark,
-            Problem(
-                "", format_share(total), tr("loader.whole-shares"), tr("loader.share-out", shares=", ".join(written))
-            ),
-        )
+    if total == WHOLE_PPM or None in written.values() or any(name in workload.operations for name in misnamed):
+        return shares
+    complaint = tr("loader.shares-total", total=format_share(total)) if written else tr("loader.no-shares")
+    advice = shares_advice({name: ppm for name, ppm in shares if name in written}, workload)
+    notes.note(node.mark, Problem("", format_share(total), complaint, advice, missing=True))
     return shares
 
 
 def _read_parameter(parameter: WorkloadParameter, node: YamlMapping, notes: DiagnosticCollector) -> Any:
     """Return a parameter's value or its default. Return None if it is invalid or has no value."""
+    value = node.get(parameter.name)
+    if isinstance(value, YamlSequence) and parameter.takes in ("count", "fresh"):
+        notes.within(f".{parameter.name}").note(value.mark, _listed_names_problem(value))
+        return None
     if parameter.name in node:
         return notes.within(f".{parameter.name}").attempt(
             node[parameter.name], partial(PARAMETER_TYPES[parameter.takes].read, parameter)
@@ -211,6 +242,16 @@ def _read_parameter(parameter: WorkloadParameter, node: YamlMapping, notes: Diag
         )
         return None
     return PARAMETER_TYPES[parameter.takes].read(parameter, parameter.default)
+
+
+def _listed_names_problem(names: YamlSequence) -> Problem:
+    """Return the problem for a list where a count belongs, as in `keys: [a, b]`."""
+    count = str(len(names) or 1)
+    if len(names) == 1 and str(names[0]).isdigit():
+        count = str(names[0])
+    return replace(
+        not_scalar_problem(names), expected=tr("loader.a-count-of-names"), advice=tr("loader.write", example=count)
+    )
 
 
 def _read_integer(low: int, parameter: WorkloadParameter, text: str) -> int:

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import combinations
 
-from capgame.errors import BadInput, Problem, suggest_name
+from capgame.errors import BadInput, Problem, list_choices, suggest_name
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.schema.declared_names import DeclaredNames
@@ -244,10 +244,11 @@ def _check_offers_support_workload(tree: YamlMapping) -> Iterator[tuple[FilePosi
         strategy = _strategy_of_offer(name, keys)
         if reason := STRATEGIES[strategy].refuses(model) if strategy in STRATEGIES else "":
             expected = tr("loader.for-workload", kind=workload.kind, reason=reason)
-            yield (
-                offers.key_marks[name],
-                Problem(f"strategies.{name}", strategy, expected, tr("loader.offer-another-strategy")),
-            )
+            usable = [other for other in STRATEGIES if other not in offers and not STRATEGIES[other].refuses(model)]
+            advice = tr("spelling.remove-or", choices=list_choices(usable)) if usable else tr("loader.remove-it")
+            if len(offers) == 1:
+                advice = list_choices(usable)
+            yield offers.key_marks[name], Problem(f"strategies.{name}", strategy, expected, advice)
 
 
 def _strategy_of_offer(name: str, keys: YamlNode) -> str:

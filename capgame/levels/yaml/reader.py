@@ -112,7 +112,7 @@ class YamlTreeBuilder:
         event = self._next_event()
         while not isinstance(event, NodeEvent):
             if isinstance(event, StreamEndEvent):
-                self._fail(FilePosition(1, 1), "file", "", tr("loader.empty"), README_ADVICE)
+                self._fail(FilePosition(1, 1), "file", "", tr("loader.empty"), tr("loader.empty-advice"))
             event = self._next_event()
         root = self._build_node(event, 0)
         self._expect_end()

@@ -1,0 +1,104 @@
+"""Messages and listings fit 80 columns, and what is there to be pasted stays in one piece."""
+
+import re
+import unicodedata
+from pathlib import Path
+
+import pytest
+from command import capgame
+
+from capgame.cli.app import COMMANDS
+from capgame.cli.wrapping import wrap_message
+from capgame.errors import BadInput
+from capgame.levels.loader import load_file
+
+pytestmark = pytest.mark.usefixtures("wrapped_errors")
+
+LISTINGS = (
+    "levels",
+    "levels the-king-who-did-not-know",
+    "levels opening-night",
+    "levels --backend etcd",
+    "strategies",
+    "strategies primary-backup",
+    "moves",
+    "faults",
+    "docs",
+    "--help",
+    *(f"{command} --help" for command in COMMANDS),
+)
+
+
+def columns(line):
+    return sum(2 if unicodedata.east_asian_width(character) in "WF" else 1 for character in line)
+
+
+def test_a_line_wraps_only_beyond_column_80():
+    assert wrap_message("x" * 78 + " y") == ["x" * 78 + " y"]
+    assert wrap_message("x" * 79 + " y") == ["x" * 79, "  y"]
+    assert wrap_message("错" * 40 + "。") == ["错" * 39, "  错。"]
+
+
+def test_advice_starts_its_own_line_if_the_message_wraps():
+    assert wrap_message("a — b") == ["a — b"]
+    assert wrap_message("x" * 70 + " — add a key") == ["x" * 70, "  — add a key"]
+
+
+@pytest.mark.parametrize("filler", ["a ", "错"])
+@pytest.mark.parametrize(
+    "piece",
+    [
+        'capgame run "my level.yaml" --move "16s route eu n1" --move "20s freeze n1, n2" --seed KIWI --json',
+        "pip install 'capgame[web]'",
+        "`lesson: {without: [route]}`",
+        "{us: {nodes: n1 n2, clients: 20/s}}",
+        '"us eu | *"',
+        "关卡/我的关卡.yaml",
+        "levels/My Own Levels/night watch.yaml",
+        r"C:\Program Files\night.yaml",
+        "my first level.yaml",
+        "cap1-" + "Ab3-" * 40,
+    ],
+)
+def test_paths_codes_and_commands_stay_whole_at_every_column(filler, piece):
+    for count in range(1, 45):
+        text = f"{filler * count}: {piece}; {filler * 30}"
+        lines = wrap_message(text, ["my first level.yaml"])
+        assert any(piece in line for line in lines)
+        assert all(columns(line) <= 80 or line == f"  {piece};" for line in lines)
+        assert "".join(lines).replace(" ", "") == text.replace(" ", "")
+
+
+def test_indented_source_code_is_left_alone():
+    lines = ["Traceback:", "    total = " + "1 + " * 30 + "1"]
+    assert wrap_message("\n".join(lines)) == lines
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["en", "zh"])
+def test_listings_and_help_fit_80_columns(language):
+    for listing in LISTINGS:
+        done = capgame(*listing.split(), "--lang", language)
+        assert done.returncode == 0
+        assert max(map(columns, done.stdout.splitlines())) <= 80, listing
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+@pytest.mark.parametrize("command", ["run", "lint"])
+def test_each_level_error_starts_a_line_with_its_position(tmp_path, monkeypatch, command, language):
+    monkeypatch.chdir(tmp_path)
+    Path("inn.yaml").write_text("id: inn\ncolour: red\nworkload: {kind: bank}\nstrategies: [mine]\n", encoding="utf-8")
+    with pytest.raises(BadInput) as raised:
+        load_file(Path("inn.yaml"))
+    done = capgame(command, "inn.yaml", "--lang", language)
+    text = done.stdout + done.stderr
+    assert text.startswith("inn.yaml:1:1: ")
+    positions = re.findall(r"^inn\.yaml:(\d+:\d+): \S", text, re.MULTILINE)
+    assert positions == ["1:1", "1:1", "1:1", "2:1", "3:11", "3:11", "4:14"]
+    assert max(map(columns, text.splitlines())) <= 80
+    assert len(str(raised.value).splitlines()) == len(positions)
+
+
+def test_a_message_starts_on_the_line_of_its_position_however_long_the_path():
+    position = "my own very long folder/" * 4 + "inn.yaml:3:1:"
+    assert wrap_message(f"{position} score: wrong") == [f"{position} score:", "  wrong"]
