@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from capgame.cli.output import print_error
-from capgame.errors import BadInput
+from capgame.errors import BadInput, sanitize
 from capgame.i18n import tr
 from capgame.levels.catalogue import Catalogue, load_catalogue, load_puzzles, problems_by_file
 from capgame.runtime import shell
@@ -22,5 +22,5 @@ def load_and_warn(folders: Sequence[Path]) -> Catalogue:
         print_error(tr("unused.warning", problem=first), [path])
         if others:  # a file that is no level at all would fill the screen
             command = shell.join(["capgame", "lint", str(Path(path).parent), "--fast"])
-            print_error(tr("packs.more-problems", more=len(others), command=command))
+            print_error("  " + sanitize(tr("packs.more-problems", more=len(others), command=command)))
     return catalogue

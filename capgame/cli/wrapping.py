@@ -27,21 +27,25 @@ _NEVER_BROKEN = (
     # A command without backticks lasts to the end of its clause.
     re.compile(rf"(?<![`\w])(?:capgame|pipx?|uv) (?=[a-z-])(?:{_QUOTED}|(?![.,:;] | —)[^{_FULL_WIDTH_STOPS}])+"),
 )
+_VERBATIM_STARTS = ("    ", '  File "', "  capgame ")
 _BROKEN_ONLY_IF_LONG = re.compile(rf"{_QUOTED}|\{{[^—]*\}}|\[[^\[\]]*\]|\d m?s\b")
 
 
 def wrap_message(text: str, names: Iterable[str] = (), width: int = PAGE_WIDTH) -> list[str]:
     """Wrap each line of a message. `names` are files that it may mention, which stay whole despite their spaces.
 
-    Indented lines hold commands, source code or tracebacks, and stay as they are.
+    Indented commands, source code and the frames of a traceback stay as they are.
     """
     names = tuple(names)
     lines: list[str] = []
     for line in str(text).split("\n"):
-        if line.startswith(" ") or text_width(line) <= width:
+        if line.startswith(_VERBATIM_STARTS) or text_width(line) <= width:
             lines.append(line)
         else:
-            lines += _fill(_unbreakable_pieces(line, names, width), width)
+            words = line.lstrip(" ")
+            indent = line.removesuffix(words)
+            room = width - len(indent)
+            lines += [indent + part for part in _fill(_unbreakable_pieces(words, names, room), room)]
     return lines
 
 

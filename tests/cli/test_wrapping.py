@@ -102,3 +102,7 @@ def test_each_level_error_starts_a_line_with_its_position(tmp_path, monkeypatch,
 def test_a_message_starts_on_the_line_of_its_position_however_long_the_path():
     position = "my own very long folder/" * 4 + "inn.yaml:3:1:"
     assert wrap_message(f"{position} score: wrong") == [f"{position} score:", "  wrong"]
+
+
+def test_indented_prose_wraps_under_its_own_indent():
+    assert wrap_message("  " + "x" * 77 + " y") == ["  " + "x" * 77, "    y"]

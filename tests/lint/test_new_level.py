@@ -17,5 +17,7 @@ def test_new_level_passes_the_lint(tmp_path: Path, capsys: pytest.CaptureFixture
     assert f"capgame lint {path}" in capsys.readouterr().out
     assert run(["lint", path, "--jobs", "2", "--no-cache"]) == 0
     output = capsys.readouterr()
-    assert output.out.count(f"my-level ({path}): {tr('pages.lint-runs', verdict=tr('pages.lint-clean'), count=20)}\n")
+    assert (
+        output.out.count(f"my-level ({path}): {tr('pages.lint-runs', verdict=tr('pages.lint-clean'), count=20)}\n") == 1
+    )
     assert output.err == ""

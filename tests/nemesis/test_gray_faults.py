@@ -101,7 +101,7 @@ def test_slow_node_is_shown_on_the_map_and_timeline() -> None:
     [
         ("slow: n3, factor: 20", "slow: n3", "32:24: faults[0].slow: "
          + quote("errors.is-not-at-all", expected=quote("faults.does-nothing")) + " — "
-         + quote("faults.add", names="factor")),
+         + quote("faults.add", names="`factor: 4`")),
         ("factor: 20}", "factor: 20x}", "32:42: faults[0].factor: "
          + is_not("20x", "faults.factor", factor_max=1000)),
         ("slow: [n3, n5]", "slow: [n3, n9]", "33:36: faults[1].slow: " + is_not("n9", "faults.node-or-region") + " — "

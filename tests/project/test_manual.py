@@ -62,7 +62,10 @@ def test_a_translated_page_is_shown_and_others_fall_back_to_english() -> None:
 
 
 def test_docs_command_lists_every_topic() -> None:
-    assert {line.split()[0] for line in capgame("docs").stdout.splitlines()[1:]} == {"commands", *manual_topics()}
+    assert {line.split()[0] for line in capgame("docs").stdout.partition("\n\n")[0].splitlines()[1:]} == {
+        "commands",
+        *manual_topics(),
+    }
     assert quote("errors.did-you-mean", names="levels") in capgame("docs", "level").stderr
 
 

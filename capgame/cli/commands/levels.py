@@ -38,9 +38,9 @@ def list_editions(level: Level, *, as_json: bool) -> None:
     print_table([tr(f"editions.head-{column}") for column in EDITION_COLUMNS], map(_edition_row, editions))
     print()
     print_message(tr("editions.current", level=level.id, name=current.name))
-    print_message(tr("cli.level-offers", names=", ".join(offer.name for offer in level.offers)))
     if earlier:
         print_message(tr("editions.pin-example", name=earlier[-1].name))
+    print_message(tr("cli.level-offers", names=", ".join(offer.name for offer in level.offers)))
 
 
 def _edition_row(edition: Edition) -> tuple[str, ...]:
