@@ -24,6 +24,7 @@ from capgame.cli.streams import guarded_streams, is_broken_pipe
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, Undecided, suggest_name
 from capgame.i18n import set_language, tr, tr_lazy
 from capgame.runtime import gc
+from capgame.runtime.user_errors import printing_notices_with
 
 COMPLETION_VARIABLE = "_ARGCOMPLETE"  # set by the shell when it requests completions
 
@@ -111,7 +112,7 @@ def run(argv: Sequence[str], language: str = "") -> int:
     _replace_unencodable_output()
     if COMPLETION_VARIABLE in os.environ:
         return _answer_completion()
-    with guarded_streams() as stdout:
+    with guarded_streams() as stdout, printing_notices_with(print_error):
         code = _run_reporting_errors(argv, language)
         stdout.flush()
         if stdout.error is None or is_broken_pipe(stdout.error):

@@ -6,7 +6,7 @@ import linecache
 import os
 import sys
 import traceback
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import lru_cache
 
@@ -17,6 +17,7 @@ from capgame.runtime.user_files import LOADED_FILES
 STRATEGY_MODULES: set[str] = set()  # the modules that define the user's strategies and their base classes
 _HOLD_VARIABLE = "_CAPGAME_HOLDS_NOTICES"  # in the environment, because workers share the terminal
 _held_notices: list[str] = []
+_printers: list[Callable[[str], None]] = []
 
 
 def locate_user_error(error: BaseException) -> str:
@@ -55,7 +56,17 @@ def print_notice(text: str) -> None:
     if _HOLD_VARIABLE in os.environ:
         _held_notices.append(line)
     else:
-        print(line, file=sys.stderr)
+        _print(line)
+
+
+@contextmanager
+def printing_notices_with(printer: Callable[[str], None]) -> Iterator[None]:
+    """Hand this process's notices to `printer`, so that the command line can wrap them like its errors."""
+    _printers.append(printer)
+    try:
+        yield
+    finally:
+        _printers.pop()
 
 
 @contextmanager
@@ -68,7 +79,14 @@ def holding_notices() -> Iterator[None]:
         del os.environ[_HOLD_VARIABLE]
         with suppress(OSError):  # the terminal was closed
             while _held_notices:
-                print(_held_notices.pop(0), file=sys.stderr)
+                _print(_held_notices.pop(0))
+
+
+def _print(line: str) -> None:
+    if _printers:
+        _printers[-1](line)
+    else:
+        print(line, file=sys.stderr)
 
 
 @lru_cache(maxsize=16)

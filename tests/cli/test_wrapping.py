@@ -11,6 +11,7 @@ from capgame.cli.app import COMMANDS
 from capgame.cli.wrapping import wrap_message
 from capgame.errors import BadInput
 from capgame.levels.loader import load_file
+from capgame.runtime.user_errors import print_notice
 
 pytestmark = pytest.mark.usefixtures("wrapped_errors")
 
@@ -106,3 +107,8 @@ def test_a_message_starts_on_the_line_of_its_position_however_long_the_path():
 
 def test_indented_prose_wraps_under_its_own_indent():
     assert wrap_message("  " + "x" * 77 + " y") == ["  " + "x" * 77, "    y"]
+
+
+def test_a_notice_from_below_the_command_line_wraps_too(monkeypatch):
+    monkeypatch.setattr("capgame.cli.app._dispatch", lambda _: print_notice("a long notice " * 9) or 0)
+    assert [len(line) <= 80 for line in capgame("run").stderr.splitlines()] == [True, True]
