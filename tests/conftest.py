@@ -17,7 +17,7 @@ import pytest
 from hypothesis import settings
 from sampling import SHORT_SOAKS
 
-from capgame.i18n import ENGLISH, set_language
+from capgame.i18n import ENGLISH, NO_WORDS, set_language, set_level_words
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
 
@@ -39,7 +39,8 @@ collect_ignore = ["maelstrom", "real/test_servers.py"] if sys.platform == "win32
 
 @pytest.fixture(autouse=True)
 def _english() -> None:
-    """Undo a change of language by an earlier test."""
+    """Undo a change of language or of level words by an earlier test."""
+    set_level_words(NO_WORDS)
     set_language(ENGLISH)
 
 

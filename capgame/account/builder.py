@@ -83,6 +83,7 @@ class AccountBuilder:
             meter=first.meter,
             kind=first.kind if all(harm.kind is first.kind for harm in harms) else None,
             operations=tuple(harm.operation.id for harm in harms),
+            first_operation=first.operation,
             cost=total_cost(harms),
             share=total_share(harms),
             regions=tuple(region for region, _ in regions.most_common()),

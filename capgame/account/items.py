@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import Enum, StrEnum, auto
 
@@ -10,6 +10,7 @@ from capgame.account.causes import Causes, Omission
 from capgame.account.reasons import Explanation, NoFailover, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.results.schema import Takeover
+from capgame.history.operation import Operation
 
 
 class Meter(StrEnum):
@@ -47,6 +48,7 @@ class Item:
     explanation: Explanation | None = None
     failover: Takeover | NoFailover | None = None  # what the cluster did by itself, or declined to do
     needs_partition: bool = False  # replicas that were cut off from each other refused, or answered wrongly
+    first_operation: Operation | None = field(default=None, compare=False, repr=False)
 
     @property
     def count(self) -> int:

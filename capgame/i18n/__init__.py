@@ -12,6 +12,8 @@ second.
    verb or an ending; where those differ, write two entries.
 4. Parameters are inserted verbatim. Braces in them mean nothing.
 5. The language can change while the game is open, so nothing is translated at import time. Tables hold `tr_lazy(id)`.
+6. What a workload counts is written as `[tickets:a seat|{a_unit}]`. The second wording is for a level that names its
+   unit; see `nouns.py`. A message that results store, such as a checker's, has no such choice.
 
 A process has one current language, and a pool task takes it along. Text that was already produced, such as the pager's
 lines, keeps its language after a change.
@@ -27,13 +29,19 @@ from capgame.i18n.catalogues import (
     placeholders_in,
     plural_rule,
     translation,
+    with_unit,
+    without_unit,
 )
 from capgame.i18n.locales import LANGUAGE_VARIABLE, find_language, locale_language
 from capgame.i18n.messages import (
+    UNIT_PLACEHOLDERS,
+    Wording,
     as_sentence,
     capitalize,
     current_language,
+    current_wording,
     group_names,
+    has_han,
     join_clauses,
     join_names,
     join_sentences,
@@ -51,28 +59,46 @@ from capgame.i18n.messages import (
     tr_term,
     using_language,
 )
+from capgame.i18n.nouns import (
+    NO_WORDS,
+    LevelWords,
+    Unit,
+    in_level_words,
+    level_words,
+    set_level_words,
+    using_level_words,
+)
 from capgame.i18n.reasons import Reason, ReasonCode, as_reason, parse_reason, reason_code, tr_reason
 
 __all__ = [
     "CATALOGUE_FOLDER",
     "ENGLISH",
     "LANGUAGE_VARIABLE",
+    "NO_WORDS",
     "PROSE",
     "PSEUDO_LANGUAGE",
+    "UNIT_PLACEHOLDERS",
+    "LevelWords",
     "Reason",
     "ReasonCode",
+    "Unit",
+    "Wording",
     "as_reason",
     "as_sentence",
     "capitalize",
     "catalogue",
     "current_language",
+    "current_wording",
     "find_language",
     "group_names",
+    "has_han",
+    "in_level_words",
     "join_clauses",
     "join_names",
     "join_sentences",
     "join_with_and",
     "languages",
+    "level_words",
     "locale_language",
     "mask_numbers",
     "native_name",
@@ -83,6 +109,7 @@ __all__ = [
     "reason_code",
     "region_name",
     "set_language",
+    "set_level_words",
     "tr",
     "tr_around",
     "tr_capitalized",
@@ -92,4 +119,7 @@ __all__ = [
     "tr_term",
     "translation",
     "using_language",
+    "using_level_words",
+    "with_unit",
+    "without_unit",
 ]

@@ -27,6 +27,7 @@ _ENTRY = re.compile(
     re.MULTILINE,
 )
 _ESCAPED = {"n": "\n", "t": "\t", "r": "\r"}
+_UNIT_CHOICE = re.compile(r"\[(any|tickets|bank|register|counter|cart|feed|lock):([^|\]]*)\|([^\]]*)\]")
 _FORM = re.compile(rf"msgstr(?:\[\d\])? ({_TEXT})")
 
 
@@ -39,7 +40,8 @@ def languages() -> tuple[str, ...]:
 @cache
 def catalogue(room: str) -> dict[str, Forms]:
     """Return the English messages of the catalogue named `room`, by id."""
-    return {id_: english for id_, english, _ in _entries((CATALOGUE_FOLDER / f"{room}.po").read_text(encoding="utf-8"))}
+    text = (CATALOGUE_FOLDER / f"{room}.po").read_text(encoding="utf-8")
+    return {id_: english for id_, english, _ in _entries(without_unit(text))}
 
 
 @cache
@@ -50,12 +52,39 @@ def translation(language: str, room: str) -> dict[str, Forms]:
     """
     if language == PSEUDO_LANGUAGE:
         return {id_: tuple(map(pseudo_translate, forms)) for id_, forms in catalogue(room).items()}
-    entries = [entry for entry in _entries(_read(CATALOGUE_FOLDER / language / f"{room}.po")) if entry[2]]
-    parsed = [(id_, english, tuple(map(_unquote, _FORM.findall(translated)))) for id_, english, translated in entries]
+    entries = _translated_entries(language, room)
     if room == PROSE:
-        return {english[0]: translated for _, english, translated in parsed if all(translated)}
+        return {english[0]: translated for _, english, translated in entries}
     current = catalogue(room)
-    return {id_: translated for id_, english, translated in parsed if all(translated) and current.get(id_) == english}
+    return {
+        id_: tuple(map(without_unit, translated))
+        for id_, english, translated in entries
+        if current.get(id_) == tuple(map(without_unit, english))
+    }
+
+
+@cache
+def unit_messages(language: str, room: str) -> dict[str, tuple[str, Forms]]:
+    """Return the messages that read differently if a level names its unit, by id: the workload and the forms."""
+    if language == ENGLISH:
+        written = {id_: english for id_, english, _ in _entries(_read(CATALOGUE_FOLDER / f"{room}.po"))}
+    else:
+        written = {id_: translated for id_, _, translated in _translated_entries(language, room)}
+    messages = {}
+    for id_, forms in written.items():
+        if choice := _UNIT_CHOICE.search("".join(forms)):
+            messages[id_] = choice[1], tuple(map(with_unit, forms))
+    return messages
+
+
+def without_unit(text: str) -> str:
+    """Reduce each `[tickets:a seat|{a_unit}]` to its first wording."""
+    return _UNIT_CHOICE.sub(r"\2", text) if "[" in text else text
+
+
+def with_unit(text: str) -> str:
+    """Reduce each `[tickets:a seat|{a_unit}]` to its second wording."""
+    return _UNIT_CHOICE.sub(r"\3", text)
 
 
 @cache
@@ -77,6 +106,14 @@ def _read(path: Path) -> str:
         return path.read_text(encoding="utf-8")
     except (OSError, UnicodeError):
         return ""
+
+
+def _translated_entries(language: str, room: str) -> Iterator[tuple[str, Forms, Forms]]:
+    """Yield the id, the English forms and the translated forms of each entry that is fully translated."""
+    for id_, english, msgstr in _entries(_read(CATALOGUE_FOLDER / language / f"{room}.po")):
+        translated = tuple(map(_unquote, _FORM.findall(msgstr)))
+        if translated and all(translated):
+            yield id_, english, translated
 
 
 def _entries(text: str) -> Iterator[tuple[str, Forms, str]]:

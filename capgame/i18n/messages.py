@@ -18,13 +18,25 @@ from capgame.i18n.catalogues import (
     plural_rule,
     pseudo_translate,
     translation,
+    unit_messages,
 )
+from capgame.i18n.nouns import LevelWords, Unit, level_words
+
+Wording = tuple[str, LevelWords]
+
+UNIT_PLACEHOLDERS = frozenset(("unit", "units", "Units", "UNITS", "a_unit", "A_unit", "n_units", "measure"))
+_HEADING_MAX = 20  # characters; in a text this short and without punctuation, a space is deliberate
 
 _language = ENGLISH
 
 
 def current_language() -> str:
     return _language
+
+
+def current_wording() -> Wording:
+    """Return all that a message's text depends on besides its parameters. A cache of texts has it in its key."""
+    return _language, level_words()
 
 
 def set_language(language: str) -> None:
@@ -45,12 +57,47 @@ def using_language(language: str) -> Iterator[None]:
 
 def tr(id_: str, /, **named: Any) -> str:
     """Format a message in the current language, or in English if it has no translation."""
+    if level_words().units and (text := _with_unit(id_, named)):
+        return text
     if _language != ENGLISH and (translated := translation(_language, id_.partition(".")[0]).get(id_)):
         try:
             return _fill(translated[plural_rule(_language)(named["count"]) if len(translated) > 1 else 0], named)
         except (LookupError, ValueError):
             pass  # a faulty translation must not end the game; `capgame words` reports it
     return _english(id_, named)
+
+
+def _with_unit(id_: str, named: dict[str, Any]) -> str:
+    """Format a message with the level's unit. Return "" if it mentions none that the level names."""
+    room = id_.partition(".")[0]
+    language = _language if id_ in translation(_language, room) else ENGLISH
+    workload, forms = unit_messages(language, room).get(id_, ("", ()))
+    unit = level_words().unit_of(workload)
+    if unit is None:
+        return ""
+    number = named.get("count", named.get("amount"))
+    try:
+        form = forms[plural_rule(language)(named["count"]) if len(forms) > 1 else 0]
+        return _fill(form, _unit_parameters(unit, is_single=number == 1) | named)
+    except (LookupError, ValueError):
+        return ""  # a faulty translation, as in `tr`
+
+
+def _unit_parameters(unit: Unit, *, is_single: bool) -> dict[str, Any]:
+    with_article = f"{unit.article} {unit.one}".lstrip()
+    counted = unit.one if is_single else unit.many
+    if _language.startswith(_UNSPACED_LANGUAGES):
+        counted = _concatenate(unit.measure, unit.one)
+    return {
+        "unit": unit.one,
+        "units": unit.many,
+        "Units": capitalize(unit.many),
+        "UNITS": unit.many.upper(),
+        "a_unit": with_article,
+        "A_unit": capitalize(with_article),
+        "n_units": counted,
+        "measure": unit.measure,
+    }
 
 
 def _english(id_: str, named: dict[str, Any]) -> str:
@@ -116,10 +163,23 @@ def tr_prose(text: str) -> str:
     It is looked up by its English, so the level, its hash and its recordings don't depend on the language.
     """
     if _language == ENGLISH:
-        return text
+        return _unfold(text)
     if _language == PSEUDO_LANGUAGE:
         return pseudo_translate(text)
-    return translation(_language, PROSE).get(" ".join(text.split()), (text,))[0]
+    translated = translation(_language, PROSE).get(" ".join(text.split()))
+    return translated[0] if translated else _unfold(text)
+
+
+def _unfold(text: str) -> str:
+    """Remove the spaces that YAML puts where it joins two lines of Chinese."""
+    if text.isascii():
+        return text
+    is_heading = len(text) <= _HEADING_MAX and not _CJK_PUNCTUATION.search(text)
+    return text if is_heading else _FOLD.sub("", text)
+
+
+def has_han(text: str) -> bool:
+    return bool(_HAN.search(text))
 
 
 def tr_term(word: str) -> str:
@@ -169,7 +229,13 @@ def capitalize(text: str) -> str:
 
 
 def region_name(name: str) -> str:
-    """Capitalize a region's name as on the map, because `us` would read as an English word."""
+    """Return the level's name for a region, or else its id, as a label that fits any sentence: `NORTH GATE`.
+
+    It is in capitals, because `us` would read as an English word.
+    """
+    for region, place in level_words().places:
+        if region == name:
+            return tr_prose(place).strip("<>").upper().removeprefix("THE ")  # a template has `<north>`
     return name.upper()
 
 
@@ -215,6 +281,11 @@ def join_with_and(names: Sequence[str]) -> str:
 _UNSPACED_LANGUAGES = ("zh", "ja")
 _HAN = re.compile(r"[\u3040-\u30ff\u3400-\u9fff]")
 _CJK_PUNCTUATION = re.compile(r"[\u3001-\u3011\uff01-\uff1f“”]")
+_FULL_WIDTH_MARK = r"[\u3001-\u3011\uff01-\uff0f\uff1a-\uff1f]"
+_FOLD = re.compile(
+    rf"(?<={_HAN.pattern})[ \n](?={_HAN.pattern})|(?<={_FULL_WIDTH_MARK}) | (?={_FULL_WIDTH_MARK})"
+    rf"|(?<={_HAN.pattern}) (?=[“”…—])|(?<=[“”…—]) (?={_HAN.pattern})"
+)
 
 
 def _fill(text: str, named: dict[str, Any]) -> str:

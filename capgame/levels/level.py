@@ -13,7 +13,7 @@ from typing import Annotated
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import NO_SPLIT_BRAIN
 from capgame.errors import Problem
-from capgame.i18n import tr_lazy
+from capgame.i18n import LevelWords, tr_lazy
 from capgame.levels.packs import Branch
 from capgame.levels.schema.json_schema import fault_schema
 from capgame.levels.schema.keys import ConvertedFrom, FileKey, Shorthand, ValueType
@@ -48,6 +48,7 @@ from capgame.levels.sections.rules import (
     ScriptedPage,
     expand_deadline,
 )
+from capgame.levels.sections.unit import UNIT_SCHEMA, UnitSpec, expand_units
 from capgame.levels.sections.workload import WORKLOAD_EXAMPLE, WorkloadSpec, read_workload, workload_schema
 from capgame.nemesis.faults import Fault
 from capgame.values.units import SECOND_US, format_duration
@@ -108,7 +109,7 @@ class AllCausesScript:
     "Level",
     "capgame id title act number teaches story cluster offers workload deadline_us duration_us seed causes faults"
     " pages requests moves plan_knobs score products plays lesson hints debrief show chair cause written hash "
-    "source path shipped campaign warnings forecast branch",
+    "source path shipped campaign warnings forecast branch units",
 )
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Level:
@@ -295,6 +296,17 @@ class Level:
         FileKey("forecast", tr_lazy("forecast.key"), takes=tr_lazy("reference.a-list"), hashed=False),
     ] = ()
     branch: Branch | None = None  # set for a side level of its pack
+    units: Annotated[
+        tuple[UnitSpec, ...],
+        Shorthand(expand_units, UNIT_SCHEMA),
+        FileKey("unit", tr_lazy("unit.key"), takes="`room`, `{one: loaf, many: loaves}`", hashed=False),
+    ] = ()
+
+    @property
+    def words(self) -> LevelWords:
+        """The units and the place names that messages about this level use."""
+        units = tuple(unit.resolve(self.workload.kind) for unit in self.units)
+        return LevelWords(units, tuple(self.debrief.nouns.places.items()))
 
     @property
     def is_attack(self) -> bool:

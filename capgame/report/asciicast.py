@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 
 from capgame.errors import BadInput, Problem
-from capgame.i18n import tr, tr_prose
+from capgame.i18n import in_level_words, tr, tr_prose
 from capgame.render.animation import Animator
 from capgame.render.canvas import Canvas, StyledRun, diff_runs
 from capgame.render.screen import MIN_HEIGHT, MIN_WIDTH
@@ -41,6 +41,7 @@ def parse_size(text: str | None) -> tuple[int, int]:
     return size
 
 
+@in_level_words
 def asciicast(captured: CapturedRun, size: tuple[int, int] = DEFAULT_SIZE) -> str:
     header = {"version": 2, "width": size[0], "height": size[1], "title": tr_prose(captured.level.title)}
     return "".join(f"{json.dumps(line, ensure_ascii=False)}\n" for line in (header, *_output_events(captured, size)))

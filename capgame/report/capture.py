@@ -10,7 +10,7 @@ from capgame.game.headless import HeadlessRun, RunChoices, SessionHook
 from capgame.game.rerun import command_for_recipient, rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
-from capgame.i18n import tr
+from capgame.i18n import LevelWords, in_level_words, tr
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_code import encode_run_if_it_fits
@@ -46,6 +46,10 @@ class CapturedRun:
     def level(self) -> Level:
         return self.run.config.level
 
+    @property
+    def words(self) -> LevelWords:
+        return self.level.words
+
     @cached_property
     def summary(self) -> DebriefSummary:
         """The debrief summary. Computing it takes additional runs."""
@@ -57,6 +61,7 @@ class CapturedRun:
         return result_items(self.level, self.result, self.summary.account)
 
     @cached_property
+    @in_level_words
     def trade_off(self) -> TradeOffView:
         """The plays that the game's result compares the run with. Computing it takes a run for each."""
         level, config, result = self.level, self.run.service.config, self.result
@@ -78,6 +83,7 @@ class CapturedRun:
         return TradeOffView(level, config, yours, others, without_moves=without_moves)
 
     @property
+    @in_level_words
     def text(self) -> str:
         """The report that `capgame run` prints, with any help marked. Its command would need a custom level's file."""
         report = text_report if self.level.shipped else report_without_command
@@ -110,6 +116,7 @@ class FrameRecorder:
     """Records frames during a run. Pass `hooks` and `on_session_start` to `run_level`."""
 
     def __init__(self, level: Level) -> None:
+        self.words = level.words
         self._sessions: list[Session] = []
         self._views: dict[int, list[ShiftView]] = {}  # by product
         interval_us = max(FRAME_INTERVAL_US, -(-level.duration_us // MAX_FRAMES))
@@ -124,6 +131,7 @@ class FrameRecorder:
                 service.watch()
         self._sessions.append(session)
 
+    @in_level_words
     def _capture_frame(self, session: Session) -> None:
         for index in range(len(session.services)):
             session.shown = index

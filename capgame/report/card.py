@@ -8,7 +8,7 @@ from itertools import accumulate
 from capgame.game.decisions import describe_decisions
 from capgame.game.results.schema import RunResult, TimelineRow
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import tr, tr_prose
+from capgame.i18n import in_level_words, tr, tr_prose
 from capgame.records.share_text import OUTCOME_LABELS, STARS_MAX
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.text import clip_middle, text_width
@@ -27,6 +27,7 @@ MONO_FONTS = "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace"
 STAR_PATH = "M0-20 6-7 20-6 9 4 13 18 0 10-13 18-9 4-20-6-6-7Z"
 
 
+@in_level_words
 def social_card(captured: CapturedRun) -> str:
     background = f'<rect width="{WIDTH}" height="{HEIGHT}" fill="{DARK_PALETTE.background}"/>'
     parts = [

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from capgame.game.frontier import Frontier
-from capgame.i18n import tr, tr_prose
+from capgame.i18n import in_level_words, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.render.canvas import Canvas, Rect
@@ -23,15 +23,18 @@ SVG_CHART_HEIGHT = 24
 TEXT_CHART_HEIGHT = 18  # rows; leaves space for a table above
 
 
+@in_level_words
 def frontier_svg(level: Level, frontier: Frontier) -> str:
     return _to_svg(_draw_unattended(level, frontier, SVG_CHART_HEIGHT, RenderMode.FULL))
 
 
+@in_level_words
 def frontier_text(level: Level, frontier: Frontier, *, ascii_only: bool = False) -> str:
     mode = RenderMode.ASCII if ascii_only else RenderMode.LINE
     return _draw_unattended(level, frontier, TEXT_CHART_HEIGHT, mode).text()
 
 
+@in_level_words
 def searched_frontier_svg(level: Level, result: SearchResult) -> str:
     """Draw the reported plays by name, and the frontier as a line."""
     named = [(play.name, play.nights[0].uptime, play.nights[0].correctness) for play in result.plays]

@@ -48,8 +48,8 @@ def interactive_page(title: str, body: str, fields: Mapping[str, str], scripts: 
 
 def _embed_messages(script: str) -> str:
     """Return `script` with translations of the messages it references and of all terms."""
-    messages = {}
-    for message_id in (*_MESSAGE_ID.findall(script), *catalogue("terms")):
+    messages: dict[str, tuple[str, ...]] = {message_id: (tr(message_id),) for message_id in catalogue("terms")}
+    for message_id in _MESSAGE_ID.findall(script):
         namespace = message_id.partition(".")[0]
         messages[message_id] = (
             translation(current_language(), namespace).get(message_id) or catalogue(namespace)[message_id]

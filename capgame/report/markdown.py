@@ -7,13 +7,13 @@ from collections.abc import Iterable, Iterator
 
 from capgame.errors import sanitize
 from capgame.game.results.schema import RunResult
-from capgame.i18n import join_sentences, tr, tr_prose
+from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
 from capgame.report.trade_off import comparison_lines, comparison_text
 from capgame.values.units import format_clock, format_fraction
 from capgame.views.debrief.ending import correctness_usage
-from capgame.views.debrief.notes import describe_hidden_costs, quote_checker
+from capgame.views.debrief.notes import describe_first_case, describe_hidden_costs
 from capgame.views.ledger import final_ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
@@ -24,6 +24,7 @@ _MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>|&~#])")
 _BLOCK_MARKER = re.compile(r"\A(\d+(?=[.)](?: |$))|(?=[-+](?:[- ]|$)))")  # ends before the mark of a list or a rule
 
 
+@in_level_words
 def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") -> str:
     """`file_name` is the report's own, and `site` is where the game can be played in a browser."""
     result = captured.result
@@ -144,5 +145,8 @@ def _timeline_table(captured: CapturedRun) -> Iterator[str]:
 
 
 def _cause_lines(captured: CapturedRun) -> Iterable[str]:
-    lines = [join_sentences(view.text, quote_checker(captured.result, view.item)) for view in captured.items]
+    lines = [
+        join_sentences(view.text, describe_first_case(captured.level, captured.result, view.item))
+        for view in captured.items
+    ]
     return _bullets(lines) if lines else [tr("pages.unnoticed")]

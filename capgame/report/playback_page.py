@@ -16,7 +16,7 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import Charge
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.i18n import tr, tr_prose
+from capgame.i18n import in_level_words, tr, tr_prose
 from capgame.records.replay_file import parse_replay
 from capgame.records.share_text import OUTCOME_LABELS, format_stars
 from capgame.records.verification import load_replay_level, verify
@@ -24,6 +24,7 @@ from capgame.render.canvas import Canvas, Rect
 from capgame.render.copies.cells import name_width
 from capgame.render.copies.drawing import legend_spans
 from capgame.render.map.chip_data import PictureOptions, draw_data_rows
+from capgame.render.map.region_title import region_title
 from capgame.render.palette import Palette
 from capgame.report import overview, overview_html
 from capgame.report.budget_history import answered_at, budgets_over_time
@@ -35,7 +36,7 @@ from capgame.views.debrief.ending import correctness_usage
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.shift.view import NodeView, ShiftView
-from capgame.views.wording.anomalies import describe_anomaly
+from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_anomaly
 from capgame.views.wording.correctness import format_cost
 from capgame.views.wording.dirty_reads import describe_dirty_read
 
@@ -45,9 +46,11 @@ MAX_WRONG_ANSWERS = 2_000
 COPY_AREA = Rect(0, 0, 24, 5)  # in cells; `CHIP` in map.js has room for it
 LEGEND_WIDTH = 400
 NAMED_PALETTE = Palette(**{name: name for name in Palette.__slots__})  # the page has a CSS variable for each colour
+TITLE_WIDTH = 24  # of a region, in cells
 PER_FRAME_FIELDS = ("nodes", "groups", "cuts", "noise", "headline", "attention", "regions", "knobs", "things", "seats")
 
 
+@in_level_words
 def playback_data(captured: CapturedRun) -> dict[str, Any]:
     """Return the page's data in a JSON-serializable form."""
     result = captured.result
@@ -61,6 +64,7 @@ def playback_data(captured: CapturedRun) -> dict[str, Any]:
         "log": as_json(final_view.log[::-1]),
         "faults": as_json(tuple(fault for fault in fault_spans(judged) if fault.kind != "warning")),
         "moves": as_json(final_view.moves),
+        "titles": {region.name: region_title(region.name, TITLE_WIDTH) for region in level.cluster.regions},
         "links": as_json(final_view.links),
         "worst": judged.services.index(captured.run.service),
         "products": [_product_data(*product, result) for product in zip(judged.services, captured.views, strict=True)],
@@ -117,12 +121,14 @@ def _wrong_answer_data(service: Service, charge: Charge, dirty: DirtyRead | None
     """Return a wrong answer's effect on the client and the operations that prove it."""
     anomaly = charge.anomaly
     operations = service.judge.history.operations
+    checker_sentence = describe_dirty_read(dirty) if dirty else anomaly.sentence
     return {
         "at": answered_at(service, charge),
         "kind": anomaly.kind.value,
+        "name": anomaly_name(anomaly.kind, 1),
         "price": float(charge.price),
         "sentence": describe_anomaly(service, anomaly),
-        "why": describe_dirty_read(dirty) if dirty else anomaly.sentence,
+        "why": checker_sentence if can_quote_checker(service.level) else "",
         "nodes": list(anomaly.nodes),
         "proof": [_operation_data(operations[number - 1]) for number in anomaly.operations],
     }
@@ -143,6 +149,7 @@ def page_of_replay(replay: str, file_name: str, site: str) -> str:
     return playback_page(recorder.finish(result, parsed.went_back), file_name, site)
 
 
+@in_level_words
 def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") -> str:
     """`file_name` is the page's own, and `site` is where the game can be played in a browser."""
     result = captured.result

@@ -27,7 +27,7 @@ from capgame.render.text import hanging_indent, pad, wrap_document
 from capgame.values.units import format_amount, format_fraction
 from capgame.views.debrief.ending import correctness_usage, describe_broken_limits
 from capgame.views.debrief.lesson import lesson_view
-from capgame.views.debrief.notes import describe_hidden_costs, quote_checker, result_items
+from capgame.views.debrief.notes import describe_first_case, describe_hidden_costs, result_items
 from capgame.views.debrief.summary import DebriefSummary, summarize_run
 from capgame.views.ledger import final_ledger_bar
 from capgame.views.wording.correctness import format_cost
@@ -113,7 +113,7 @@ def _account_lines(result: RunResult, level: Level, account: Account, max_count:
     quoted = next((view for view in views if view.is_wrong_answer), None)
     for view in views[:max_count]:
         lines += _list_item("  - ", view.text, lines=7)
-        if view is quoted and (example := quote_checker(result, view.item)):
+        if view is quoted and (example := describe_first_case(level, result, view.item)):
             lines += _list_item("    ", example, lines=3)
     if len(views) > max_count:
         lines.append("    " + tr("pages.and-more", count=len(views) - max_count))

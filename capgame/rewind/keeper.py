@@ -21,7 +21,7 @@ from typing import Any, NamedTuple, Protocol, TypeVar
 from capgame.game.config import RunConfig
 from capgame.game.crashes import RunCrash, describe_crash, is_crash
 from capgame.game.session import Session
-from capgame.i18n import current_language
+from capgame.i18n import Wording, current_wording
 from capgame.rewind.past import RewindableRun
 from capgame.runtime import gc
 from capgame.runtime.pools.fork import CAN_FORK, wait_for_exit
@@ -217,12 +217,12 @@ class _KeeperCache:
     def __init__(self) -> None:
         self.config: RunConfig | None = None
         self.keeper: RunKeeper | None = None
-        self.language = ""  # snapshots keep the language that was active when they were forked
+        self.wording: Wording | None = None  # snapshots keep the one that was active when they were forked
 
     def keeper_for(self, config: RunConfig) -> RunKeeper:
-        if self.keeper is None or self.config != config or self.language != current_language():
+        if self.keeper is None or self.config != config or self.wording != current_wording():
             self.close()
-            self.config, self.language, self.keeper = config, current_language(), create_keeper(config)
+            self.config, self.wording, self.keeper = config, current_wording(), create_keeper(config)
         return self.keeper
 
     def close(self) -> None:

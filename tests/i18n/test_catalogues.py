@@ -45,7 +45,8 @@ def test_catalogue_has_unique_ids_and_parses_as_in_polib(room: str) -> None:
     entries = polib.pofile(str(i18n.CATALOGUE_FOLDER / f"{room}.po"))
     assert len(entries) == len(catalogue(room)) > 0
     assert all(entry.msgid.strip() and entry.msgctxt.startswith(f"{room}.") for entry in entries)
-    assert catalogue(room) == {one.msgctxt: tuple(filter(None, (one.msgid, one.msgid_plural))) for one in entries}
+    written = {entry.msgctxt: filter(None, (entry.msgid, entry.msgid_plural)) for entry in entries}
+    assert catalogue(room) == {id_: tuple(map(i18n.without_unit, forms)) for id_, forms in written.items()}
 
 
 @pytest.mark.slow

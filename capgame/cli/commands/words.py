@@ -23,6 +23,7 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import (
     ENGLISH,
     PROSE,
+    UNIT_PLACEHOLDERS,
     find_language,
     languages,
     native_name,
@@ -31,7 +32,9 @@ from capgame.i18n import (
     tr,
     tr_lazy,
     translation,
+    without_unit,
 )
+from capgame.i18n.catalogues import unit_messages
 from capgame.levels.catalogue import load_all_editions, load_all_levels, load_all_puzzles
 from capgame.levels.index import index_levels
 from capgame.levels.level import Level
@@ -159,12 +162,11 @@ def entry_states(language: str, english: dict[str, list[polib.POEntry]]) -> Iter
             translated = translations.get(entry.msgid if domain == PROSE else entry.msgctxt)
             if translated is None:
                 yield OUTDATED if entry.msgctxt in started else MISSING, domain, entry
+            elif domain == PROSE:
+                yield DONE, domain, entry
             else:
-                yield (
-                    DONE if domain == PROSE or _is_valid_translation(translated, entry, forms) else FAULTY,
-                    domain,
-                    entry,
-                )
+                is_valid = _is_valid_translation(translated, entry, forms) and _can_name_unit(language, domain, entry)
+                yield DONE if is_valid else FAULTY, domain, entry
 
 
 def _plural_forms(language: str) -> tuple[str, int]:
@@ -184,7 +186,7 @@ def _is_valid_translation(translated: tuple[str, ...], english: polib.POEntry, f
     A plural message may omit `{count}`.
     """
     optional = {"count"} if english.msgid_plural else set()
-    required = placeholders_in(english.msgid) | placeholders_in(english.msgid_plural) | optional
+    required = placeholders_in(without_unit(english.msgid + english.msgid_plural)) | optional
     try:
         has_all_forms = len(translated) == (forms if english.msgid_plural else 1)
         allowed_specs = _format_specs(english.msgid, english.msgid_plural) | {("count", ",")}
@@ -193,6 +195,16 @@ def _is_valid_translation(translated: tuple[str, ...], english: polib.POEntry, f
             and all(placeholders_in(form) | optional == required for form in translated)
             and _format_specs(*translated) <= allowed_specs
         )
+    except ValueError:
+        return False
+
+
+def _can_name_unit(language: str, domain: str, english: polib.POEntry) -> bool:
+    """Return whether a translation's wording for a level's unit, if it has one, uses only known placeholders."""
+    _, forms = unit_messages(language, domain).get(english.msgctxt, ("", ()))
+    known = placeholders_in(english.msgid + english.msgid_plural) | UNIT_PLACEHOLDERS
+    try:
+        return all(placeholders_in(form) <= known for form in forms)
     except ValueError:
         return False
 

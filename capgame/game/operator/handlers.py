@@ -15,7 +15,7 @@ from capgame.compat.members import aliased
 from capgame.game.config import RunConfig
 from capgame.game.refunds import refundable_tickets, refunding_node, send_refunds
 from capgame.game.service import Service
-from capgame.i18n import join_names, region_name, tr, tr_term
+from capgame.i18n import join_names, tr, tr_term
 from capgame.moves import Move, MoveKind
 from capgame.moves.verbs import HOME, MoveArgument
 from capgame.nemesis.kinds import WIPE
@@ -112,8 +112,8 @@ class RouteHandler(MoveHandler):
         if not all(_uses_only(clients, _route_target(node)) for clients in context.client_groups(group)):
             return super().noop_reason(context, move)
         if node == HOME:
-            return tr("console.at-home-already", group=region_name(group))
-        return tr("console.asks-already", group=region_name(group), node=node)
+            return tr("console.at-home-already", group=group.upper())
+        return tr("console.asks-already", group=group.upper(), node=node)
 
     def apply(self, context: MoveContext, move: Move) -> str | None:
         group, node = move.args
@@ -128,7 +128,7 @@ class ShedHandler(MoveHandler):
     def noop_reason(self, context: MoveContext, move: Move) -> str | None:
         group, percent = move.args
         unchanged = all(clients.shed_ppm == int(percent) * PERCENT_PPM for clients in context.client_groups(group))
-        return tr("console.shed-already", percent=int(percent), group=region_name(group)) if unchanged else None
+        return tr("console.shed-already", percent=int(percent), group=group.upper()) if unchanged else None
 
     def apply(self, context: MoveContext, move: Move) -> None:
         group, percent = move.args

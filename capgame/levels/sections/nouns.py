@@ -1,4 +1,4 @@
-"""The `debrief.nouns` key: the story's words for the case that the debrief plays. They change no run."""
+"""The `debrief.nouns` key: the story's words for its places, and for the cases. They change no run."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from capgame.levels.schema.value_types import LINE_SCHEMA, scalar_type
 from capgame.values.wire import wire
 
 NOUN_MAX = 24  # about the width of a replica's box at 80x24
+NOUN_SCHEMA = {**LINE_SCHEMA, "maxLength": NOUN_MAX}
 
 
 def _read_noun(text: str) -> str:
@@ -20,7 +21,7 @@ def _read_noun(text: str) -> str:
     return text.strip()
 
 
-NounField = Annotated[str, scalar_type(_read_noun, {**LINE_SCHEMA, "maxLength": NOUN_MAX})]
+NounField = Annotated[str, scalar_type(_read_noun, NOUN_SCHEMA)]
 
 
 @wire("Nouns", "places people others things")

@@ -1,9 +1,12 @@
-"""Checks the keys of `debrief.nouns` against the level, because a misspelled one would never be shown."""
+"""Checks `debrief.nouns` and `unit` against the level, because a misplaced word would never be shown."""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator
+
 from capgame.errors import BadInput, Problem
-from capgame.i18n import tr
+from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
 from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.schema.suggestions import suggest_word
@@ -12,7 +15,7 @@ from capgame.workloads import WORKLOADS
 
 
 def check_nouns(level: Level, tree: YamlMapping, name: str) -> None:
-    """Raise BadInput with every unknown region and operation. `tree` and `name` belong to the level's file."""
+    """Raise BadInput with every wrong region, operation and unit. `tree` and `name` belong to the level's file."""
     kinds = [product.workload.kind for product in level.products] or [level.workload.kind]
     operations = tuple(dict.fromkeys(operation for kind in kinds for operation in WORKLOADS[kind].operations))
     regions = tuple(region.name for region in level.cluster.regions)
@@ -24,5 +27,24 @@ def check_nouns(level: Level, tree: YamlMapping, name: str) -> None:
             mark = mapping.key_marks[word] if isinstance(mapping, YamlMapping) else mapping.mark
             problem = Problem(f"debrief.nouns.{key}", str(word), expected, suggest_word(word, known))
             problems.append(locate_problem(mark, problem, name)[1])
+    for index, problem in _unit_problems(level, list(dict.fromkeys(kinds))):
+        problems.append(locate_problem(node_at(tree, ("unit", index)).mark, problem, name)[1])
     if problems:
         raise BadInput(*problems)
+
+
+def _unit_problems(level: Level, kinds: list[str]) -> Iterator[tuple[int, Problem]]:
+    """Yield each problem with the index of its unit. `kinds` are the level's kinds of workload."""
+    named = [unit.workload for unit in level.words.units]
+    choose = tr("unit.choose-workload", kinds=join_names(kinds, "or"), kind=kinds[0])
+    for index, unit in enumerate(level.units):
+        has_article = re.match(r"(an?|the) ", unit.one)
+        looks_plural = not unit.many and re.search(r"[^su]s$", unit.one.partition(" of ")[0])
+        if unit.workload and unit.workload not in kinds:
+            yield index, Problem("unit.workload", unit.workload, tr("unit.a-workload"), choose)
+        elif not unit.workload and len(kinds) > 1:
+            yield index, Problem("unit", unit.one, tr("unit.with-workload"), choose)
+        elif named[index] in named[:index]:
+            yield index, Problem("unit", unit.one, tr("unit.one-each"), tr("unit.one-each-advice"))
+        elif has_article or looks_plural:
+            yield index, Problem("unit", unit.one, tr("unit.a-singular"), tr("unit.singular-advice"))

@@ -12,6 +12,7 @@ from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.map.chips import node_colour, node_glyph
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.map.layout import MapLayout, min_map_height
+from capgame.render.map.region_title import region_title
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.render.timeline.load import format_rates
@@ -62,7 +63,7 @@ def _draw_region_columns(canvas: Canvas, start: StartView, brief: BriefingView) 
     for index, region in enumerate(brief.regions):
         inside = Rect(index * width + 2, top + 1, width - 5, rows)
         canvas.soft_box(index * width, top, width - 1, height, palette.area)
-        canvas.put(inside.x, top, clip(region.name.upper(), inside.width), palette.text, palette.area, bold=True)
+        canvas.put(inside.x, top, region_title(region.name, inside.width), palette.text, palette.area, bold=True)
         nodes = [node for node in start.cluster.nodes if node.name in region.nodes]
         cell_width = (inside.width + 1) // max(1, ceil(len(nodes) / rows))
         for position, node in enumerate(nodes):

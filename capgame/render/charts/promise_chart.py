@@ -207,11 +207,9 @@ def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseA
     for y in range(plot.y, plot.bottom):
         canvas.put(plot.x - 1, y, "│", palette.dim)
     canvas.put(plot.x - 1, plot.bottom, "└" + "─" * plot.width, palette.dim)
-    for ppm, cell in ((y_axis.low_ppm, 0), (WHOLE_PPM, y_axis.cells - 1), (y_axis.promised_ppm, y_axis.boundary)):
+    for cell, label in _correctness_ticks(axes, y_axis).items():
         colour = palette.ok if cell == y_axis.boundary else palette.muted
-        canvas.put_right(
-            plot.x - 1, plot.bottom - 1 - cell, Span(_correctness_tick(axes, ppm), colour), Span("┤", palette.dim)
-        )
+        canvas.put_right(plot.x - 1, plot.bottom - 1 - cell, Span(label, colour), Span("┤", palette.dim))
     y = plot.bottom + 1
     canvas.put(plot.x + x_axis.boundary, plot.bottom, "┬", palette.dim)
     low, promised, whole = map(format_share, (x_axis.low_ppm, x_axis.promised_ppm, WHOLE_PPM))
@@ -222,11 +220,20 @@ def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseA
     canvas.put_right(plot.right - 1, plot.bottom, Span(f" {tr('tradeoff.uptime')} →", palette.unanswered, True))
 
 
-def _correctness_tick(axes: ChartAxes, ppm: int) -> str:
-    """A count has no tick at the low end, because the runs that exceed even 0% are all drawn there."""
+def _correctness_ticks(axes: ChartAxes, axis: PromiseAxis) -> dict[int, str]:
+    """Return distinct labels by cell. A promise that allows no harm has no tick of its own."""
     if axes.harm is None:
-        return format_share(ppm)
-    return {axes.correctness_ppm: format_amount(axes.harm.allowed), WHOLE_PPM: "0"}.get(ppm, "")
+        low, promised, best = map(format_share, (axis.low_ppm, axis.promised_ppm, WHOLE_PPM))
+    else:
+        best = "0"
+        promised = format_amount(axes.harm.allowed)
+        low = f">{promised}"  # not a count: the runs that exceed even 0% are all drawn here
+    ticks = {axis.cells - 1: best}
+    if low != promised and len(low) <= TICK_WIDTH:
+        ticks[0] = low
+    if promised != best:
+        ticks[axis.boundary] = promised
+    return ticks
 
 
 def _draw_label_if_free(

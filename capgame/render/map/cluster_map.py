@@ -16,6 +16,7 @@ from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
 from capgame.render.map.layout import MapLayout, compute_layout
 from capgame.render.map.links import draw_chain_arrows, draw_links, draw_round_trips, message_glyphs
 from capgame.render.map.message_labels import click_margins, labelled_messages
+from capgame.render.map.region_title import region_title
 from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_wall_labels, draw_walls
 from capgame.render.map.workload_panel import draw_workload_strip
@@ -139,7 +140,7 @@ def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, ta
     if target is not None:
         x = canvas.put(x - 1, y, f" {target.key} ", palette.background, palette.you, bold=True) + 1
     max_width = rect.right - 1 - x
-    name = clip(region.name.upper(), max_width)
+    name = region_title(region.name, max_width)
     # Optional: the wall and the colour also show that the region is cut off.
     label = (
         tr("faults.alone-label", side=" ".join(region.nodes)) if region.customers_connected else tr("screens.cut-off")

@@ -88,7 +88,7 @@ function drawRegion(where, [name, , off]) {
   const at = where.regions[name];
   return s("g", { "data-tip": say(off ? "browser.region-off" : "browser.region", { name }) },
     s("rect", { x: at.x, y: at.y, width: at.width, height: at.height, rx: 10, fill: "var(--area)" }),
-    s("text", { x: at.x + 14, y: at.y + 21, "font-weight": 700 }, name.toUpperCase(),
+    s("text", { x: at.x + 14, y: at.y + 21, "font-weight": 700 }, film.titles[name],
       off && s("tspan", { fill: "var(--fault)", "font-weight": 400, dx: 10 }, say("browser.cut-off"))));
 }
 

@@ -118,7 +118,9 @@ function showProof() {
   const past = product.wrongs.filter((wrong) => wrong.at <= now || now >= film.until), wrong = past.at(-1);
   $("wrong-count").textContent = say("browser.in-hindsight", { past: past.length, all: product.wrongs.length });
   if (!wrong) return void $("proof").replaceChildren(h("p", { class: "empty" }, product.wrongs.length ? say("browser.none-yet") : say("pages.none-wrong")));
-  $("proof").replaceChildren(h("p", {}, wrong.sentence), h("p", {}, say("browser.why-wrong", { at: tenths(wrong.at), kind: wrong.kind, why: wrong.why })), proofBars(wrong));
+  const at = tenths(wrong.at);
+  const verdict = wrong.why ? say("browser.why-wrong", { at, kind: wrong.kind, why: wrong.why }) : say("browser.kind-wrong", { at, kind: wrong.name });
+  $("proof").replaceChildren(h("p", {}, wrong.sentence), h("p", {}, verdict), proofBars(wrong));
 }
 
 function proofBars({ proof }) {

@@ -22,7 +22,7 @@ from types import TracebackType
 from typing import Any, TypeVar
 
 from capgame.errors import CapgameError, Undecided
-from capgame.i18n import current_language, set_language, tr
+from capgame.i18n import Wording, current_wording, set_language, set_level_words, tr
 from capgame.runtime.user_errors import as_user_error
 from capgame.runtime.user_files import LOADED_FILES, UserFile, match_loaded_files
 
@@ -90,12 +90,14 @@ def submit_in_order(pool: Pool, tasks: Iterable[Callable[[], T]]) -> Generator[F
 
 
 def pack_task(task: Callable[[], object]) -> bytes:
-    """Pickle a task together with the current language and the user's loaded files."""
-    return pickle.dumps(partial(_run_like_parent, current_language(), tuple(LOADED_FILES.values()), pickle.dumps(task)))
+    """Pickle a task together with the current wording and the user's loaded files."""
+    return pickle.dumps(partial(_run_like_parent, current_wording(), tuple(LOADED_FILES.values()), pickle.dumps(task)))
 
 
-def _run_like_parent(language: str, files: tuple[UserFile, ...], task: bytes) -> object:
+def _run_like_parent(wording: Wording, files: tuple[UserFile, ...], task: bytes) -> object:
+    language, words = wording
     set_language(language)
+    set_level_words(words)
     match_loaded_files(files)  # before unpickling, because the task may refer to their classes
     return pickle.loads(task)()
 

@@ -27,7 +27,7 @@ from textual.theme import Theme
 from textual.widgets import Input
 
 from capgame.errors import BadInput, Crashed, sanitize
-from capgame.i18n import ENGLISH, current_language, set_language, tr, tr_lazy
+from capgame.i18n import ENGLISH, NO_WORDS, current_language, set_language, set_level_words, tr, tr_lazy
 from capgame.levels.catalogue import Catalogue, load_catalogue
 from capgame.levels.level import Level
 from capgame.records.progress import Progress
@@ -332,6 +332,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.clock.stop()
         self.analysis.stop()
         self.keeper.stop()
+        set_level_words(NO_WORDS)
         guest_error = await self.runs.stop()  # also after an earlier failure
         if guest_error is not None:
             self.record_crash(guest_error)

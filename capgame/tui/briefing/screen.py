@@ -89,6 +89,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
 
     def __init__(self, campaign: Campaign) -> None:
         super().__init__()
+        self.use_words(campaign.level.words)
         self._campaign = campaign
         self.plan = PlanEditor(campaign)
         self.page = Page.CHOICE

@@ -123,6 +123,7 @@ class DebriefScreen(WidgetScreen):
         backend: str = "",
     ) -> None:
         super().__init__()
+        self.use_words(analysis.level.words)
         self._played, self._backend = played, backend
         self._findings, self._result = analysis, analysis.result
         self._onward, self._in_playground = onward or WayOn(), in_playground

@@ -54,10 +54,10 @@ class LevelPreview:
         return level.offers[self.offer_index % len(level.offers)].name
 
     def set_level(self, level: Level) -> None:
-        """Preview this level. The existing views are kept if its hash and offer are unchanged."""
+        """Preview this level. The existing views are kept if its hash, words and offer are unchanged."""
         offer = self.offer(level)
-        current = self._run and (self._run.config.level.hash, self._run.config.offer.name)
-        if current != (level.hash, offer):
+        current = self._run and (self._run.config.level.hash, self._run.config.level.words, self._run.config.offer.name)
+        if current != (level.hash, level.words, offer):
             self._run = RewindableRun(configure_run(level, offer=offer), (), level.duration_us)
             self._outdated.set()
 

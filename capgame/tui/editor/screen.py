@@ -256,6 +256,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self._text.show_errors((*self._parser.latest.mistakes, *self._parser.latest.notes))
         self._linter.set_text(self._text.text)
         if self._parser.latest.level is not None:
+            self.use_words(self._parser.latest.level.words)
             self._completion.level = self._parser.latest.level
             self._preview.set_level(self._parser.latest.level)
         self.repaint()

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import count
 
 from capgame.game.outlook.run import Outlook, OutlookQuery
-from capgame.i18n import current_language
+from capgame.i18n import current_wording
 from capgame.moves import Move
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 
@@ -56,7 +56,7 @@ class OutlookRunner:
         return None
 
     def _answers_at(self, query: OutlookQuery) -> dict[Move | None, Outlook | None]:
-        moment = replace(query, move=None), current_language()
+        moment = replace(query, move=None), current_wording()
         if moment != self._moment:
             self._moment = moment
             self._answers = {}  # a late answer about the previous moment goes into the old dict

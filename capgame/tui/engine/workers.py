@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from capgame.game.config import RunConfig
 from capgame.game.results.schema import RunResult
-from capgame.i18n import current_language
+from capgame.i18n import current_wording
 from capgame.levels.level import Level
 from capgame.levels.loader import call_with_level
 from capgame.runtime.pools.base import Pool, WorkerLost
@@ -134,14 +134,14 @@ class AnalysisWorker:
         quiet: bool = False,
         is_final: Callable[[T], bool] = lambda _: True,
     ) -> T | None:
-        """Run `job(*given)`, caching the result under the job, `key` and the current language.
+        """Run `job(*given)`, caching the result under the job, `key` and the current wording.
 
         `level` is the one that the job plays, for the command that repeats a crashed run. A `quiet` job only fills
         the cache, and leaves it to a later one to report a failure. An answer is cached only if it `is_final`.
         """
         from capgame.game.crashes import RunCrash, find_crash, is_crash
 
-        key = current_language(), job, key
+        key = current_wording(), job, key
         if key not in self._results:
             try:
                 answer = await asyncio.wrap_future(self._process.submit(partial(job, *args)))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from textual.app import ComposeResult
 from textual.binding import Binding
 
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import NO_WORDS, tr, tr_lazy
 from capgame.render.actions import GO_ON
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, NEXT_LINE, SPACER, StyledText, join_styled, unbroken
@@ -31,6 +31,7 @@ class EndingScreen(WidgetScreen):
 
     def __init__(self, campaign: Campaign) -> None:
         super().__init__()
+        self.use_words(NO_WORDS)
         self._campaign = campaign
         self._view = campaign.ending()
 

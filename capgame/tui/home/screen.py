@@ -5,7 +5,7 @@ from __future__ import annotations
 from textual.app import ComposeResult
 from textual.binding import Binding
 
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import NO_WORDS, tr, tr_lazy
 from capgame.levels.campaign import has_acts, is_main_level
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.render.actions import SHARE
@@ -74,6 +74,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     def __init__(self, campaign: Campaign) -> None:
         super().__init__()
+        self.use_words(NO_WORDS)
         self._campaign = campaign
         self._home: HomeView = campaign.home()
         self.focused_key = ""  # of the mode or key hint that the arrows have reached; empty while they are on a level

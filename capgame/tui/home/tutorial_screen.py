@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from textual.binding import Binding
 
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import NO_WORDS, tr, tr_lazy
 from capgame.render.actions import GO_ON
 from capgame.render.canvas import Canvas
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
@@ -34,6 +34,7 @@ class TutorialScreen(DrawingScreen, inherit_bindings=False):
 
     def __init__(self) -> None:
         super().__init__()
+        self.use_words(NO_WORDS)
         self.animation = AnimationPlayer(self)
         self.tutorial = Tutorial()
         self._action_label = ""  # of the action that led to this step

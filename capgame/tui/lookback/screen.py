@@ -88,6 +88,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         final_view: ShiftView | None = None,
     ) -> None:  # fmt: skip
         super().__init__()
+        self.use_words(past_views.past.config.level.words)
         self._past_views, self._prepare = past_views, prepare
         self._final_view, self.view = final_view, final_view
         self._is_shift_open = final_view is not None

@@ -6,7 +6,7 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.errors import BadInput
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import NO_WORDS, tr, tr_lazy
 from capgame.levels.loader import load_file
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.fault_list import reduce_to_one_cause
@@ -42,6 +42,7 @@ class MyLevelsScreen(WidgetScreen):
 
     def __init__(self, progress: Progress) -> None:
         super().__init__()
+        self.use_words(NO_WORDS)
         self.rows = TextList("levels", menu=True)
         self._progress = progress
         self._levels = list_own_levels(progress)

@@ -17,7 +17,7 @@ from textual.binding import Binding
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.errors import BadInput, sanitize
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import NO_WORDS, tr, tr_lazy
 from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.catalogue import load_all_levels, load_all_puzzles
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
@@ -138,6 +138,7 @@ class PuzzleScreen(WidgetScreen):
 
     def __init__(self, level: Level) -> None:
         super().__init__()
+        self.use_words(level.words)
         self._level = level
         self.attempt = PuzzleAttempt(build_puzzle(level))  # replaced by the saved draft on mount
         self.evaluator = ScriptEvaluator(self)
@@ -502,6 +503,7 @@ class PuzzleListScreen(WidgetScreen):
 
     def __init__(self, after: str = "", *, open_next: bool = False) -> None:
         super().__init__()
+        self.use_words(NO_WORDS)
         self.rows = TextList("puzzles", menu=True)
         self._after, self._open_next = after, open_next
         self._levels: Sequence[Level] = ()

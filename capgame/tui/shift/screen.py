@@ -181,6 +181,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         start: ResumePoint | None = None, lesson: str = "", retry: Retry | None = None, autostart: bool = False,
     ) -> None:  # fmt: skip
         super().__init__()
+        self.use_words(level.words)
         self.config = configure_run(level, offer=offer, knobs=knobs, seed=seed) if start is None else start.past.config
         self._start, self._race = start, race or Race()
         self._open_run: LiveRun | None = None  # a run that was opened elsewhere, to show instead of a new one

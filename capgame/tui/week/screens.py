@@ -19,7 +19,7 @@ from textual.binding import Binding
 from textual.screen import Screen
 
 from capgame import week as weeks
-from capgame.i18n import join_sentences, tr, tr_lazy
+from capgame.i18n import NO_WORDS, join_sentences, tr, tr_lazy
 from capgame.records.links import ShareLink
 from capgame.records.progress import Progress
 from capgame.records.share_code import find_codes, without_later_codes
@@ -333,6 +333,7 @@ class DayScreen(WidgetScreen):
         ended.
         """
         super().__init__()
+        self.use_words(NO_WORDS)
         self.week_attempt = attempt
         self._shows_dawn = bool(attempt.week.results) and (fresh or not attempt.week.over)
         self._selected = 0  # the index of the selected offer

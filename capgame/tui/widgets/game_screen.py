@@ -10,14 +10,14 @@ import time
 from collections.abc import Awaitable, Mapping
 from typing import TYPE_CHECKING, ClassVar, Protocol, cast
 
-from textual import events
+from textual import events, on
 from textual.await_complete import AwaitComplete
 from textual.binding import Binding
 from textual.screen import Screen
 from textual.worker import Worker, WorkerState
 
 from capgame.game.config import RunConfig
-from capgame.i18n import tr
+from capgame.i18n import LevelWords, level_words, set_level_words, tr
 from capgame.records.progress import Progress
 from capgame.render.canvas import ClickTarget
 from capgame.render.screen import WIDE_COLUMNS
@@ -81,6 +81,21 @@ class GameScreen(Screen[None], inherit_bindings=False):
     MOUSE_HELP = ""  # what the help says about the mouse
     _explained_until_s = 0.0  # an input method sends a whole phrase at once
     _was_clicked = False
+
+    def __init__(self, name: str | None = None) -> None:
+        super().__init__(name)
+        self._level_words = level_words()
+
+    def use_words(self, words: LevelWords) -> None:
+        """Word this screen, and those that it opens, with a level's unit and places. Call it before building views."""
+        self._level_words = words
+        if not self.is_mounted or self.is_active:
+            set_level_words(words)
+
+    @on(events.ScreenResume)
+    def _restore_words(self) -> None:
+        if self.is_active:
+            set_level_words(self._level_words)
 
     @property
     def game(self) -> GameContext:

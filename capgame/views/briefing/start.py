@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.session import Session
-from capgame.i18n import current_language, tr
+from capgame.i18n import Wording, current_wording, tr
 from capgame.levels.level import Level
 from capgame.levels.nights import as_written
 from capgame.runtime.identity_cache import cached_by_identity
@@ -33,10 +33,10 @@ def start_view(level: Level, offer: str, knobs: Mapping[str, str], product: int,
     config, is_decisive = configure_run(level, offer=offer, knobs=knobs), _latency_decides(level)
     has_roles = is_picked and _is_built_in(config)
     cluster = _cluster_view(
-        level, offer if has_roles else "", tuple(knobs.items()) if has_roles else (), product, current_language()
+        level, offer if has_roles else "", tuple(knobs.items()) if has_roles else (), product, current_wording()
     )
     if not has_roles and (plain := _offer_with_whole_copies(level, product)):
-        cluster = replace(cluster, copies=_cluster_view(level, plain, (), product, current_language()).copies)
+        cluster = replace(cluster, copies=_cluster_view(level, plain, (), product, current_wording()).copies)
     return StartView(cluster, _latencies(config.parts[product]) if is_picked and is_decisive else (), is_decisive)
 
 
@@ -55,7 +55,7 @@ def _offer_with_whole_copies(level: Level, product: int) -> str:
 
 @cached_by_identity
 def _cluster_view(
-    level: Level, offer: str, knobs: tuple[tuple[str, str], ...], product: int, _language: str
+    level: Level, offer: str, knobs: tuple[tuple[str, str], ...], product: int, _wording: Wording
 ) -> ShiftView:
     """Without an offer, the replicas have no strategy."""
     config = _without_events(configure_run(as_written(level), offer=offer, knobs=dict(knobs)))

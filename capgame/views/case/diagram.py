@@ -12,7 +12,6 @@ from dataclasses import replace
 from capgame.account.items import Basis
 from capgame.checkers.events import NEVER
 from capgame.checkers.messages.operations import short_operation_label
-from capgame.checkers.messages.phrases import session_name
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.update_holders import Holding
 from capgame.history.operation import Operation
@@ -25,6 +24,7 @@ from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.sequence.layout import SequenceBuilder, first_hops, next_invocation_us
 from capgame.views.sequence.tracing import SAMPLE_INTERVAL_US, OperationTrail, trace_operations
 from capgame.views.sequence.view import SequenceStep, SequenceView, StepKind
+from capgame.views.wording.regions import client_label
 from capgame.workloads.lock import WORK
 
 STEP_KINDS = {
@@ -68,7 +68,7 @@ class CaseDiagram:
         return trace_operations(self._product.run, self._product.index, ops, follow_until)
 
     def _sender(self, op: Operation) -> str:
-        return tr("case.you") if self._product.refunded_sale(op) else session_name(op)
+        return tr("case.you") if self._product.refunded_sale(op) else client_label(op)
 
     def _request_steps(self, op: Operation) -> list[SequenceStep]:
         """Return one step for a request that was served, and two for one that failed."""

@@ -13,13 +13,13 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import is_disagreement
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
-from capgame.i18n import capitalize, region_name, tr, tr_prose, tr_term
+from capgame.i18n import capitalize, level_words, region_name, tr, tr_prose, tr_term
 from capgame.values import sequential as spec
 from capgame.values.sequential import READ_OPERATIONS, State
 from capgame.views.case.selection import Case, is_overtaken_list
 from capgame.views.case.sides import Side
 from capgame.views.replica_pair import ReplicaBox
-from capgame.views.wording.values import displayed_number, format_feed, format_value, value_subject
+from capgame.views.wording.values import currency_sign, displayed_number, format_feed, format_value, value_subject
 
 
 class CaseWording:
@@ -211,7 +211,7 @@ class BankWording(CaseWording):
         balance = self._service.workload.sequential.initial if states[0] is None else states[0]
         if balance < 0:
             return ReplicaBox(title, caption=self.thing(self._case.focus), lines=(self._value(balance),))
-        return ReplicaBox(title, balance, "$", self.thing(self._case.focus))
+        return ReplicaBox(title, balance, currency_sign("bank"), self.thing(self._case.focus))
 
     def _conclusion_id(self, anomaly: Anomaly) -> str:
         if anomaly.kind is AnomalyKind.OVERDRAFT and self._case.focus.f not in READ_OPERATIONS:
@@ -222,7 +222,7 @@ class BankWording(CaseWording):
         return self._value(op.value[1] if op.f == spec.TRANSFER else op.value)
 
     def _value(self, value: State) -> str:
-        return tr("display.value-price" if value >= 0 else "display.value-overdrawn", amount=abs(value))
+        return tr("workloads.bank-held" if value >= 0 else "display.value-overdrawn", amount=abs(value))
 
 
 class TicketsWording(CaseWording):
@@ -265,6 +265,14 @@ class TicketsWording(CaseWording):
     def _message_of(self, op: Operation) -> str:
         return "case.tickets-refund" if self._is_refund(op) else super()._message_of(op)
 
+    def _purpose(self, op: Operation) -> str:
+        """Return " for New Year's Eve". It is empty if the level names no event, or the unit: no "room for a room"."""
+        unit = level_words().unit_of(self.subject)
+        thing = self.thing(op)
+        if unit is None or not any(f in self._nouns.things for f in self._service.workload.operations):
+            return ""
+        return "" if thing.endswith((unit.one, unit.many)) else tr("case.tickets-purpose", thing=thing)
+
     def _is_refund(self, op: Operation) -> bool:
         return op.id in self._service.judge.ticket_refunds
 
@@ -280,7 +288,12 @@ class TicketsWording(CaseWording):
         )
 
     def _params(self, op: Operation) -> Mapping[str, object]:
-        return {"thing": self.thing(op), "seats": self._seats, "number": self._seat_number(op)}
+        return {
+            "thing": self.thing(op),
+            "purpose": self._purpose(op),
+            "seats": self._seats,
+            "number": self._seat_number(op),
+        }
 
     def _value(self, value: State) -> str:
         left = self._seats - len(value)

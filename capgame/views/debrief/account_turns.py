@@ -13,7 +13,7 @@ from capgame.errors import SimulationError
 from capgame.game.crashes import RunCrash, describe_crash
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.service import Service
-from capgame.i18n import current_language
+from capgame.i18n import current_wording
 from capgame.levels.level import Level
 from capgame.views.debrief.outcome import Outcome, read_outcome
 
@@ -32,7 +32,7 @@ _unfinished: dict[Hashable, Generator[AccountProgress, None, None]] = {}
 
 def continue_account(level: Level, choices: RunChoices, stopped_us: int | None) -> AccountProgress | RunCrash:
     """Take one turn, and return the account so far. Call it again until that is complete."""
-    key = level.hash, choices, stopped_us, current_language()
+    key = level.hash, choices, stopped_us, current_wording()
     turns = _unfinished.pop(key, None) or _turns(level, choices, stopped_us)
     if len(_unfinished) >= MAX_UNFINISHED:
         oldest = next(iter(_unfinished))

@@ -17,7 +17,7 @@ from capgame.game.results.schema import (
     worst_product_index,
 )
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
 from capgame.levels.level import Level
 from capgame.values.units import format_amount, format_seconds
 from capgame.views.analysis.claims import ChargedTotal, Statement, UnservedTotal, join_statements
@@ -35,6 +35,7 @@ class EndingText(NamedTuple):
     sentence: str
 
 
+@in_level_words
 def describe_ending(level: Level, result: RunResult) -> EndingText:
     """Describe how the run ended. With several products, describe and name the one that did worst."""
     (lead_id, product_lead_id), sentence = _lead_ids_and_sentence(level, result)
@@ -44,6 +45,7 @@ def describe_ending(level: Level, result: RunResult) -> EndingText:
     return EndingText(tr(product_lead_id, at=at, product=weakest_product(result)), sentence)
 
 
+@in_level_words
 def describe_broken_limits(level: Level, result: RunResult) -> str:
     """Name each contract and limit that a lost run broke, in the meters' units; "" for any other run."""
     if result.outcome is not RunOutcome.LOST:
@@ -73,6 +75,7 @@ def _count_failures(result: RunResult) -> str:
     return tr("account.failed", count=int(result.uptime.spent))
 
 
+@in_level_words
 def describe_weights(level: Level, result: RunResult) -> str:
     """Return "Failed writes count 3x.", or "" if the uptime meter shows the plain number of failed requests."""
     if not _is_weighted(result):
@@ -144,6 +147,7 @@ def weakest_product_level(level: Level, result: RunResult) -> Level:
     return next(parts, level)
 
 
+@in_level_words
 def correctness_usage(level: Level, result: RunResult) -> CorrectnessUsage:
     return result_correctness(weakest_product_level(level, result), result)
 

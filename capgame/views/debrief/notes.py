@@ -5,22 +5,24 @@ from __future__ import annotations
 from capgame.account.items import Account, Item
 from capgame.game.results.schema import RunResult, standing_anomalies
 from capgame.game.scoring.budgets import ONE
-from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
 from capgame.levels.level import Level
 from capgame.views.account.items import ItemView, item_views
 from capgame.views.debrief.ending import correctness_usage, describe_weights, weakest_product_level
-from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_incident
 from capgame.views.wording.correctness import ANY_KIND, describe_free_harm
-from capgame.views.wording.dirty_reads import explain_wrong_answer
+from capgame.views.wording.dirty_reads import explain_wrong_answer, summarize_dirty_read
 from capgame.workloads import WORKLOADS
 
 
+@in_level_words
 def result_items(level: Level, result: RunResult, account: Account) -> tuple[ItemView, ...]:
     """Word the items in the units of the result's meters."""
     unit = correctness_usage(level, result).unit
     return item_views(account, level, unit.price if unit else ONE)
 
 
+@in_level_words
 def count_harms(level: Level, result: RunResult) -> str:
     """Return "181 failed requests and 89 lost seats", or "" if there were none. It needs no account."""
     counts = []
@@ -32,6 +34,7 @@ def count_harms(level: Level, result: RunResult) -> str:
     return join_names(counts) if counts else ""
 
 
+@in_level_words
 def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
     """Return what the details add to an item: what it meant to customers, and the checker's words."""
     meanings = WORKLOADS[weakest_product_level(level, result).workload.kind].words.harms
@@ -39,7 +42,21 @@ def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
     meaning = punctuate("{}.", tr(message_id, count=item.count)) if message_id else ""
     if level.show is not None:  # the checker names sessions and keys, which the simpler levels hide
         return meaning
-    return join_sentences(meaning, quote_checker(result, item))
+    example = quote_checker(result, item) if can_quote_checker(level) else describe_first_case(level, result, item)
+    return join_sentences(meaning, example)
+
+
+@in_level_words
+def describe_first_case(level: Level, result: RunResult, item: Item) -> str:
+    """Return what happened to the first customer of an item, as the pager says it; "" for failed requests."""
+    if not item.anomalies or item.first_operation is None:
+        return ""
+    anomaly = item.anomalies[0]
+    for wrong in standing_anomalies(result):
+        if wrong.dirty_read and wrong.operations == anomaly.operations:  # this customer's answer was correct
+            return punctuate("{}.", tr("mechanisms.dirty-contradicted", example=summarize_dirty_read(wrong.dirty_read)))
+    workload = next((product.workload for product in level.products if product.name == item.product), level.workload)
+    return tr("causes.the-first", sentence=describe_incident(workload, anomaly, item.first_operation))
 
 
 def quote_checker(result: RunResult, item: Item) -> str:
@@ -55,6 +72,7 @@ def quote_checker(result: RunResult, item: Item) -> str:
     return ""
 
 
+@in_level_words
 def describe_hidden_costs(level: Level, result: RunResult) -> str:
     """Mention weights, replicas that still disagree, and the harm that was free."""
     free = describe_free_harm(weakest_product_level(level, result), result)

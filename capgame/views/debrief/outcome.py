@@ -57,7 +57,7 @@ def read_outcome(service: Service) -> Outcome:
     """Read a settled product. A result has the ledger's totals, but not the data."""
     picture = final_picture(service)
     if (limit := service.workload.reader.limit) and picture.number(Mark.OVER):  # its value repeats that count
-        picture = picture._replace(values=(tr("judge.seats", count=limit.size * len(stored_keys(service))),))
+        picture = picture._replace(values=(tr("unit.stock", count=limit.size * len(stored_keys(service))),))
     has_harmed_data = any(count.mark in _NOTABLE_MARKS for count in picture.counts)
     return Outcome(picture, region_outcomes(service), has_harmed_data)
 

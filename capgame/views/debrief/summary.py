@@ -8,6 +8,7 @@ from capgame.account.investigation import account_of
 from capgame.account.items import Account
 from capgame.game.headless import HeadlessRun
 from capgame.game.scoring.budgets import RunOutcome
+from capgame.i18n import in_level_words
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
 from capgame.trials.runner import Runner
@@ -26,6 +27,7 @@ class DebriefSummary:
     luck: str = ""  # after a lucky win: how the same choices go on other nights. The lesson shows it.
 
 
+@in_level_words
 def summarize_run(level: Level, run: HeadlessRun, advice: str | None = None) -> DebriefSummary:
     """Summarize a run. A caller that measures the known plays itself passes their `advice`."""
     if advice is None:

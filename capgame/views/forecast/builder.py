@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.config import build_topology
-from capgame.i18n import current_language, join_names, punctuate, tr
+from capgame.i18n import Wording, current_wording, join_names, punctuate, tr
 from capgame.levels.forecast import AnnouncedFault, FaultSchedule, Forecast
 from capgame.levels.level import Level
 from capgame.levels.told import Knowledge, player_knowledge
@@ -28,7 +28,7 @@ def forecast_view(level: Level, now: int, seen_us: int = 0) -> ForecastView | No
 
     None if that is nothing, and the level has no forecast.
     """
-    view, schedule = _standing_view(player_knowledge(level, now, seen_us), current_language())
+    view, schedule = _standing_view(player_knowledge(level, now, seen_us), current_wording())
     faults = schedule.at(now)
     if not (faults or level.forecast):
         return None
@@ -37,7 +37,7 @@ def forecast_view(level: Level, now: int, seen_us: int = 0) -> ForecastView | No
 
 
 @cached_by_identity
-def _standing_view(knowledge: Knowledge, _language: str) -> tuple[ForecastView, FaultSchedule[ComingFault]]:
+def _standing_view(knowledge: Knowledge, _wording: Wording) -> tuple[ForecastView, FaultSchedule[ComingFault]]:
     level, forecast = knowledge.level, knowledge.forecast
     topology = build_topology(level)
     crowds, demand = tuple(forecast.crowds.items()), _describe_demand(level, forecast)

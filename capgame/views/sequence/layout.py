@@ -11,7 +11,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from capgame.checkers.messages.phrases import session_name
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import MoveResult
 from capgame.history.operation import Operation
@@ -22,6 +21,7 @@ from capgame.sim.cluster import client_endpoint
 from capgame.values.units import SECOND_US
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US, SAMPLE_INTERVAL_US, OperationTrail
 from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView, StepKind
+from capgame.views.wording.regions import client_label
 
 
 class SequenceBuilder:
@@ -192,7 +192,7 @@ class SurroundingEvents:
             names = [*active.machines]
             touched = tuple(name for name in active.machines if name in self._members)
             before, after = (
-                [session_name(op) for op in ops if (op.at < active.began) is is_before] for is_before in (True, False)
+                [client_label(op) for op in ops if (op.at < active.began) is is_before] for is_before in (True, False)
             )
             between = [session for session in before if session in after]
             if active.machines and not touched and len(between) == 1:

@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
-from capgame.checkers.messages.phrases import session_name
 from capgame.game.inspection import message_kind
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -23,6 +22,7 @@ from capgame.views.sequence.fields import describe_body, failure_word, format_bo
 from capgame.views.sequence.view import MessageLog, MessageRow, RowKind, format_milliseconds
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.messages import message_label
+from capgame.views.wording.regions import client_label
 
 SLACK_US = 2_000  # a message counts as delayed after this much more than twice its usual transit time
 
@@ -60,7 +60,7 @@ class LogBuilder:
 
     def _row(self, message: SentMessage, label: str, overtaken: SentMessage | None) -> MessageRow:
         op = self._attempts.operation_of(message) if label else None
-        client = "" if op is None else session_name(op)
+        client = "" if op is None else client_label(op)
         source, target = (self._name(endpoint, client) for endpoint in (message.source, message.target))
         kind = RowKind.LOST if self._is_lost(message) and not self._hides_losses else RowKind.MESSAGE
         remarks = tuple(self._remarks(message))

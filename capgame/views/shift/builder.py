@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.session import Session
-from capgame.i18n import current_language, tr_prose
+from capgame.i18n import current_wording, tr_prose
 from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import ScreenDetail
 from capgame.views.claims import ServedInARow
@@ -175,7 +175,7 @@ def _cache_key(session: Session, projected: ProjectionLookup) -> tuple[object, .
     """Return everything that a view depends on, except for pending moves."""
     progress = session.now, session.timeline.events, len(session.log.events), session.over
     delayed = projected(session.delayed_tallies.known(session.now)[0])
-    return session, session.level, session.shown, progress, projected(session.now), delayed, current_language()
+    return session, session.level, session.shown, progress, projected(session.now), delayed, current_wording()
 
 
 def _move_marks(session: Session) -> tuple[MoveMark, ...]:

@@ -11,7 +11,8 @@ from functools import lru_cache
 from capgame.game import events
 from capgame.game.session import Session
 from capgame.i18n import (
-    current_language,
+    Wording,
+    current_wording,
     join_names,
     join_sentences,
     punctuate,
@@ -36,10 +37,10 @@ def pager_lines(
     session: Session, visibility: VisibilityFilter, as_of_us: int, *, for_script: bool = False
 ) -> tuple[PagerLine, ...]:
     """Return the visible lines, newest first, with anomalies described by their effect on a customer."""
-    regions, language = tuple(session.nemesis.topology.regions), current_language()
+    regions, wording = tuple(session.nemesis.topology.regions), current_wording()
     lines = []
     for event in reversed(session.log.events):
-        line = _cached_line(event, regions, language)
+        line = _cached_line(event, regions, wording)
         lines.append(line if for_script else _in_past_tense_if_over(session, event, line))
     known = (visibility.visible_log_line(line, as_of_us) for line in lines)
     return tuple(_with_customer_effect(session, line, for_script=for_script) for line in known if line is not None)
@@ -109,7 +110,7 @@ def _was_over(session: Session, active: ActiveFault, at: int) -> bool:
 
 
 @lru_cache(maxsize=2 * events.MAX_EVENTS)
-def _cached_line(event: events.Event, regions: tuple[str, ...], _language: str) -> PagerLine:
+def _cached_line(event: events.Event, regions: tuple[str, ...], _wording: Wording) -> PagerLine:
     return describe_event(event, regions)
 
 

@@ -15,8 +15,10 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.i18n import join_names, punctuate, region_name, tr, tr_term
+from capgame.levels.level import Level, WorkloadSpec
 from capgame.values import sequential
 from capgame.views.wording.values import format_value, value_subject
+from capgame.workloads import WORKLOADS
 
 
 def anomaly_name(kind: str, count: int) -> str:
@@ -24,9 +26,17 @@ def anomaly_name(kind: str, count: int) -> str:
     return tr(f"harm.{kind}.name", count=count)
 
 
+def can_quote_checker(level: Level) -> bool:
+    """Return whether the checker's sentences, which results store and so cannot be reworded, suit a level.
+
+    They speak of seats whatever its unit, and they call session 1 in `eu-west-1` "eu-west-11".
+    """
+    return not level.units and not any(region.name[-1].isdigit() for region in level.cluster.regions)
+
+
 def as_shown(service: Service, anomaly: Anomaly) -> Anomaly:
-    """Return the anomaly, with the pager's sentence if the checker's would call a `replace` a crash."""
-    if service.shown_clauses.get(anomaly.because) is None:
+    """Return the anomaly, with the pager's sentence if the checker's doesn't suit, or calls a `replace` a crash."""
+    if can_quote_checker(service.level) and service.shown_clauses.get(anomaly.because) is None:
         return anomaly
     return replace(anomaly, sentence=describe_anomaly(service, anomaly))
 
@@ -46,9 +56,20 @@ def describe_anomaly(service: Service, anomaly: Anomaly, *, for_script: bool = F
     if not for_script:
         because = service.shown_clauses.get(because, because)
     operation = service.judge.history.operations[anomaly.operations[0] - 1]
+    stale_value = ""
+    is_stale_read = not ANOMALY_MESSAGES[anomaly.kind].incident and operation.f in sequential.READ_OPERATIONS
+    if is_stale_read and value_subject(service) and not uses_fresh_keys(service):
+        stale_value = _describe_stale_value(service, operation)
+    return describe_incident(service.level.workload, anomaly, operation, because=because, effect=stale_value)
+
+
+def describe_incident(
+    workload: WorkloadSpec, anomaly: Anomaly, operation: Operation, *, because: str = "", effect: str = ""
+) -> str:
+    """Say what happened to the customer who sent `operation`. `effect` replaces the usual clause about that."""
     params = {
         "group": region_name(operation.group),
-        "where": _describe_key(service, operation),
+        "where": _describe_key(workload, operation),
         "value": f"{operation.value:,}" if isinstance(operation.value, int) else "",
         "amount": anomaly.amount,
     }
@@ -56,15 +77,8 @@ def describe_anomaly(service: Service, anomaly: Anomaly, *, for_script: bool = F
         # A history does not show which of two concurrent writes came last, so the charged read may be the correct one.
         return tr("trouble.disagreed", nodes=join_names(nodes), **params)
     incident_id = ANOMALY_MESSAGES[anomaly.kind].incident
-    workload_id = service.workload.words.old.get(operation.f)
-    description = tr(incident_id or workload_id or _stale_message_id(service), **params)
-    if (
-        not incident_id
-        and value_subject(service)
-        and operation.f in sequential.READ_OPERATIONS
-        and not uses_fresh_keys(service)
-    ):
-        description = _describe_stale_value(service, operation)
+    workload_id = WORKLOADS[workload.kind].words.old.get(operation.f)
+    description = effect or tr(incident_id or workload_id or _stale_message_id(workload), **params)
     # A leak is not blamed on the fault: that only delays data, and showing it out of order is the strategy's choice.
     if because and anomaly.kind is not AnomalyKind.LEAK:
         return punctuate("{}: {}.", description, because)
@@ -78,7 +92,7 @@ def _describe_stale_value(service: Service, operation: Operation) -> str:
     group, value = region_name(operation.group), format_value(service, operation.value)
     if service.workload.demand.parameters[service.workload.words.keys] == 1:
         return tr("display.saw-old-only", group=group, value=value)
-    return tr("display.saw-old", group=group, value=value, where=_describe_key(service, operation))
+    return tr("display.saw-old", group=group, value=value, where=_describe_key(service.level.workload, operation))
 
 
 def stores_only_totals(service: Service) -> bool:
@@ -89,23 +103,28 @@ def stores_only_totals(service: Service) -> bool:
     return service.workload.reader.only_grows
 
 
-def _stale_message_id(service: Service) -> str:
+def _stale_message_id(workload: WorkloadSpec) -> str:
     """Return the message id for a stale read. If every write has its own key, a stale read finds nothing."""
-    return "trouble.did-not-find" if uses_fresh_keys(service) else "trouble.did-old"
+    return "trouble.did-not-find" if _key_count(workload) is None else "trouble.did-old"
 
 
 def uses_fresh_keys(service: Service) -> bool:
     return service.workload.demand.parameters[service.workload.words.keys] is None
 
 
-def _describe_key(service: Service, operation: Operation) -> str:
+def _key_count(workload: WorkloadSpec) -> int | None:
+    count: int | None = workload.parameters.get(WORKLOADS[workload.kind].words.keys, workload.keys)
+    return count
+
+
+def _describe_key(workload: WorkloadSpec, operation: Operation) -> str:
     """Return `cart 9`, or `the event` if there is a single key. A key with no noun stays `k9`."""
-    words = service.workload.words
+    words = WORKLOADS[workload.kind].words
     if not words.key:
         return operation.key
-    if service.workload.demand.parameters[words.keys] == 1:
+    if _key_count(workload) == 1:
         return tr("trouble.the-only", thing=tr_term(words.key))
-    return f"{tr_term(words.key)} {operation.key.removeprefix(service.workload.letter)}"
+    return f"{tr_term(words.key)} {operation.key.removeprefix(WORKLOADS[workload.kind].letter)}"
 
 
 class AnomalyMessages(NamedTuple):

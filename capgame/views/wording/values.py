@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from capgame.game.service import Service
-from capgame.i18n import join_names, tr
+from capgame.i18n import join_names, level_words, tr
 from capgame.values.sequential import POST, SET_ACL, State
 from capgame.values.units import format_clock
 
@@ -17,7 +17,7 @@ FIRST_PRICE = 100  # the price shown for an unwritten register
 DEFAULT_KEY = "x"  # of the player's requests; customers never use it
 FULL_STOCK = 999
 CART_ITEMS = ("tea", "jam", "milk", "eggs", "rice", "soap", "figs", "oil", "salt", "nuts", "peas", "ham", "corn")
-WRITE_COUNTS = {"order": "copies.orders", "payment": "ledger.payments", "scan": "copies.scans"}
+WRITE_COUNTS = {"order": "copies.orders", "payment": "copies.payments", "scan": "copies.scans"}
 MAX_ITEMS_NAMED = 2  # a cart's newest items are named, and the rest are counted
 
 
@@ -43,7 +43,7 @@ def format_value(service: Service, value: State) -> str:
         case "count":
             return tr("display.value-count", number=value)
         case "balance":
-            return tr("display.value-price" if value >= 0 else "display.value-overdrawn", amount=abs(value))
+            return tr("workloads.bank-held" if value >= 0 else "display.value-overdrawn", amount=abs(value))
         case "post":
             return format_feed(service, *value)
         case "cart":
@@ -57,10 +57,15 @@ def displayed_number(service: Service, value: int) -> tuple[str, int]:
     """Return a register's value as a sign and a number, such as ("$", 104). The number is 0 for nothing."""
     match value_subject(service):
         case "price" | "bid":
-            return "$", FIRST_PRICE + value
+            return currency_sign("register"), FIRST_PRICE + value
         case "stock":
             return "", FULL_STOCK - value % FULL_STOCK
     return "#", value
+
+
+def currency_sign(workload: str) -> str:
+    """Return what precedes an amount where there is no room for a word."""
+    return "" if level_words().unit_of(workload) else "$"
 
 
 def format_feed(service: Service, post: int | None, friends: int | None) -> str:
@@ -111,6 +116,8 @@ def count_writes(service: Service, count: int) -> str:
 def item_names(service: Service, items: Sequence[State], prefix: str = "") -> tuple[str, ...]:
     if not items or _subject(service) != "cart":
         return tuple(f"{prefix}{item}" for item in items)
+    if level_words().unit_of("cart"):
+        return tuple(f"{prefix}#{item}" for item in items)
     names = [prefix + tr(f"display.item-{name}") for name in CART_ITEMS]
     return tuple(names[item % len(names)] for item in items)
 

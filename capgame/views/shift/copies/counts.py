@@ -6,6 +6,7 @@ from collections.abc import Iterable
 
 from capgame.i18n import tr
 from capgame.views.copy_picture import Count, Mark, Part
+from capgame.views.wording.values import currency_sign
 
 COUNTED_MARKS = (
     Mark.OVER, Mark.LOST, Mark.RETURNED, Mark.LEAKED, Mark.DIVERGED, Mark.WAITING, Mark.MISSING, Mark.AHEAD,
@@ -29,4 +30,4 @@ def make_count(mark: Mark, number: int, *, money: bool = False) -> Count:
 
 
 def format_amount(amount: int, *, money: bool) -> str:
-    return "-" * (amount < 0) + tr("display.value-price", amount=abs(amount)) if money else f"{amount:,}"
+    return "-" * (amount < 0) + f"{currency_sign('bank')}{abs(amount):,}" if money else f"{amount:,}"

@@ -1,0 +1,78 @@
+"""The words of the level that is being shown: its units and the names of its places.
+
+Like the language, they are state of the process, and a pool task takes them along. A screen sets them with
+`set_level_words`, and a function that words a level outside the game has `@in_level_words`. Headless runs and their
+JSON are made without them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass
+from functools import wraps
+from typing import Any, Protocol, TypeVar, cast
+
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+
+@dataclass(frozen=True, slots=True)
+class Unit:
+    """What one kind of workload counts."""
+
+    workload: str  # "tickets"
+    one: str  # "room"
+    many: str  # "rooms"
+    article: str  # "a", "an", or empty for a word that takes none
+    measure: str  # the Chinese measure word
+
+
+@dataclass(frozen=True, slots=True)
+class LevelWords:
+    units: tuple[Unit, ...] = ()
+    places: tuple[tuple[str, str], ...] = ()  # (region, name)
+
+    def unit_of(self, workload: str) -> Unit | None:
+        """Return the unit of a kind of workload, or the first one for "any"."""
+        return next((unit for unit in self.units if workload in (unit.workload, "any")), None)
+
+
+class HasWords(Protocol):
+    @property
+    def words(self) -> LevelWords: ...
+
+
+NO_WORDS = LevelWords()
+
+_process_words = NO_WORDS
+_block_words: ContextVar[LevelWords | None] = ContextVar("block_words", default=None)  # other threads don't see them
+
+
+def level_words() -> LevelWords:
+    return _block_words.get() or _process_words
+
+
+def set_level_words(words: LevelWords) -> None:
+    global _process_words
+    _process_words = words
+
+
+@contextmanager
+def using_level_words(words: LevelWords) -> Iterator[None]:
+    token = _block_words.set(words)
+    try:
+        yield
+    finally:
+        _block_words.reset(token)
+
+
+def in_level_words(function: Function) -> Function:
+    """Run a function with the words of its first argument, a level or a captured run. It must not be a generator."""
+
+    @wraps(function)
+    def worded(owner: HasWords, /, *args: object, **named: object) -> object:
+        with using_level_words(owner.words):
+            return function(owner, *args, **named)
+
+    return cast("Function", worded)

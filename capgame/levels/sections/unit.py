@@ -1,0 +1,99 @@
+"""The `unit` key: what a level's workload counts, such as rooms or tokens. It changes no run."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import Annotated
+
+from capgame.i18n import Unit, has_han, tr_lazy
+from capgame.levels.schema.json_schema import any_of_schema, enum_schema, object_schema, or_list_schema
+from capgame.levels.schema.keys import FileKey
+from capgame.levels.schema.value_types import choice_type
+from capgame.levels.sections.nouns import NOUN_SCHEMA, NounField
+from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlSequence
+from capgame.values.wire import wire
+from capgame.workloads import WORKLOADS
+
+ARTICLES = ("a", "an")
+GENERAL_MEASURE = "个"
+
+_KEY_SCHEMAS = {
+    "one": NOUN_SCHEMA,
+    "many": NOUN_SCHEMA,
+    "article": enum_schema(ARTICLES),
+    "measure": NOUN_SCHEMA,
+    "workload": enum_schema(WORKLOADS),
+}
+UNIT_SCHEMA = or_list_schema(any_of_schema(NOUN_SCHEMA, object_schema(_KEY_SCHEMAS, ("one",))))
+
+_VOWEL_SOUND = re.compile(r"(?!eu|one\b|uni|u[rst][aeiou])[aeiou]|hour|hono|heir", re.IGNORECASE)
+
+
+@wire("UnitSpec", "one many article measure workload")
+@dataclass(frozen=True, slots=True)
+class UnitSpec:
+    """A unit as it is written. `validation/nouns.py` checks it against the level."""
+
+    one: Annotated[NounField, FileKey("one", tr_lazy("unit.one-key"), takes="`room`", example="room")]
+    many: Annotated[
+        NounField, FileKey("many", tr_lazy("unit.many-key"), takes="`rooms`", unset=tr_lazy("unit.by-spelling"))
+    ] = ""
+    article: Annotated[
+        str,
+        choice_type(ARTICLES, tr_lazy("unit.an-article")),
+        FileKey("article", tr_lazy("unit.article-key"), unset=tr_lazy("unit.by-spelling")),
+    ] = ""
+    measure: Annotated[NounField, FileKey("measure", tr_lazy("unit.measure-key"), takes="`间`")] = GENERAL_MEASURE
+    workload: Annotated[
+        str,
+        choice_type(WORKLOADS, tr_lazy("unit.a-workload")),
+        FileKey("workload", tr_lazy("unit.workload-key"), unset=tr_lazy("unit.only-workload")),
+    ] = ""
+
+    def resolve(self, level_workload: str) -> Unit:
+        """Fill in what the author left out."""
+        workload = self.workload or level_workload
+        return Unit(
+            workload="register" if workload == "config" else workload,  # the two have the same messages
+            one=self.one,
+            many=self.many or _regular_plural(self.one),
+            article=self.article or _article(self.one),
+            measure=self.measure,
+        )
+
+
+def expand_units(node: YamlNode) -> YamlNode:
+    """Expand a word or a single mapping to a list of mappings."""
+    entries = node if isinstance(node, YamlSequence) else [node]
+    expanded = YamlSequence(map(_expand_word, entries))
+    expanded.mark = node.mark
+    return expanded
+
+
+def _expand_word(node: YamlNode) -> YamlNode:
+    if isinstance(node, YamlMapping | YamlSequence):
+        return node
+    expanded = YamlMapping(one=node)
+    expanded.mark = node.mark
+    expanded.key_marks = {"one": node.mark}
+    return expanded
+
+
+def _regular_plural(noun: str) -> str:
+    if has_han(noun):
+        return noun
+    head, of, rest = noun.partition(" of ")
+    if of:
+        return _regular_plural(head) + of + rest
+    if noun.endswith(("s", "x", "z", "ch", "sh")):
+        return f"{noun}es"
+    if re.search(r"[^aeiou]y$", noun):
+        return f"{noun[:-1]}ies"
+    return f"{noun}s"
+
+
+def _article(noun: str) -> str:
+    if has_han(noun):
+        return ""
+    return "an" if _VOWEL_SOUND.match(noun) else "a"

@@ -1,0 +1,75 @@
+"""A level that names its unit and places shows them on every screen, and leaves them behind afterwards."""
+
+from __future__ import annotations
+
+import pytest
+from own_units import ARCADE, HOTEL, SIMPLE, forbidden_lines
+from players import playing
+
+from capgame.i18n import NO_WORDS, level_words, set_language
+from capgame.levels.loader import load_text
+from capgame.tui.debrief.screen import DebriefScreen
+from capgame.tui.home.screen import HomeScreen
+from capgame.tui.messages import GoHome, OpenBriefing, StartShift
+
+pytestmark = pytest.mark.slow
+
+SMALL = (80, 24)
+LARGE = (120, 40)
+
+
+async def tour(player, offer, move):
+    """Return the text of each screen from the choice to the what-if."""
+    screens = []
+
+    async def visit(*keys):
+        for key in keys:
+            await player.press(key)
+            screens.append(str(player.text))
+
+    player.app.post_message(OpenBriefing(player.shift.config.level.id))
+    await player.look()
+    await visit("down", "down", "tab", "pagedown", "escape")
+    player.app.post_message(StartShift(offer))
+    await player.look()
+    while player.shift.view.now < 5_000_000:
+        await player.frames(1, 200_000)
+        if not player.shift.live.running:
+            await visit("space")
+    await player.burst(f":{move}")
+    await visit("space", "enter", "i", "escape", "question_mark", "pagedown", "pagedown", "escape")
+    await player.until_it_is_over()
+    await player.until_analysed()
+    await visit("tab", "pagedown", "tab", "down")
+    for key, *inside in (("o", *["enter"] * 7), ("m", "pagedown"), ("i", "down"), ("left", "left", "left")):
+        await visit(key)
+        await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))
+        await player.until(lambda: all(worker.is_finished for worker in player.app.workers) or "n3" in player.text)
+        for step in (*inside, "escape"):
+            if not isinstance(player.app.screen, DebriefScreen):
+                await visit(step)
+    return "\n".join(screens)
+
+
+@pytest.mark.parametrize(
+    ("source", "offer", "move", "size", "language"),
+    [
+        pytest.param(HOTEL + SIMPLE, "crdt", "route us n2", SMALL, "en", id="oversold"),
+        pytest.param(HOTEL, "primary-backup", "promote n3", LARGE, "en", id="lost-rooms"),
+        pytest.param(HOTEL, "escrow", "rebalance n1 n2 2", LARGE, "zh_CN", id="shares"),
+        pytest.param(ARCADE + SIMPLE, "crdt", "route us n2", SMALL, "en", id="overdrawn"),
+        pytest.param(ARCADE, "primary-backup", "promote n3", LARGE, "en", id="lost-tokens"),
+    ],
+)
+async def test_no_screen_has_the_default_unit_or_a_bare_region(source, offer, move, size, language, tmp_path):
+    set_language(language)
+    level = load_text(source, "level.yaml")
+    async with playing(tmp_path, level=level, size=size) as player:
+        text = await tour(player, offer, move)
+        open(f"/tmp/u-saves/{level.id}-{offer}.txt", "w").write(text)
+        assert sorted(set(forbidden_lines(text))) == []
+        assert level.units[0].one in text
+        assert "LISBON (eu)" in text
+        player.app.post_message(GoHome())
+        await player.until(lambda: isinstance(player.app.screen, HomeScreen))
+        assert level_words() == NO_WORDS
