@@ -19,7 +19,7 @@ from capgame.game.results.schema import MoveResult, RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.history.recorded import RecordedHistory
-from capgame.i18n import join_sentences, punctuate, tr, tr_prose
+from capgame.i18n import join_sentences, punctuate, tr, tr_prose, tr_term, using_level_words
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
@@ -49,10 +49,11 @@ def text_report(run: HeadlessRun, summary: DebriefSummary | None = None) -> str:
 
 
 def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = None) -> str:
-    judge = run.service.judge
-    level = run.config.level
-    fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
-    return debrief_text(run.result, level, summary or summarize_run(level, run), fewest)
+    with using_level_words(run.config.level.words):
+        judge = run.service.judge
+        level = run.config.level
+        fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
+        return debrief_text(run.result, level, summary or summarize_run(level, run), fewest)
 
 
 def debrief_text(result: RunResult, level: Level, summary: DebriefSummary, fewest: str = "") -> str:
@@ -151,7 +152,8 @@ def _budget_row(label: str, spent: str, budget: str, points: int) -> str:
 
 def _count_lines(result: RunResult, level: Level) -> list[str]:
     counts = tr("pages.counts", offered=result.uptime.offered, in_time=result.uptime.in_time)
-    kept = " · ".join(tr(f"pages.contract-{status}", name=name) for name, status in result.contracts.items())
+    names = {name: tr_term(name.replace("-", " ")) if level.units else name for name in result.contracts}
+    kept = " · ".join(tr(f"pages.contract-{status}", name=names[name]) for name, status in result.contracts.items())
     notes = _ledger_line(result, level), kept and tr("pages.contracts", kept=kept)
     return [counts, *map(_single_line, filter(None, notes))]
 

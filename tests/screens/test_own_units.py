@@ -10,7 +10,8 @@ from capgame.i18n import NO_WORDS, level_words, set_language
 from capgame.levels.loader import load_text
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
-from capgame.tui.messages import GoHome, OpenBriefing, StartShift
+from capgame.tui.messages import GoHome, StartShift
+from capgame.tui.shift.screen import ShiftScreen
 
 pytestmark = pytest.mark.slow
 
@@ -27,21 +28,23 @@ async def tour(player, offer, move):
             await player.press(key)
             screens.append(str(player.text))
 
-    player.app.post_message(OpenBriefing(player.shift.config.level.id))
-    await player.look()
-    await visit("down", "down", "tab", "pagedown", "escape")
-    player.app.post_message(StartShift(offer))
-    await player.look()
+    await visit("down", "down", "tab", "pagedown", "tab")
+    player.app.post_message(StartShift(offer, seed="KIWI"))
+    await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
     while player.shift.view.now < 5_000_000:
         await player.frames(1, 200_000)
         if not player.shift.live.running:
             await visit("space")
     await player.burst(f":{move}")
-    await visit("space", "enter", "i", "escape", "question_mark", "pagedown", "pagedown", "escape")
+    await visit("space", "enter")
+    await player.frames(5, 200_000)
+    await visit("enter", "i", "i", "question_mark", "escape")
     await player.until_it_is_over()
     await player.until_analysed()
-    await visit("tab", "pagedown", "tab", "down")
+    await visit("tab", "pagedown", "tab", "tab")
     for key, *inside in (("o", *["enter"] * 7), ("m", "pagedown"), ("i", "down"), ("left", "left", "left")):
+        if key not in player.app.screen.active_bindings:
+            await visit("tab")
         await visit(key)
         await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))
         await player.until(lambda: all(worker.is_finished for worker in player.app.workers) or "n3" in player.text)
@@ -66,7 +69,6 @@ async def test_no_screen_has_the_default_unit_or_a_bare_region(source, offer, mo
     level = load_text(source, "level.yaml")
     async with playing(tmp_path, level=level, size=size) as player:
         text = await tour(player, offer, move)
-        open(f"/tmp/u-saves/{level.id}-{offer}.txt", "w").write(text)
         assert sorted(set(forbidden_lines(text))) == []
         assert level.units[0].one in text
         assert "LISBON (eu)" in text

@@ -53,10 +53,11 @@ PREPOSITIONS = {"deposit": "into", "remove": "from", "withdraw": "from", "reserv
 TEXT_OPERATIONS = ("get", "append", "put")
 
 
-def describe_operation(op: Operation, versions: bool = True) -> str:
+def describe_operation(op: Operation, versions: bool = True, *, who: str = "") -> str:
     """Describe the session, request and outcome. With `versions`, a value that was read is shown as `v57`."""
+    who = who or session_name(op)
     return disambiguate_times(
-        punctuate("{}, {}", join_sentences(session_name(op), _describe_request(op, versions)), describe_completion(op))
+        punctuate("{}, {}", join_sentences(who, _describe_request(op, versions)), describe_completion(op))
     )
 
 

@@ -15,13 +15,13 @@ NOUN_MAX = 24  # about the width of a replica's box at 80x24
 NOUN_SCHEMA = {**LINE_SCHEMA, "maxLength": NOUN_MAX}
 
 
-def _read_noun(text: str) -> str:
+def read_noun(text: str, example: str = "a fan") -> str:
     if not text.strip() or len(text.strip()) > NOUN_MAX or "\n" in text:
-        raise BadInput(Problem("", text, tr("case.a-noun", most=NOUN_MAX), tr("loader.example", example="a fan")))
+        raise BadInput(Problem("", text, tr("case.a-noun", most=NOUN_MAX), tr("loader.example", example=example)))
     return text.strip()
 
 
-NounField = Annotated[str, scalar_type(_read_noun, NOUN_SCHEMA)]
+NounField = Annotated[str, scalar_type(read_noun, NOUN_SCHEMA)]
 
 
 @wire("Nouns", "places people others things")

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from functools import partial
 from typing import Annotated
 
 from capgame.i18n import Unit, has_han, tr_lazy
 from capgame.levels.schema.json_schema import any_of_schema, enum_schema, object_schema, or_list_schema
 from capgame.levels.schema.keys import FileKey
-from capgame.levels.schema.value_types import choice_type
-from capgame.levels.sections.nouns import NOUN_SCHEMA, NounField
+from capgame.levels.schema.value_types import choice_type, scalar_type
+from capgame.levels.sections.nouns import NOUN_SCHEMA, read_noun
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlSequence
 from capgame.values.wire import wire
 from capgame.workloads import WORKLOADS
@@ -27,6 +28,7 @@ _KEY_SCHEMAS = {
 }
 UNIT_SCHEMA = or_list_schema(any_of_schema(NOUN_SCHEMA, object_schema(_KEY_SCHEMAS, ("one",))))
 
+_Word = Annotated[str, scalar_type(partial(read_noun, example="room"), NOUN_SCHEMA)]
 _VOWEL_SOUND = re.compile(r"(?!eu|one\b|uni|u[rst][aeiou])[aeiou]|hour|hono|heir", re.IGNORECASE)
 
 
@@ -35,16 +37,16 @@ _VOWEL_SOUND = re.compile(r"(?!eu|one\b|uni|u[rst][aeiou])[aeiou]|hour|hono|heir
 class UnitSpec:
     """A unit as it is written. `validation/nouns.py` checks it against the level."""
 
-    one: Annotated[NounField, FileKey("one", tr_lazy("unit.one-key"), takes="`room`", example="room")]
+    one: Annotated[_Word, FileKey("one", tr_lazy("unit.one-key"), takes="`room`", example="room")]
     many: Annotated[
-        NounField, FileKey("many", tr_lazy("unit.many-key"), takes="`rooms`", unset=tr_lazy("unit.by-spelling"))
+        _Word, FileKey("many", tr_lazy("unit.many-key"), takes="`rooms`", unset=tr_lazy("unit.by-spelling"))
     ] = ""
     article: Annotated[
         str,
         choice_type(ARTICLES, tr_lazy("unit.an-article")),
         FileKey("article", tr_lazy("unit.article-key"), unset=tr_lazy("unit.by-spelling")),
     ] = ""
-    measure: Annotated[NounField, FileKey("measure", tr_lazy("unit.measure-key"), takes="`间`")] = GENERAL_MEASURE
+    measure: Annotated[_Word, FileKey("measure", tr_lazy("unit.measure-key"), takes="`间`")] = GENERAL_MEASURE
     workload: Annotated[
         str,
         choice_type(WORKLOADS, tr_lazy("unit.a-workload")),

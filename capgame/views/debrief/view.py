@@ -15,7 +15,7 @@ from capgame.game.config import build_topology, find_offer
 from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult, standing_counts
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import ResponseStatus
-from capgame.i18n import in_level_words, punctuate, tr, tr_prose, tr_term
+from capgame.i18n import punctuate, tr, tr_prose, tr_term
 from capgame.levels.campaign import position_label
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night, varies_by_night
@@ -175,7 +175,6 @@ class DebriefView:
         return self.best.score if self.best and self.new_best and self.best.score > self.score else 0
 
 
-@in_level_words
 def debrief_view(
     result: RunResult, level: Level, best: WinScore | None = None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,

@@ -25,6 +25,7 @@ from capgame.values.sequential import CAS, READ_OPERATIONS, WRITE
 from capgame.views.sequence.attempts import Attempts
 from capgame.views.sequence.rows import LogBuilder
 from capgame.views.sequence.view import MessageLog, MessageRow, RowKind
+from capgame.views.wording.regions import client_label
 
 MAX_OPERATIONS = 10  # a proof about a sum may name hundreds
 MAX_RARE_MESSAGES = 16  # of one type; a type that is sent more often is taken for a heartbeat
@@ -99,7 +100,9 @@ class MessageRecording:
         shown = [message for message in self._messages if message in labels]
         log = self._builder.build(shown, labels, 0 if with_rare else ops[0].at, anomaly.at)
         wrong = MessageRow(max((anomaly.at, *(row.at_us for row in log.rows))), str(anomaly.sentence), RowKind.WRONG)
-        legend = tuple((letter, str(describe_operation(op, self._versions))) for letter, op in lettered)
+        legend = tuple(
+            (letter, str(describe_operation(op, self._versions, who=client_label(op)))) for letter, op in lettered
+        )
         return replace(log, rows=(*log.rows, wrong), legend=legend)
 
     def everything(self, since_us: int, key: str = "") -> MessageLog:
