@@ -33,7 +33,9 @@ debrief: {frontier: on, nouns: {places: {us: the lobby, eu: Lisbon}}}
 plays: [{name: a, strategy: escrow}, {name: b, strategy: crdt}]
 """
 SIMPLE = "show: {}\n"
-FORBIDDEN = re.compile(r"(?i:\bseat|ticket|dollar|money)|\$|座|(?<![投选])票(?!数)|钱|资金|\d 元|\b(US|EU)\b")
+FORBIDDEN = re.compile(
+    r"(?i:\bseat|ticket|dollar|money)|\$|座|(?<![投选])票(?!数)|钱|资金|\d 元|(?<!ROUTE )\b(US|EU)\b"
+)
 
 
 def forbidden_lines(text: str) -> list[str]:

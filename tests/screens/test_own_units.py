@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from own_units import ARCADE, HOTEL, SIMPLE, forbidden_lines
 from players import playing
@@ -47,7 +49,8 @@ async def tour(player, offer, move):
             await visit("tab")
         await visit(key)
         await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))
-        await player.until(lambda: all(worker.is_finished for worker in player.app.workers) or "n3" in player.text)
+        await player.until(lambda: re.search(r"\bn1\b|escrow", str(player.text)))  # it has finished loading
+        screens.append(str(player.text))
         for step in (*inside, "escape"):
             if not isinstance(player.app.screen, DebriefScreen):
                 await visit(step)

@@ -123,7 +123,8 @@ def _draw_foreground(
         draw_border_labels(canvas, layout)
     draw_monitor_sites(canvas, view, layout)
     if state.side_panel_hidden:
-        draw_workload_strip(canvas, _REGION_TITLE_WIDTH, 0, canvas.width - _REGION_TITLE_WIDTH - 2, view.things)
+        left = _REGION_TITLE_WIDTH + _place_width(layout, view.regions[0].name)
+        draw_workload_strip(canvas, left, 0, canvas.width - left - 2, view.things)
 
 
 def map_layout(width: int, height: int, view: ShiftView) -> MapLayout:
@@ -151,6 +152,12 @@ def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, ta
     return Rect(rect.x + 1, y, end - rect.x, 1)
 
 
+def _place_width(layout: MapLayout, region: str) -> int:
+    """Return the cells that the level's name for a region adds to its title."""
+    title = region_title(region, layout.regions[region].width)
+    return max(0, text_width(title) - text_width(region))
+
+
 _MONITOR_MARGIN = 16  # reserved for the name in a region's title row
 
 
@@ -164,7 +171,8 @@ def draw_monitor_sites(canvas: Canvas, view: ShiftView, layout: MapLayout) -> No
     for site in view.seats:
         if site.region in layout.regions:
             rect = layout.regions[site.region]
-            spans = _monitor_site_spans(canvas, site, view, max(3, rect.width - _MONITOR_MARGIN), named=False)
+            room = rect.width - _MONITOR_MARGIN - _place_width(layout, site.region)
+            spans = _monitor_site_spans(canvas, site, view, max(3, room), named=False)
             canvas.put_right(rect.right - 3, rect.y if layout.compact else rect.y + 1, *spans, bg=canvas.palette.area)
     single_region = len(layout.regions) < 2
     for row, site in enumerate(reversed(outside), 1):
