@@ -139,7 +139,7 @@ def test_a_lesson_that_restates_its_rule_is_shown_once():
 def test_regions_are_written_as_on_the_map():
     level = find_level("the-like-button")
     text = " ".join(view.text for view in views_of(run_level(level, strategy="raft")))
-    assert set(re.findall(r"\b(?:us|eu)\b", text, re.IGNORECASE)) == {"US", "EU"}
+    assert set(re.findall(r"\b(?:us|eu|america|europe)\b", text, re.IGNORECASE)) == {"AMERICA", "EUROPE"}
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import count
 
 from capgame.game.outlook.run import Outlook, OutlookQuery
-from capgame.i18n import current_wording
+from capgame.i18n import Wording, current_wording
 from capgame.moves import Move
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 
@@ -19,7 +19,7 @@ class OutlookRunner:
 
     def __init__(self, keeper: KeeperProcess) -> None:
         self._keeper = keeper
-        self._moment: tuple[OutlookQuery, str] | None = None  # without a move, and the language of the answers
+        self._moment: tuple[OutlookQuery, Wording] | None = None  # without a move, and the language of the answers
         self._answers: dict[Move | None, Outlook | None] = {}  # None if the run crashed
         self._wanted: OutlookQuery | None = None
         self._task: asyncio.Task[None] | None = None
