@@ -225,3 +225,23 @@ def test_folded_chinese_has_no_spaces_inside_words(language):
     with using_language(language):
         assert tr_prose(level.story).strip() == "共用一本账本，n1 的光缆被挖断。"
         assert tr_prose(level.title) == "第一章 分店"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("source", "name", "unit"), [(HOTEL, "hotel", "rooms"), (ARCADE, "arcade", "tokens")], ids=["hotel", "arcade"]
+)
+def test_unit_travels_in_a_replay_to_every_command(source, name, unit, tmp_path):
+    path = tmp_path / f"{name}.yaml"
+    path.write_text(source, encoding="utf-8")
+    first = str(tmp_path / "first.capreplay")
+    second = str(tmp_path / "second.capreplay")
+    printed = [
+        capgame("run", str(path), "--strategy", "primary-backup", "--move", "5s promote n3", "--save", first),
+        capgame("run", str(path), "--save", second),
+    ]
+    path.unlink()
+    printed += [capgame("replay", first), capgame("diff", first, second)]
+    for result in printed:
+        assert forbidden_lines(result.stdout) == []
+        assert unit in result.stdout, result.stderr

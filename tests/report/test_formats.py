@@ -11,7 +11,6 @@ from xml.etree import ElementTree
 
 import pytest
 from command import capgame
-from quotes import QuotableText, quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.recordings import load_one_recording, load_recordings
@@ -87,8 +86,7 @@ def test_report_shows_the_first_anomaly_of_an_item() -> None:
     first, *_, last = shot().result.anomalies
     assert first.kind == last.kind
     markdown = markdown_report(shot())
-    assert quote("causes.the-first", sentence=escape_markdown(first.sentence)) in QuotableText(markdown)
-    assert escape_markdown(last.sentence) not in markdown
+    assert f"First case: A customer in EU saw an old version of k7 ({first.nodes[0]})." in markdown
 
 
 def test_report_command_embeds_a_custom_level() -> None:

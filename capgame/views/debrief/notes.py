@@ -42,7 +42,7 @@ def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
     meaning = punctuate("{}.", tr(message_id, count=item.count)) if message_id else ""
     if level.show is not None:  # the checker names sessions and keys, which the simpler levels hide
         return meaning
-    example = quote_checker(result, item) if can_quote_checker(level) else describe_first_case(level, result, item)
+    example = _quote_checker(result, item) if can_quote_checker(level) else describe_first_case(level, result, item)
     return join_sentences(meaning, example)
 
 
@@ -59,7 +59,7 @@ def describe_first_case(level: Level, result: RunResult, item: Item) -> str:
     return tr("causes.the-first", sentence=describe_incident(workload, anomaly, item.first_operation))
 
 
-def quote_checker(result: RunResult, item: Item) -> str:
+def _quote_checker(result: RunResult, item: Item) -> str:
     """Return the checker's sentence about an item's first wrong answer, or "" if there is none to quote."""
     # Stored sentences call a node that the player replaced "crashed".
     was_replaced = any(played.move.row.wipes for played in result.moves_done)
