@@ -62,8 +62,7 @@ def meter_lines(level: Level, result: RunResult) -> list[str]:
             lines += [*wrap_text(meter.label), gauge]
     if result.contracts:
         states = [
-            tr(f"pages.contract-{status}", name=_contract_name(level, name))
-            for name, status in result.contracts.items()
+            tr(f"pages.contract-{status}", name=contract_name(level, name)) for name, status in result.contracts.items()
         ]
         lines += wrap_text(tr("pages.contracts", kept=" · ".join(states)))
     return lines
@@ -85,6 +84,12 @@ def item_lines(level: Level, result: RunResult, account: Account, max_items: int
     return lines + wrap_text(describe_theorem(views))
 
 
+@in_level_words
+def contract_name(level: Level, key: str) -> str:
+    """Return a contract's key, or its name if the level has a unit: tokens are not `money-conserved`."""
+    return tr_term(key.replace("-", " ")) if level.units else key
+
+
 def wrap_text(text: str) -> list[str]:
     return wrap_document(text, PAGE_WIDTH)
 
@@ -99,11 +104,6 @@ def _product_lines(result: RunResult) -> list[str]:
         return []
     outcomes = [f"{product.name} {OUTCOME_LABELS[product.outcome]} {product.score}" for product in result.products]
     return wrap_text(tr("pages.worst-of", shown=" · ".join(outcomes)))
-
-
-def _contract_name(level: Level, key: str) -> str:
-    """A level of tokens must not say `money-conserved`."""
-    return tr_term(key.replace("-", " ")) if level.units else key
 
 
 def _bar(meter: FinalMeter) -> str:
