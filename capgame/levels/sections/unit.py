@@ -8,7 +8,7 @@ from functools import partial
 from typing import Annotated
 
 from capgame.i18n import Unit, has_han, tr_lazy
-from capgame.levels.schema.json_schema import any_of_schema, enum_schema, object_schema, or_list_schema
+from capgame.levels.schema.json_schema import any_of_schema, enum_schema, object_schema
 from capgame.levels.schema.keys import FileKey
 from capgame.levels.schema.value_types import choice_type, scalar_type
 from capgame.levels.sections.nouns import NOUN_SCHEMA, read_noun
@@ -26,7 +26,8 @@ _KEY_SCHEMAS = {
     "measure": NOUN_SCHEMA,
     "workload": enum_schema(WORKLOADS),
 }
-UNIT_SCHEMA = or_list_schema(any_of_schema(NOUN_SCHEMA, object_schema(_KEY_SCHEMAS, ("one",))))
+_ENTRY_SCHEMA = any_of_schema(NOUN_SCHEMA, object_schema(_KEY_SCHEMAS, ("one",)))
+UNIT_SCHEMA = any_of_schema(_ENTRY_SCHEMA, {"type": "array", "items": _ENTRY_SCHEMA})
 
 _Word = Annotated[str, scalar_type(partial(read_noun, example="room"), NOUN_SCHEMA)]
 _VOWEL_SOUND = re.compile(r"(?!eu|one\b|uni|u[rst][aeiou])[aeiou]|hour|hono|heir", re.IGNORECASE)
