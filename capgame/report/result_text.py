@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from capgame.account.items import Account
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import join_sentences, punctuate, tr, tr_prose
+from capgame.i18n import in_level_words, join_sentences, punctuate, tr, tr_prose, tr_term
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
@@ -17,7 +17,7 @@ from capgame.values.units import WHOLE_PPM
 from capgame.views.account.items import describe_theorem
 from capgame.views.debrief.ending import describe_broken_limits
 from capgame.views.debrief.meters import FinalMeter, final_meters
-from capgame.views.debrief.notes import quote_checker, result_items
+from capgame.views.debrief.notes import describe_first_case, result_items
 
 PAGE_WIDTH = 80
 MAX_ITEMS = 3
@@ -46,6 +46,7 @@ def result_lines(level: Level, result: RunResult, account: Account, max_items: i
     return lines
 
 
+@in_level_words
 def meter_lines(level: Level, result: RunResult) -> list[str]:
     """Return a bar for each meter, and the state of the contracts."""
     meters = final_meters(level, result)
@@ -60,25 +61,33 @@ def meter_lines(level: Level, result: RunResult) -> list[str]:
         else:
             lines += [*wrap_text(meter.label), gauge]
     if result.contracts:
-        states = [tr(f"pages.contract-{status}", name=name) for name, status in result.contracts.items()]
+        states = [
+            tr(f"pages.contract-{status}", name=contract_name(level, name)) for name, status in result.contracts.items()
+        ]
         lines += wrap_text(tr("pages.contracts", kept=" · ".join(states)))
     return lines
 
 
 def item_lines(level: Level, result: RunResult, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
-    """Return the largest items. As in the details, the checker is quoted unless the level has a simple screen."""
+    """Return the largest items. As in the details, a case is given unless the level has a simple screen."""
     views = result_items(level, result, account)
     first_wrong = next((view for view in views if view.is_wrong_answer), None)
     lines = []
     for view in views[:max_items]:
         detail = join_sentences(punctuate("{}.", view.place), view.detail)
         if view is first_wrong and level.show is None:
-            detail = join_sentences(detail, quote_checker(result, view.item))
+            detail = join_sentences(detail, describe_first_case(level, result, view.item))
         lines += hanging_indent(f"{view.mark} ", view.heading, PAGE_WIDTH)
         lines += hanging_indent("  ", detail, PAGE_WIDTH)
     if len(views) > max_items:
         lines.append(tr("transcript.more-items", count=len(views) - max_items))
     return lines + wrap_text(describe_theorem(views))
+
+
+@in_level_words
+def contract_name(level: Level, key: str) -> str:
+    """Return a contract's key, or its name if the level has a unit: tokens are not `money-conserved`."""
+    return tr_term(key.replace("-", " ")) if level.units else key
 
 
 def wrap_text(text: str) -> list[str]:

@@ -94,7 +94,7 @@ def test_terminal_escapes_are_removed(level: Level) -> None:
     lost = result(anomalies=[anomaly("stale-read") | {"sentence": "\x1b[2J gone"}])
     account = Account((failed_item(1, "\x1b[2J gone"), wrong_item(lost, "stale-read")))
     page = debrief_text(lost, level, DebriefSummary(account))
-    assert page.count("gone") == 2
+    assert page.count("gone") == 1
     assert "\x1b" not in page
 
 

@@ -16,6 +16,7 @@ from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
 from capgame.render.map.layout import MapLayout, compute_layout
 from capgame.render.map.links import draw_chain_arrows, draw_links, draw_round_trips, message_glyphs
 from capgame.render.map.message_labels import click_margins, labelled_messages
+from capgame.render.map.region_title import region_title
 from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_wall_labels, draw_walls
 from capgame.render.map.workload_panel import draw_workload_strip
@@ -122,7 +123,8 @@ def _draw_foreground(
         draw_border_labels(canvas, layout)
     draw_monitor_sites(canvas, view, layout)
     if state.side_panel_hidden:
-        draw_workload_strip(canvas, _REGION_TITLE_WIDTH, 0, canvas.width - _REGION_TITLE_WIDTH - 2, view.things)
+        left = _REGION_TITLE_WIDTH + _place_width(layout, view.regions[0].name)
+        draw_workload_strip(canvas, left, 0, canvas.width - left - 2, view.things)
 
 
 def map_layout(width: int, height: int, view: ShiftView) -> MapLayout:
@@ -139,7 +141,7 @@ def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, ta
     if target is not None:
         x = canvas.put(x - 1, y, f" {target.key} ", palette.background, palette.you, bold=True) + 1
     max_width = rect.right - 1 - x
-    name = clip(region.name.upper(), max_width)
+    name = region_title(region.name, max_width)
     # Optional: the wall and the colour also show that the region is cut off.
     label = (
         tr("faults.alone-label", side=" ".join(region.nodes)) if region.customers_connected else tr("screens.cut-off")
@@ -148,6 +150,12 @@ def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, ta
     colour = palette.fault if region.cut_off else palette.text
     end = canvas.put_spans(x, y, Span(name, colour, bold=True), Span(status, palette.fault), bg=palette.area)
     return Rect(rect.x + 1, y, end - rect.x, 1)
+
+
+def _place_width(layout: MapLayout, region: str) -> int:
+    """Return the cells that the level's name for a region adds to its title."""
+    title = region_title(region, layout.regions[region].width)
+    return max(0, text_width(title) - text_width(region))
 
 
 _MONITOR_MARGIN = 16  # reserved for the name in a region's title row
@@ -163,7 +171,8 @@ def draw_monitor_sites(canvas: Canvas, view: ShiftView, layout: MapLayout) -> No
     for site in view.seats:
         if site.region in layout.regions:
             rect = layout.regions[site.region]
-            spans = _monitor_site_spans(canvas, site, view, max(3, rect.width - _MONITOR_MARGIN), named=False)
+            room = rect.width - _MONITOR_MARGIN - _place_width(layout, site.region)
+            spans = _monitor_site_spans(canvas, site, view, max(3, room), named=False)
             canvas.put_right(rect.right - 3, rect.y if layout.compact else rect.y + 1, *spans, bg=canvas.palette.area)
     single_region = len(layout.regions) < 2
     for row, site in enumerate(reversed(outside), 1):

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from capgame.game.results.schema import RunResult
+from capgame.i18n import in_level_words
 from capgame.levels.level import Level
 from capgame.views.debrief.ending import correctness_usage, weakest_product_level
 from capgame.views.debrief.rows import Reading
@@ -29,6 +30,7 @@ class FinalMeter:
         return self.reading.left_ppm < 0
 
 
+@in_level_words
 def final_meters(level: Level, result: RunResult) -> tuple[FinalMeter, FinalMeter]:
     """Return the uptime and the correctness of the weakest product."""
     return _uptime(level, result), _correctness(level, result)
