@@ -8,13 +8,16 @@ from pathlib import Path
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
+from capgame.levels.catalogue import pinned_name
 from capgame.levels.discovery import LEVEL_SUFFIX, PLAYTEST_SUFFIX, SCHEMA_FILE
 from capgame.levels.editing.rewrite import replace_keys
+from capgame.levels.level import Level
 from capgame.levels.schema.value_types import read_slug, title_from_id
 from capgame.levels.yaml.layout import read_layout
 
 TEMPLATE_NAME = "template"
 FAILOVER_TEMPLATE_NAME = "failover"
+COPY_MARK = "copied from"  # in a comment, before the id of a shipped level
 
 _SCHEMA_PATH = re.compile(rf"(?<=\$schema=)\S*{re.escape(SCHEMA_FILE)}")
 
@@ -37,6 +40,12 @@ def new_level_text(name: str, like: str = "") -> str:
     names = {"id": name, "title": title_from_id(name)}
     text = replace_keys(text, {key: names[key] for key in read_layout(text).root.data if key in names})
     return _SCHEMA_PATH.sub(SCHEMA_FILE, text)
+
+
+def copied_level_text(name: str, original: Level) -> str:
+    """Return a renamed copy. That of a shipped level names it, so that a search can tell which plays came with it."""
+    text = new_level_text(name, original.source)
+    return f"{text}# {COPY_MARK} {pinned_name(original)}\n" if original.shipped else text
 
 
 def load_template(name: str, level_id: str) -> str:

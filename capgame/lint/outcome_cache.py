@@ -37,8 +37,9 @@ def default_cache_folder() -> Path | None:
 class OutcomeCache:
     """Stores one file of outcomes per level. With `folder` None, nothing is cached."""
 
-    def __init__(self, folder: Path | None) -> None:
+    def __init__(self, folder: Path | None, user_code: bytes = b"") -> None:
         self._folder = folder
+        self._user_code = user_code  # a digest of the loaded strategies
 
     def load(self, level: Level) -> dict[RunChoices, TrialOutcome]:
         """Return the cached outcomes, except those that were checked against claims that have since changed."""
@@ -66,7 +67,7 @@ class OutcomeCache:
             ]
             for trial, outcome in outcomes.items()
         ]
-        cache_files.write(self._file(level), _code_fingerprint(), json.dumps(runs, separators=(",", ":")).encode())
+        cache_files.write(self._file(level), self._key(), json.dumps(runs, separators=(",", ":")).encode())
 
     def remove_expired(self) -> None:
         """Delete the files that have not been used for a month."""
@@ -78,7 +79,7 @@ class OutcomeCache:
     def _read(self, level: Level) -> Iterator[tuple[RunChoices, list[str], TrialOutcome]]:
         if self._folder is None:
             return
-        text = cache_files.read(self._file(level), _code_fingerprint())
+        text = cache_files.read(self._file(level), self._key())
         if text is None:
             return
         with suppress(OSError):
@@ -87,6 +88,9 @@ class OutcomeCache:
             trial = RunChoices(offer, seed, tuple((name, value) for name, value in knobs), tuple(moves))
             summary = None if result is None else from_json(RunResult, result)
             yield trial, claims, TrialOutcome(summary, tuple(ClaimFailed(expected, got) for expected, got in failed))
+
+    def _key(self) -> bytes:
+        return _code_fingerprint() + self._user_code
 
     def _file(self, level: Level) -> Path:
         assert self._folder is not None, "the cache is disabled"

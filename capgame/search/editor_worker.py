@@ -7,11 +7,28 @@ import os
 import sys
 
 from capgame.errors import CapgameError
-from capgame.i18n import join_names, set_language, tr
+from capgame.i18n import join_names, join_sentences, set_language, tr
+from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.runtime.pools.base import Pool
 from capgame.runtime.pools.processes import ProcessPool
-from capgame.search.frontier import DEFAULT_SEEDS, SearchedPlay, best_play_keys, expected_runs, search_frontier
-from capgame.search.messages import describe_best, describe_obstacle
+from capgame.search.diagnosis import diagnose_result
+from capgame.search.frontier import (
+    DEFAULT_SEEDS,
+    SearchedPlay,
+    SearchResult,
+    best_play_keys,
+    expected_runs,
+    search_frontier,
+)
+from capgame.search.messages import (
+    describe_best,
+    describe_other_promises,
+    describe_verdict,
+    describe_weak_promises,
+)
+from capgame.search.saved_runs import open_saved_runs
+from capgame.search.targets import Obstacle
 from capgame.search.writing import require_editable, with_play
 from capgame.strategies.user_strategies import load_strategies
 
@@ -40,11 +57,27 @@ def main(language: str, budget: str, *strategy_files: str) -> None:
             require_editable(level)
             with ProcessPool(max(1, (os.cpu_count() or 2) - 1)) as pool:
                 result = search_frontier(
-                    level, pool, budget=int(budget), on_progress=send_progress, on_best=send_best, writes=True
+                    level,
+                    pool,
+                    budget=int(budget),
+                    on_progress=send_progress,
+                    on_best=send_best,
+                    writes=True,
+                    saved=open_saved_runs(),
                 )
+                status = _describe_result(level, result, pool)
         except CapgameError as error:
             send(True, str(error), "")
             return
-        rules = join_names([*dict.fromkeys(finding.rule for finding in result.unmet)], "")
-        status = tr("search.editor-findings", rules=rules) if rules else tr("search.lint-passes")
-        send(True, status if result.text else describe_obstacle(level, result), result.text)
+        send(True, status, result.text)
+
+
+def _describe_result(level: Level, result: SearchResult, pool: Pool) -> str:
+    diagnosis = diagnose_result(level, result, pool)
+    advice = diagnosis.advice if diagnosis else ""
+    advice = advice or describe_other_promises(result)
+    if isinstance(result.targets, Obstacle):
+        return join_sentences(describe_verdict(level, result), advice)
+    rules = join_names([*dict.fromkeys(finding.rule for finding in result.unmet)], "")
+    lint = tr("search.editor-findings", rules=rules) if rules else tr("search.lint-passes")
+    return join_sentences(lint, describe_weak_promises(result.targets), advice)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from statistics import median, median_low
 from typing import Any
 
@@ -16,11 +17,13 @@ from capgame.game.decisions import unoffered_knobs
 from capgame.game.headless import RunChoices
 from capgame.game.sweep import sweep_seeds
 from capgame.levels.editing.found_plays import found_play_names
+from capgame.levels.editing.inherited import has_inherited_targets
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.levels.yaml.layout import read_layout
 from capgame.lint.findings import LintFinding, schema_findings
 from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
@@ -28,6 +31,7 @@ from capgame.lint.promises import THIRD_STAR_MIN, Promises
 from capgame.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
 from capgame.runtime.pools.base import Pool
 from capgame.search.explorer import Explorer, unbeaten
+from capgame.search.saved_runs import NO_SAVED_RUNS, SavedRuns
 from capgame.search.targets import Obstacle, Targets, best_play, propose_targets
 from capgame.search.tuning import Tuner, score_keys, written_choices
 from capgame.search.writing import NUMBERED_PLAY, own_play_names, with_proposal, written_promises
@@ -38,6 +42,7 @@ from capgame.values.page_instants import format_page_instant
 from capgame.values.seed import canonical_seed
 
 DEFAULT_RUNS = 240
+RUNS_MAX = 100_000
 DEFAULT_SEEDS = 5
 LINT_ROUNDS_MAX = 3
 UNFINISHED_PLAY = "found so far"
@@ -72,6 +77,10 @@ class FoundPlay:
         return sum(night.won for night in self.nights)
 
     @property
+    def is_idle(self) -> bool:
+        return not self.moves and not self.knobs
+
+    @property
     def is_beaten_extra(self) -> bool:
         """Whether it was measured only as a candidate, and has no place in a level."""
         return self.name.startswith(NUMBERED_PLAY) and not self.on_frontier
@@ -104,6 +113,16 @@ class SearchResult:
     unmet: tuple[LintFinding, ...]  # what the lint finds once the targets and plays are pasted
     shortcut: SearchedPlay | None = None  # earns the level's three stars without its lesson
     text: str = ""  # for `--write`: the level with the targets and plays, if there are targets
+    other_promises: Promises | None = None  # they would suit the level better than the author's, which were kept
+    reused: int = 0  # runs that an earlier search made
+
+
+@dataclass(frozen=True, slots=True)
+class _Proposal:
+    targets: Targets | Obstacle
+    plays: tuple[FoundPlay, ...]
+    unmet: tuple[LintFinding, ...] = ()
+    text: str = ""
 
 
 def search_frontier(
@@ -116,6 +135,7 @@ def search_frontier(
     on_progress: Callable[[int], None] = lambda _runs: None,
     on_best: Callable[[SearchedPlay], None] = lambda _play: None,
     writes: bool = False,
+    saved: SavedRuns = NO_SAVED_RUNS,
 ) -> SearchResult:
     """Search with at most `budget` runs, but at least one for each offer. Raises BadInput for an invalid seed.
 
@@ -125,43 +145,35 @@ def search_frontier(
     others = [other for other in sweep_seeds(level, seed_count) if canonical_seed(other) != canonical_seed(seed)]
     seeds = (seed, *others)[:seed_count]
     space = PlaySpace(level, seed)
-    runner = Runner(level, pool, on_progress)
+    runner = Runner(level, pool, on_progress, saved=saved.search.load(level))
 
     def searched(play: Candidate) -> SearchedPlay:
         return SearchedPlay(play.offer, play.knobs, space.script(play), explorer.measured[play])
 
     explorer: Explorer = Explorer(space, runner, seed, lambda play: on_best(searched(play)))
-    explorer.explore(budget)
-    search_runs = runner.runs
-
-    measured = explorer.plays
-    frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
-    points = tuple(map(searched, frontier))
-    tried = {space.choices(play, ""): result for play, result in measured.items()}
-    tuner = Tuner(level, runner, seeds)
-    tuner.confirm(_finalists(space, frontier, measured))
-    if writes:
-        _keep_written(level, tuner)
-    targets = _targets(level, tuner, varied=search_runs > len(level.offers))
-    on_frontier = [space.choices(play, "") for play in frontier]
-    plays = _found_plays(level, runner, tuner, targets, on_frontier)
-    unmet: list[LintFinding] = []
-    text = ""
-    for _ in range(LINT_ROUNDS_MAX):
-        if isinstance(targets, Obstacle):
-            break
-        tuner.confirm(_best_by_offer(tried, targets.promises))  # other promises favour other plays
-        targets = _targets(level, tuner)
-        plays = _found_plays(level, runner, tuner, targets, on_frontier)
-        keys = proposed_keys(level, targets, _worth_writing(level, plays) if writes else plays)
-        text = with_proposal(level, targets, keys["plays"]) if writes and isinstance(targets, Targets) else ""
-        unmet = _lint_with(level, text or replace_keys(level.source, keys), pool)
-        if not _learn_from(unmet, level, tuner):
-            break
-    shortcut = find_shortcut(level, runner, seed, measured, int(SHORTCUT_SHARE * budget))
-    crashes = tuple(map(str, runner.crashes))
+    try:
+        explorer.explore(budget)
+        search_runs = runner.runs
+        measured = explorer.plays
+        proposer = _Proposer(space, runner, seeds, measured, partial(_lint_with, level, pool, saved.lint))
+        proposal, other_promises = proposer.for_writing() if writes else (proposer.for_pasting(), None)
+        shortcut = find_shortcut(level, runner, seed, measured, int(SHORTCUT_SHARE * budget))
+    finally:
+        saved.search.store(level, runner.completed)
     return SearchResult(
-        seeds, budget, search_runs, explorer.exhausted, points, plays, targets, crashes, tuple(unmet), shortcut, text
+        seeds=seeds,
+        budget=budget,
+        runs=search_runs,
+        exhausted=explorer.exhausted,
+        frontier=tuple(map(searched, proposer.frontier)),
+        plays=proposal.plays,
+        targets=proposal.targets,
+        crashes=tuple(map(str, runner.crashes)),
+        unmet=proposal.unmet,
+        shortcut=shortcut,
+        text=proposal.text,
+        other_promises=other_promises,
+        reused=runner.reused,
     )
 
 
@@ -220,6 +232,81 @@ def expected_runs(level: Level, budget: int, seed_count: int) -> int:
     """Estimate the runs of a search, of confirming its plays, and of vetting a few of them."""
     budget += int(SHORTCUT_SHARE * budget) * bool(level.lesson.without)
     return budget + (FRONTIER_PLAYS_MAX + 3 * len(level.offers)) * (seed_count - 1) + 3 * OTHER_NIGHTS
+
+
+class _Proposer:
+    """Turns the plays of a finished exploration into targets, and lints the level with them."""
+
+    def __init__(
+        self,
+        space: PlaySpace,
+        runner: Runner,
+        seeds: Sequence[str],
+        measured: Mapping[Candidate, TrialOutcome],
+        lint: Callable[[str], list[LintFinding]],
+    ) -> None:
+        self._level = space.level
+        self._runner = runner
+        self._lint = lint
+        self._is_varied = runner.runs > len(space.level.offers)
+        self._tried = {space.choices(play, ""): result for play, result in measured.items()}
+        self.frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
+        self._on_frontier = [space.choices(play, "") for play in self.frontier]
+        self._tuner = Tuner(space.level, runner, seeds)
+        self._tuner.confirm(_finalists(space, self.frontier, measured))
+
+    def for_pasting(self) -> _Proposal:
+        """Return a proposal that replaces the whole of `score` and `plays`."""
+        return self._propose(writes=False)
+
+    def for_writing(self) -> tuple[_Proposal, Promises | None]:
+        """Return a proposal that keeps what the author wrote, and other promises if those would do better."""
+        _keep_written(self._level, self._tuner)
+        kept = self._propose(writes=True)
+        if not any(self._flaws(kept)) or kept.targets is Obstacle.REFERENCE_LOSES:
+            return kept, None
+        self._tuner.kept_promises = ()
+        free = self._propose(writes=True)
+        if isinstance(free.targets, Obstacle) or self._flaws(free) >= self._flaws(kept):
+            return kept, None
+        is_unchanged = free.targets.promises == Promises.of_level(self._level)
+        if is_unchanged or has_inherited_targets(read_layout(self._level.source)):
+            return free, None
+        return kept, free.targets.promises
+
+    def _flaws(self, proposal: _Proposal) -> tuple[int, ...]:
+        """Less is better: no targets, then lint findings, a win without any choice or move, and a cheap third star."""
+        targets = proposal.targets
+        if isinstance(targets, Obstacle):
+            return (True,)
+        idle_wins = any(targets.stars_for(play.nights[0]) for play in proposal.plays if play.is_idle)
+        return False, len(proposal.unmet), idle_wins and not self._level.lesson.choice, not _separates_wins(targets)
+
+    def _propose(self, *, writes: bool) -> _Proposal:
+        proposal = self._draft(writes=writes, varied=self._is_varied)
+        for _ in range(LINT_ROUNDS_MAX):
+            if isinstance(proposal.targets, Obstacle):
+                break
+            # Other promises favour other plays.
+            self._tuner.confirm(_best_by_offer(self._tried, proposal.targets.promises))
+            proposal = self._linted(self._draft(writes=writes), writes=writes)
+            if not _learn_from(proposal.unmet, self._level, self._tuner):
+                break
+        return proposal
+
+    def _draft(self, *, writes: bool, varied: bool = True) -> _Proposal:
+        find_targets = _targets if writes else _separating_targets
+        targets = find_targets(self._level, self._tuner, varied=varied)
+        return _Proposal(targets, _found_plays(self._level, self._runner, self._tuner, targets, self._on_frontier))
+
+    def _linted(self, draft: _Proposal, *, writes: bool) -> _Proposal:
+        level = self._level
+        keys = proposed_keys(level, draft.targets, _worth_writing(level, draft.plays) if writes else draft.plays)
+        text = ""
+        if writes and isinstance(draft.targets, Targets):
+            text = with_proposal(level, draft.targets, keys["plays"])
+        unmet = self._lint(text or replace_keys(level.source, keys))
+        return replace(draft, unmet=tuple(unmet), text=text)
 
 
 def _is_idle(play: RunChoices) -> bool:
@@ -292,9 +379,9 @@ def _worth_writing(level: Level, plays: Sequence[FoundPlay]) -> list[FoundPlay]:
 
 
 def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Obstacle:
-    """Kept promises may let an offer win unattended. It is for the lint to say whether the level allows that."""
+    """Return the targets to write. An offer may win unattended; the lint says whether the level allows that."""
     targets = _separating_targets(level, tuner, varied=varied)
-    if isinstance(targets, Targets) or not tuner.kept_promises:
+    if isinstance(targets, Targets):
         return targets
     targets = tuner.propose([])
     if isinstance(targets, Obstacle) and tuner.kept_reference:
@@ -324,9 +411,9 @@ def _separates_wins(targets: Targets | Obstacle) -> bool:
     return isinstance(targets, Targets) and targets.stars[1] >= THIRD_STAR_MIN
 
 
-def _lint_with(level: Level, text: str, pool: Pool) -> list[LintFinding]:
+def _lint_with(level: Level, pool: Pool, cache: OutcomeCache, text: str) -> list[LintFinding]:
     try:
-        report = lint_level(load_text(text, level.path), pool, OutcomeCache(None))
+        report = lint_level(load_text(text, level.path), pool, cache)
     except BadInput as error:
         return schema_findings(error)
     return [finding for finding in report.findings if not finding.is_note]

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from capgame.i18n import join_names, tr
+from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.lint.promises import Promises
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
-from capgame.search.targets import Obstacle
+from capgame.search.standings import best_standings, weak_promises
+from capgame.search.targets import Obstacle, Targets
 from capgame.search.writing import written_promises
-from capgame.values.units import format_fraction
+from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
 
 def describe_play(play: FoundPlay | SearchedPlay) -> str:
@@ -19,12 +20,43 @@ def describe_best(play: SearchedPlay) -> str:
     return tr("search.best-so-far", score=play.result.score, play=describe_play(play))
 
 
-def describe_obstacle(level: Level, result: SearchResult) -> str:
+def describe_verdict(level: Level, result: SearchResult) -> str:
+    """Say whether the level can be won, and whether it then passes the lint."""
+    if isinstance(result.targets, Obstacle):
+        return _describe_obstacle(level, result)
+    reference = best_standings(level, result)[0]
+    seeds = len(reference.play.nights)
+    if reference.wins < seeds:
+        verdict = tr("search.targets-on-most", wins=reference.wins, count=seeds)
+    else:
+        verdict = tr("search.targets", offers=join_names(result.targets.winning_offers))
+    lint = tr("search.lint-fails", count=len(result.unmet)) if result.unmet else tr("search.lint-passes")
+    return join_sentences(verdict, lint)
+
+
+def describe_weak_promises(targets: Targets) -> str:
+    promises = targets.promises
+    warnings = []
+    for name in weak_promises(promises):
+        allowed = format_share(round((1 - getattr(promises, name)) * WHOLE_PPM))
+        warnings.append(tr(f"search.weak-{name}", promise=promises.texts[name], allowed=allowed))
+    return join_sentences(*warnings)
+
+
+def describe_other_promises(result: SearchResult) -> str:
+    if result.other_promises is None:
+        return ""
+    keys = [f"`{name}: {text}`" for name, text in result.other_promises.texts.items()]
+    return tr("search.other-promises", promises=join_names(keys))
+
+
+def _describe_obstacle(level: Level, result: SearchResult) -> str:
     if result.targets is Obstacle.PROMISE_UNMET:
         return _describe_unmet_promise(level, result)
-    idle = (play for play in result.plays if not play.moves and not play.knobs)
+    idle = (play for play in result.plays if play.is_idle)
     strongest = max(idle, key=lambda play: play.median_score, default=None)
-    return tr(f"search.obstacle-{result.targets}", offer=strongest.offer if strongest else "")
+    reason = tr(f"search.obstacle-{result.targets}", offer=strongest.offer if strongest else "")
+    return join_sentences(tr("search.no-targets"), reason)
 
 
 def _describe_unmet_promise(level: Level, result: SearchResult) -> str:
@@ -32,7 +64,7 @@ def _describe_unmet_promise(level: Level, result: SearchResult) -> str:
     promises, written = Promises.of_level(level), written_promises(level)
     plays = [play for play in result.plays if all(night.keeps_contracts for night in play.nights)]
     if not plays:  # every run crashed
-        return ""
+        return tr("search.no-targets")
 
     def worst(play: FoundPlay, name: str) -> float:
         return float(min(getattr(night, name) for night in play.nights))

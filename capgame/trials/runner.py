@@ -21,14 +21,17 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.runtime.pools.base import InlinePool, Pool
 from capgame.trials.branching import run_trials
-from capgame.trials.outcome import OutcomeDict, TrialOutcome
+from capgame.trials.outcome import OutcomeDict, TrialOutcome, TrialOutcomes
 from capgame.trials.plays import claims_by_trial, trial_on_night
 
 TRIALS_PER_TASK_MAX = 40
 
 
 class Runner:
-    """Runs the trials of one level, counts the runs against a budget, and keeps the crashes."""
+    """Runs the trials of one level, counts the runs against a budget, and keeps the crashes.
+
+    An outcome in `saved` stands in for its run, and counts against the budget like one.
+    """
 
     def __init__(
         self,
@@ -37,6 +40,7 @@ class Runner:
         on_progress: Callable[[int], None] = lambda _runs: None,
         *,
         budget: float = math.inf,
+        saved: TrialOutcomes | None = None,
     ) -> None:
         self._level = level
         self._outcomes: OutcomeDict = {}
@@ -44,11 +48,19 @@ class Runner:
         self._on_progress = on_progress
         self.budget = budget
         self.runs = 0
+        self._saved = saved or {}
+        self.reused = 0  # of `runs`
         self.crashes: list[RunCrash] = []
 
     @property
     def runs_left(self) -> float:
         return self.budget - self.runs
+
+    @property
+    def completed(self) -> OutcomeDict:
+        """The saved outcomes and the new ones, without crashes."""
+        outcomes = {**self._saved, **self._outcomes}
+        return {trial: outcome for trial, outcome in outcomes.items() if not outcome.crash}
 
     def measure(self, wanted: Iterable[RunChoices]) -> OutcomeDict:
         """Return each play's outcome, running none twice. One that crashes or exceeds the budget has none."""
@@ -56,6 +68,11 @@ class Runner:
         outcomes = self._outcomes
         unknown = dict.fromkeys(trial for trial in trials.values() if trial not in outcomes)
         new = {trial: True for count, trial in enumerate(unknown, 1) if count <= self.runs_left}
+        for trial in [trial for trial in new if trial in self._saved]:
+            outcomes[trial] = self._saved[trial]
+            del new[trial]
+            self.runs += 1
+            self.reused += 1
         per_task = min(TRIALS_PER_TASK_MAX, math.ceil(len(new) / max(1, self._pool.jobs)))
         for task in as_completed(submit_trials(self._pool, self._level, new, per_task)):
             finished = task.result()

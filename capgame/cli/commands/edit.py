@@ -17,7 +17,7 @@ from capgame.levels.discovery import LEVEL_SUFFIX, is_shipped, shipped_ids
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.editions import PIN_SEPARATOR
 from capgame.levels.level import Level
-from capgame.levels.template import level_id_for_path, new_level_text
+from capgame.levels.template import copied_level_text, level_id_for_path, new_level_text
 from capgame.runtime.files import saves_folder
 
 EDIT_ARGUMENTS = (
@@ -36,7 +36,10 @@ def run_edit(options: argparse.Namespace) -> int:
     ink = parse_ink(options.ink)
     drafts = saves_folder(options.saves) / DRAFTS_FOLDER
     path, original = _resolve_file(options.level)
-    text = "" if path.exists() else new_level_text(level_id_for_path(path), original.source if original else "")
+    text = ""
+    if not path.exists():
+        name = level_id_for_path(path)
+        text = copied_level_text(name, original) if original else new_level_text(name)
 
     def load() -> Callable[[], int]:
         from capgame.tui.app.launch import launch_editor

@@ -13,14 +13,14 @@ from capgame.cli.arguments import CliCommand
 from capgame.cli.frontier_search import run_search
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import DelayedProgressBar, RunProgress
-from capgame.cli.run_options import DASK, load_level
+from capgame.cli.run_options import DASK, load_level, warn_about_unused_keys
 from capgame.errors import BadInput, Problem, SimulationError
 from capgame.game.frontier import UnattendedResult, compute_frontier
 from capgame.game.rerun import arguments_with_faults
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.discovery import is_shipped
-from capgame.levels.editing.found_plays import load_without_found_scripts
+from capgame.levels.discovery import LEVEL_SUFFIX, is_shipped
+from capgame.levels.editing.found_plays import load_without_found_scripts, without_replaceable_plays
 from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
 from capgame.report.frontier_chart import frontier_svg, frontier_text
@@ -51,10 +51,12 @@ def run_frontier(options: argparse.Namespace) -> int:
     _reject_unused_search_options(options)
     if options.svg is not None:
         require_parent_folder(options.svg, "--svg")
-    loaded = _load_for_writing(options) if options.write else load_level(options)
+    loaded = _load_for_search(options) if options.search else load_level(options)
     level = with_user_strategies(loaded, options.user_strategies)
     if options.search:
-        return run_search(loaded if options.write else level, options)  # a file's plays can use only its offers
+        if options.write:
+            return run_search(loaded, options)  # a file's plays can use only its offers
+        return run_search(level, options, is_copy=level is not loaded)
     named = (*arguments_with_faults(loaded, ()), *load_arguments())
     runs = RunProgress(len(level.offers))
     with DelayedProgressBar(level.id, runs.fraction):
@@ -72,17 +74,25 @@ def run_frontier(options: argparse.Namespace) -> int:
     return SimulationError.exit_code if frontier.crashes else 0
 
 
-def _load_for_writing(options: argparse.Namespace) -> Level:
+def _load_for_search(options: argparse.Namespace) -> Level:
     """Errors in the plays that the search will replace don't stop it."""
     try:
         return load_level(options)
-    except BadInput:
-        with suppress(OSError, ValueError):
-            path = Path(options.level)
-            text = decode_text(read_file_bytes(path, "level")) if path.is_file() and not is_shipped(path) else ""
-            if level := load_without_found_scripts(text, str(path)):
-                return level
-        raise
+    except BadInput as error:
+        path = Path(options.level)
+        text = _read_own_file(path)
+        if not text:
+            raise
+        if level := load_without_found_scripts(text, str(path)):
+            return warn_about_unused_keys(level)
+        raise without_replaceable_plays(error, text) from None
+
+
+def _read_own_file(path: Path) -> str:
+    with suppress(OSError, ValueError):
+        if path.suffix.lower() == LEVEL_SUFFIX and path.is_file() and not is_shipped(path):
+            return decode_text(read_file_bytes(path, "level"))
+    return ""
 
 
 def _reject_unused_search_options(options: argparse.Namespace) -> None:

@@ -7,10 +7,18 @@ from contextlib import suppress
 from pathlib import Path
 
 from capgame.cli.arguments import LOAD, CliArgument, CliCommand
+from capgame.cli.output import TABLE_WIDTH
 from capgame.errors import BadInput, Problem, describe_os_error
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
-from capgame.levels.template import FAILOVER_TEMPLATE_NAME, level_id_for_path, load_template, new_level_text
+from capgame.levels.template import (
+    FAILOVER_TEMPLATE_NAME,
+    copied_level_text,
+    level_id_for_path,
+    load_template,
+    new_level_text,
+)
+from capgame.render.text import wrap_document
 from capgame.runtime import shell
 from capgame.runtime.user_files import load_arguments
 
@@ -31,28 +39,30 @@ def run_new(options: argparse.Namespace) -> int:
     if path.suffix == ".py":
         return _create_node_program(path, options.like)
     name = level_id_for_path(path)
-    like, source = _find_original(options.like, name) if options.like else ("", "")
-    _write_new_file(path, new_level_text(name, source))
+    like, text = _copy_original(options.like, name) if options.like else ("", new_level_text(name))
+    _write_new_file(path, text)
     quoted = shell.join([shell.as_operand(str(path)), *load_arguments()])
-    print(tr("cli.new-level", path=path))
-    print(tr("cli.new-schema", path=shell.quote(str(path.parent / "level.schema.json"))))
-    print(tr("cli.new-lint", shown=quoted))
-    print(tr("cli.new-search", shown=quoted))
-    print(tr("cli.new-play", shown=quoted))
+    _print_wrapped(tr("cli.new-level", path=path))
+    print(tr("search.new-schema", path=shell.quote(str(path.parent / "level.schema.json"))))
+    print(tr("search.new-steps", shown=quoted))
     if like:
-        print(tr("cli.new-like", id=like))
+        _print_wrapped(tr("search.new-like", id=like))
     return 0
 
 
-def _find_original(like: str, level_id: str) -> tuple[str, str]:
-    """Return the pinned name and the text of a level. A template has no name, and yields to a level with its id."""
+def _print_wrapped(text: str) -> None:
+    print("\n".join(wrap_document(text, TABLE_WIDTH, break_words=False)))
+
+
+def _copy_original(like: str, level_id: str) -> tuple[str, str]:
+    """Return the pinned name and a copy of a level. A template has no name, and yields to a level with its id."""
     try:
         level = find_level(like)
     except BadInput:
         if like != FAILOVER_TEMPLATE_NAME:
             raise
-        return "", load_template(like, level_id)
-    return pinned_name(level), level.source
+        return "", new_level_text(level_id, load_template(like, level_id))
+    return pinned_name(level), copied_level_text(level_id, level)
 
 
 def _create_node_program(path: Path, like: str | None) -> int:
@@ -63,7 +73,7 @@ def _create_node_program(path: Path, like: str | None) -> int:
     _write_new_file(path, starter_node_source())
     with suppress(OSError):  # a file system without modes; `capgame test` explains what to do
         path.chmod(path.stat().st_mode | 0o111)
-    print(tr("nodes.new-node", path=path))
+    _print_wrapped(tr("nodes.new-node", path=path))
     print(f"  capgame test --challenge echo --bin {shell.quote(str(path))}")
     print("  capgame test --challenges")
     return 0

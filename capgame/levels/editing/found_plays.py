@@ -1,8 +1,12 @@
-"""Tells the plays that a search wrote from the author's: one of their lines has the comment `FOUND_MARK`."""
+"""Tells the plays that a search may replace from the author's.
+
+Those that a search wrote have the comment `FOUND_MARK` on one of their lines. The others are still the template's.
+"""
 
 from __future__ import annotations
 
 from capgame.errors import BadInput
+from capgame.levels.editing.inherited import inherited_play_indexes
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -12,14 +16,27 @@ from capgame.levels.yaml.writer import CommentedItem
 FOUND_MARK = "found by --search"
 
 
+def replaceable_play_indexes(text: str) -> list[int]:
+    """Return the positions of the plays that are not the author's. Raises BadInput if the text is not YAML."""
+    layout = read_layout(text)
+    plays = layout.root.get("plays")
+    if plays is None or not isinstance(plays.data, list) or plays.is_alias:
+        return []
+    marked = [index for index, entry in enumerate(plays.entries) if FOUND_MARK in layout.comments(entry)]
+    return sorted({*marked, *inherited_play_indexes(layout)})
+
+
 def found_play_names(level: Level, *, commented: bool = False) -> list[str]:
-    """With `commented`, return only those above or in which the author has written a comment."""
+    """Name the plays that a search may replace. With `commented`, only those that have a comment above or in them."""
     layout = read_layout(level.source)
     plays = layout.root.get("plays")
+    if plays is None:
+        return []
+    replaceable = replaceable_play_indexes(level.source)
     names = []
-    for entry, play in zip(plays.entries if plays else (), level.plays, strict=False):
-        comments = layout.comments(entry)
-        if FOUND_MARK in comments and (not commented or len(comments) > 1 or layout.has_comment_above(entry)):
+    for index, (entry, play) in enumerate(zip(plays.entries, level.plays, strict=False)):
+        has_comment = any(map(is_authors_comment, layout.comments(entry))) or layout.has_comment_above(entry)
+        if index in replaceable and (has_comment or not commented):
             names.append(play.name)
     return names
 
@@ -30,17 +47,26 @@ def load_without_found_scripts(text: str, name: str = "level") -> Level | None:
     Those plays keep only their names, so that the next search replaces them where they stand.
     """
     try:
-        layout = read_layout(text)
-        plays = layout.root.get("plays")
-        if plays is None or not isinstance(plays.data, list) or plays.is_alias:
+        replaceable = replaceable_play_indexes(text)
+        if not replaceable:
             return None
-        items = list(plays.data)
-        for index, entry in enumerate(plays.entries):
-            if FOUND_MARK in layout.comments(entry) and (play_name := entry.value.get("name")):
-                items[index] = CommentedItem({"name": play_name.data}, FOUND_MARK, index)
+        items = list(read_layout(text).root.data["plays"])
+        for index in replaceable:
+            if isinstance(items[index], dict) and "name" in items[index]:
+                items[index] = CommentedItem({"name": items[index]["name"]}, FOUND_MARK, index)
         return load_text(replace_keys(text, {"plays": items}, keeps_comment=is_authors_comment), name)
     except BadInput:
         return None
+
+
+def without_replaceable_plays(error: BadInput, text: str) -> BadInput:
+    """Return the error without its problems in plays that a search replaces, unless it has no others."""
+    try:
+        paths = tuple(f"plays[{index}]" for index in replaceable_play_indexes(text))
+    except BadInput:
+        return error
+    problems = [problem for problem in error.problems if not str(problem.thing).startswith(paths)]
+    return BadInput(*problems) if problems else error
 
 
 def is_authors_comment(comment: str) -> bool:

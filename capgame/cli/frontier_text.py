@@ -1,0 +1,146 @@
+"""A search's result as text: the verdict, a row for each strategy, the targets, and what is left to do."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from statistics import median_low
+from typing import Any
+
+from capgame.cli.output import TABLE_WIDTH, column_headings, print_table
+from capgame.i18n import join_names, join_sentences, tr
+from capgame.levels.level import Level
+from capgame.levels.yaml.writer import format_block, format_flow
+from capgame.lint.promises import THIRD_STAR_MIN, Promises
+from capgame.render.text import hanging_indent, text_width, to_printable, wrap_document
+from capgame.search.diagnosis import Diagnosis
+from capgame.search.frontier import DEFAULT_RUNS, RUNS_MAX, FoundPlay, SearchResult
+from capgame.search.messages import describe_other_promises, describe_play, describe_verdict, describe_weak_promises
+from capgame.search.standings import Standing, best_standings, idle_standing
+from capgame.search.targets import Obstacle, Targets
+from capgame.values.units import format_fraction
+from capgame.views.wording.anomalies import anomaly_name
+
+
+def print_result(level: Level, result: SearchResult, diagnosis: Diagnosis | None) -> None:
+    print_paragraph(describe_verdict(level, result))
+    _print_standings(level, result)
+    if isinstance(result.targets, Targets):
+        _print_targets(level, result.targets)
+    if diagnosis:
+        print("\n".join(_diagnosis_lines(diagnosis)), end="\n\n")
+    for finding in result.unmet:
+        print_paragraph(f"{finding.rule}: {finding.tried}: {finding.happened}")
+    if shortcut := result.shortcut:
+        lesson = join_names(level.lesson.without, "or")
+        print_paragraph(tr("search.shortcut", lesson=lesson, play=describe_play(shortcut), score=shortcut.result.score))
+    print_paragraph(describe_other_promises(result), _advise_more_runs(result, diagnosis))
+
+
+def format_faultless_losses(diagnoses: Sequence[Diagnosis]) -> str:
+    lines = [format_paragraph(tr("search.lost-without-faults"))]
+    for diagnosis in diagnoses:
+        lines += _diagnosis_lines(diagnosis)
+    return "\n".join([*lines, format_paragraph(tr("search.searching-anyway")), ""])
+
+
+def print_keys(keys: Mapping[str, Any]) -> None:
+    """Print `score` and `plays` as YAML."""
+    lines = [*format_block({key: value for key, value in keys.items() if key != "plays"}), "plays:"]
+    for play in keys["plays"]:
+        lines += _play_lines(play)
+    print("\n".join(map(to_printable, lines)))
+
+
+def format_paragraph(*sentences: str) -> str:
+    return "\n".join(wrap_document(join_sentences(*sentences), TABLE_WIDTH, break_words=False))
+
+
+def print_paragraph(*sentences: str) -> None:
+    if any(sentences):
+        print(format_paragraph(*sentences), end="\n\n")
+
+
+def _print_standings(level: Level, result: SearchResult) -> None:
+    standings = best_standings(level, result)
+    head = (tr("search.head-strategy"), *column_headings("won", "score", "uptime", "truth"), tr("search.head-idle"))
+    print_table(head, [_row(standing, result) for standing in standings])
+    print()
+    for standing in standings:
+        lines = hanging_indent(f"{to_printable(standing.play.offer)}: ", _describe_how(standing.play), TABLE_WIDTH)
+        print("\n".join(lines))
+    print()
+    scored = "search.scored-as-proposed" if isinstance(result.targets, Targets) else "search.scored-as-is"
+    tried = "search.tried-all" if result.exhausted else "search.tried"
+    print_paragraph(
+        tr(scored, count=len(result.seeds)),
+        tr(tried, count=result.runs, seed=result.seeds[0]),
+        tr("search.not-a-proof"),
+        tr("search.reused", count=result.reused) if result.reused else "",
+    )
+
+
+def _row(standing: Standing, result: SearchResult) -> tuple[str, ...]:
+    play = standing.play
+    idle = idle_standing(result, play.offer)
+    return (
+        play.offer,
+        tr("cli.won-of", won=standing.wins, runs=len(play.nights)),
+        str(standing.score),
+        format_fraction(play.median_uptime),
+        format_fraction(play.median_correctness),
+        str(idle.score) if idle else "",
+    )
+
+
+def _describe_how(play: FoundPlay) -> str:
+    steps = [*(f"{name}={value}" for name, value in play.knobs), *play.moves]
+    how = ", ".join(steps) or tr("search.no-moves")
+    wrong = list(_wrong_answers(play))
+    return tr("search.play-with-harm", play=how, harm=join_names(wrong, "")) if wrong else how
+
+
+def _wrong_answers(play: FoundPlay) -> Iterator[str]:
+    nights = [night.result.counts for night in play.nights]
+    for kind in dict.fromkeys(kind for counts in nights for kind in counts):
+        if count := median_low(counts.get(kind, 0) for counts in nights):
+            yield tr("briefing.so-many", number=count, kind=anomaly_name(kind, count))
+
+
+def _print_targets(level: Level, targets: Targets) -> None:
+    before = Promises.of_level(level).texts | {"stars": str([*level.score.stars])}
+    after = targets.promises.texts | {"stars": str([*targets.stars])}
+    for key, value in after.items():
+        print(tr("search.kept" if value == before[key] else "search.changed", key=key, value=value, old=before[key]))
+    print()
+    print_paragraph(describe_weak_promises(targets))
+    if (third := targets.stars[1]) < THIRD_STAR_MIN:
+        print_paragraph(f"stars: {tr('linter.cheap-stars', third=third)}")
+
+
+def _diagnosis_lines(diagnosis: Diagnosis) -> Iterator[str]:
+    yield format_paragraph(tr("search.harm-of", play=diagnosis.play.offer, seed=diagnosis.play.seed))
+    for item in diagnosis.items:
+        yield from hanging_indent("  - ", item, TABLE_WIDTH)
+    if diagnosis.advice:
+        yield from hanging_indent("  ", diagnosis.advice, TABLE_WIDTH)
+
+
+def _advise_more_runs(result: SearchResult, diagnosis: Diagnosis | None) -> str:
+    if result.targets is not Obstacle.PROMISE_UNMET or result.exhausted or result.budget >= RUNS_MAX:
+        return ""
+    if diagnosis and diagnosis.needs_no_fault:
+        return ""
+    return tr("search.more-runs", runs=min(RUNS_MAX, max(DEFAULT_RUNS, 4 * result.budget)))
+
+
+def _play_lines(play: Mapping[str, Any]) -> list[str]:
+    one_line = f"  - {format_flow(play)}"
+    if text_width(one_line) <= TABLE_WIDTH:
+        return [one_line]
+    lines = []
+    for key, value in play.items():
+        if key == "moves":
+            lines += ["moves:", *(f"  - {format_flow(move)}" for move in value)]
+        else:
+            lines += format_block({key: value})
+    return [f"  - {lines[0]}", *(f"    {line}" for line in lines[1:])]

@@ -1,0 +1,93 @@
+"""Explains from a run's account why a level is lost, or can be won only by promising little."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from capgame.account.investigation import account_of
+from capgame.account.items import Basis, Item, Meter
+from capgame.game.crashes import is_crash
+from capgame.game.headless import RunChoices
+from capgame.levels.level import Level
+from capgame.levels.loader import load_text
+from capgame.runtime.pools.base import Pool
+from capgame.search.frontier import SearchResult
+from capgame.search.standings import best_standings, weak_promises
+from capgame.search.targets import Obstacle
+from capgame.search.writing import written_promises
+from capgame.trials.plays import trial_on_night
+from capgame.views.account.items import leading_items
+from capgame.views.analysis.weaker_model import describe_weaker_model
+from capgame.views.debrief.notes import result_items
+
+
+@dataclass(frozen=True, slots=True)
+class Diagnosis:
+    """Why one run is lost under the level's present promises."""
+
+    play: RunChoices
+    items: tuple[str, ...]  # in words: those that need no fault if they decide the run, or else the leading ones
+    needs_no_fault: bool  # what happens without any fault or move breaks a contract or a written promise
+    advice: str
+
+
+def diagnose_result(level: Level, result: SearchResult, pool: Pool) -> Diagnosis | None:
+    """Explain the best play's worst night, if the search found no targets, or had to promise too little."""
+    standings = best_standings(level, result)
+    if not standings:
+        return None
+    play = standings[0].play
+    worst = min(play.nights, key=lambda night: night.merit)
+    if worst.won:
+        return None
+    diagnosis = _diagnose(level, RunChoices(play.offer, worst.result.seed, play.knobs, play.moves), pool)
+    if isinstance(result.targets, Obstacle) or weak_promises(result.targets.promises):
+        return diagnosis
+    return diagnosis if diagnosis and diagnosis.advice else None
+
+
+def diagnose_faultless_losses(level: Level, seed: str, pool: Pool) -> list[Diagnosis]:
+    """Return a diagnosis for each offer if all of them, left alone, lose without any fault. Otherwise return none.
+
+    That doesn't prove that nothing wins: a knob or a move such as `reads` may remove the harm.
+    """
+    diagnoses = []
+    for offer in level.offers:
+        diagnosis = _diagnose(level, RunChoices(offer.name, seed), pool)
+        if diagnosis is None or not diagnosis.needs_no_fault:
+            return []
+        diagnoses.append(diagnosis)
+    return diagnoses
+
+
+def _diagnose(level: Level, play: RunChoices, pool: Pool) -> Diagnosis | None:
+    """Return None if the play wins, or if it crashes, which the search reports."""
+    return pool.submit(partial(_diagnose_task, level.source, level.path, play)).result()
+
+
+def _diagnose_task(source: str, name: str, play: RunChoices) -> Diagnosis | None:
+    level = load_text(source, name)
+    try:
+        run = trial_on_night(level, play).run(level, traced=False)
+    except Exception as error:
+        if is_crash(error):
+            return None
+        raise
+    if run.result.won:
+        return None
+    account = account_of(run)
+    views = result_items(run.config.level, run.result, account)
+    faultless = [view for view in views if view.item.basis is Basis.STRATEGY]
+    needs_no_fault = _are_enough_to_lose(level, [view.item for view in faultless])
+    shown = leading_items(faultless if needs_no_fault else views)
+    return Diagnosis(play, tuple(view.text for view in shown), needs_no_fault, describe_weaker_model(run, account))
+
+
+def _are_enough_to_lose(level: Level, items: Sequence[Item]) -> bool:
+    """A promise that the author left out doesn't count, because the search chooses it."""
+    if any(item.broken_contracts for item in items):
+        return True
+    meters = map(Meter, written_promises(level))
+    return any(sum(item.share for item in items if item.meter is meter) > 1 for meter in meters)

@@ -1,0 +1,57 @@
+"""What a search's plays come to under the promises that it proposes, or else under the level's own."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from statistics import median_low
+
+from capgame.levels.level import Level
+from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
+from capgame.lint.promises import PROMISE_NAMES, Promises
+from capgame.search.frontier import FoundPlay, SearchResult
+from capgame.search.targets import Obstacle, Targets
+
+MEANINGFUL_MIN = Promises(uptime=0.5, correctness=0.8)  # a lower promise gets a warning
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    play: FoundPlay
+    wins: int
+    score: int  # the median of the seeds
+
+
+def standing_of(play: FoundPlay, targets: Targets | Obstacle) -> Standing:
+    if isinstance(targets, Obstacle):
+        return Standing(play, play.wins, play.median_score)
+    wins = sum(targets.stars_for(night) > 0 for night in play.nights)
+    return Standing(play, wins, median_low(map(targets.promises.score, play.nights)))
+
+
+def best_standings(level: Level, result: SearchResult) -> list[Standing]:
+    """Return each offer's best play, the reference first. An offer whose runs all crashed has none."""
+
+    def rank(standing: Standing) -> tuple[float, ...]:
+        play = standing.play
+        if isinstance(result.targets, Obstacle):
+            return standing.wins, min(night.merit for night in play.nights), -len(play.moves)
+        return play.name == REFERENCE_PLAY, standing.wins, play.name == best_play_name(play.offer), standing.score
+
+    best = []
+    for offer in level.offers:
+        standings = [standing_of(play, result.targets) for play in result.plays if play.offer == offer.name]
+        if standings:
+            best.append(max(standings, key=rank))
+    return sorted(best, key=rank, reverse=True)
+
+
+def idle_standing(result: SearchResult, offer: str) -> Standing | None:
+    for play in result.plays:
+        if play.offer == offer and play.is_idle:
+            return standing_of(play, result.targets)
+    return None
+
+
+def weak_promises(promises: Promises) -> list[str]:
+    """Return the names of the promises that mean little."""
+    return [name for name in PROMISE_NAMES if getattr(promises, name) < getattr(MEANINGFUL_MIN, name)]
