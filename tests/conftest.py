@@ -68,6 +68,13 @@ def _isolate_module_strategies() -> Iterator[None]:
 
 
 @pytest.fixture(autouse=True)
+def _no_saved_search(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Keep a search from reusing the runs of another test."""
+    monkeypatch.setattr("capgame.search.saved_runs.user_folder", lambda _: None)
+    monkeypatch.setattr("capgame.search.saved_runs.default_cache_folder", lambda: None)
+
+
+@pytest.fixture(autouse=True)
 def _the_same_nights(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
     """Make the seeds that the TUI draws at random depend on the test's id only."""
     if nights := sys.modules.get("capgame.tui.progress.nights"):

@@ -33,7 +33,8 @@ def print_result(level: Level, result: SearchResult, diagnosis: Diagnosis | None
     if shortcut := result.shortcut:
         lesson = join_names(level.lesson.without, "or")
         print_paragraph(tr("search.shortcut", lesson=lesson, play=describe_play(shortcut), score=shortcut.result.score))
-    print_paragraph(describe_other_promises(result), _advise_more_runs(result, diagnosis))
+    if not (diagnosis and diagnosis.advice):  # another model would change all the figures
+        print_paragraph(describe_other_promises(result), _advise_more_runs(result, diagnosis))
 
 
 def format_faultless_losses(diagnoses: Sequence[Diagnosis]) -> str:
@@ -112,7 +113,7 @@ def _print_targets(level: Level, targets: Targets) -> None:
     for key, value in after.items():
         print(tr("search.kept" if value == before[key] else "search.changed", key=key, value=value, old=before[key]))
     print()
-    print_paragraph(describe_weak_promises(targets))
+    print_paragraph(describe_weak_promises(targets.promises))
     if (third := targets.stars[1]) < THIRD_STAR_MIN:
         print_paragraph(f"stars: {tr('linter.cheap-stars', third=third)}")
 

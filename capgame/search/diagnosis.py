@@ -42,6 +42,11 @@ def diagnose_result(level: Level, result: SearchResult, pool: Pool) -> Diagnosis
     worst = min(play.nights, key=lambda night: night.merit)
     if worst.won:
         return None
+    if isinstance(result.targets, Obstacle) and play.moves:
+        # Its moves may only trade one harm for another, as `freeze` turns stale reads into failed requests.
+        unattended = _diagnose(level, RunChoices(play.offer, worst.result.seed, play.knobs), pool)
+        if unattended and unattended.needs_no_fault:
+            return unattended
     diagnosis = _diagnose(level, RunChoices(play.offer, worst.result.seed, play.knobs, play.moves), pool)
     if isinstance(result.targets, Obstacle) or weak_promises(result.targets.promises):
         return diagnosis

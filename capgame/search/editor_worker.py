@@ -80,4 +80,4 @@ def _describe_result(level: Level, result: SearchResult, pool: Pool) -> str:
         return join_sentences(describe_verdict(level, result), advice)
     rules = join_names([*dict.fromkeys(finding.rule for finding in result.unmet)], "")
     lint = tr("search.editor-findings", rules=rules) if rules else tr("search.lint-passes")
-    return join_sentences(lint, describe_weak_promises(result.targets), advice)
+    return join_sentences(lint, describe_weak_promises(result.targets.promises), advice)

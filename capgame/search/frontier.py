@@ -272,6 +272,8 @@ class _Proposer:
         is_unchanged = free.targets.promises == Promises.of_level(self._level)
         if is_unchanged or has_inherited_targets(read_layout(self._level.source)):
             return free, None
+        if free.unmet:  # following that advice would only lead to the next finding
+            return kept, None
         return kept, free.targets.promises
 
     def _flaws(self, proposal: _Proposal) -> tuple[int, ...]:

@@ -7,7 +7,7 @@ from capgame.levels.level import Level
 from capgame.lint.promises import Promises
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
 from capgame.search.standings import best_standings, weak_promises
-from capgame.search.targets import Obstacle, Targets
+from capgame.search.targets import Obstacle
 from capgame.search.writing import written_promises
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
@@ -34,8 +34,7 @@ def describe_verdict(level: Level, result: SearchResult) -> str:
     return join_sentences(verdict, lint)
 
 
-def describe_weak_promises(targets: Targets) -> str:
-    promises = targets.promises
+def describe_weak_promises(promises: Promises) -> str:
     warnings = []
     for name in weak_promises(promises):
         allowed = format_share(round((1 - getattr(promises, name)) * WHOLE_PPM))
@@ -47,7 +46,8 @@ def describe_other_promises(result: SearchResult) -> str:
     if result.other_promises is None:
         return ""
     keys = [f"`{name}: {text}`" for name, text in result.other_promises.texts.items()]
-    return tr("search.other-promises", promises=join_names(keys))
+    advice = tr("search.other-promises", promises=join_names(keys))
+    return join_sentences(advice, describe_weak_promises(result.other_promises))
 
 
 def _describe_obstacle(level: Level, result: SearchResult) -> str:

@@ -148,6 +148,7 @@ def test_search_reports_ordinary_runs_and_the_targets_that_it_prints(monkeypatch
     command = "frontier", "seats.yaml", "--search", "--jobs=1"
     found = search_frontier(load_text(LEVEL), InlinePool(), budget=12, seed_count=1)
     monkeypatch.setattr("capgame.cli.frontier_search.search_frontier", lambda *_, **__: found)  # one search for both
+    monkeypatch.setattr("capgame.cli.frontier_search._can_write", lambda _: False)  # so that it prints the keys
     search, text = document(*command), capgame(*command).stdout
     proposed = load_text(SCENARIO + text[text.index("score:\n") :])
     uptime, correctness = proposed.score.uptime_ppm / 10**6, proposed.score.truth_ppm / 10**6

@@ -154,11 +154,16 @@ def test_new_like_copies_a_level_under_a_new_name(tmp_path: Path, capsys: pytest
     """Comments are kept. An unknown source level leaves no file."""
     path = tmp_path / "my-cut.yaml"
     assert run(["new", str(path), "--like", "first-cut"]) == 0
-    assert quote("cli.new-like", id="first-cut") in QuotableText(capsys.readouterr().out)
+    assert quote("search.new-like", id="first-cut") in QuotableText(capsys.readouterr().out)
     made, like = load_file(path), find_level("first-cut")
     assert (made.id, made.title, made.faults) == ("my-cut", "My cut", like.faults)
     changed = [line for line in made.source.splitlines() if line not in like.source.splitlines()]
-    assert changed == ["# yaml-language-server: $schema=level.schema.json", "id: my-cut", "title: My cut"]
+    assert changed == [
+        "# yaml-language-server: $schema=level.schema.json",
+        "id: my-cut",
+        "title: My cut",
+        "# copied from first-cut",
+    ]
     assert run(["new", str(tmp_path / "other.yaml"), "--like", "first-cat"]) == 2
     assert quote("errors.did-you-mean", names="first-cut…") in QuotableText(capsys.readouterr().err)
     assert not (tmp_path / "other.yaml").exists()

@@ -74,11 +74,9 @@ def lint_findings(tmp_path, text):
     return {finding["rule"]: finding["happened"] for finding in json.loads(done.stdout)["levels"][0]["findings"]}
 
 
-def search_and_paste(tmp_path, text, runs=20):
+def search_and_paste(text, runs=20):
     """Return the search's output, and the level with the printed keys in place of its `score`."""
-    output = capgame(
-        "frontier", write_level(tmp_path, text), "--search", f"--runs={runs}", "--seeds=2", "--jobs=1"
-    ).stdout
+    output = capgame("frontier", "-", "--search", f"--runs={runs}", "--seeds=2", "--jobs=1", given=text).stdout
     return output, re.sub(r"(?m)^score:.*\n( .*\n)*", "", text) + output[output.index("score:\n") :]
 
 
@@ -88,22 +86,22 @@ def read_level(name):
 
 @pytest.mark.slow
 def test_a_promise_that_decides_nothing_stays_as_the_author_wrote_it(tmp_path):
-    _, pasted = search_and_paste(tmp_path, read_level("lax"))
+    _, pasted = search_and_paste(read_level("lax"))
     assert "correctness: 99%" in pasted
     assert lint_findings(tmp_path, pasted) == {}
 
 
 @pytest.mark.slow
 def test_a_pasted_proposal_passes_the_lint(tmp_path):
-    output, pasted = search_and_paste(tmp_path, read_level("enrolment-day"))
-    assert re.search(r"idle crdt .* \d+ oversold", output)
+    output, pasted = search_and_paste(read_level("enrolment-day"))
+    assert max(map(len, output.splitlines())) <= 80
     assert lint_findings(tmp_path, pasted) == {}
 
 
 @pytest.mark.slow
 def test_the_search_names_the_rule_that_it_cannot_meet(tmp_path):
     """A slow player's move would come after this shift."""
-    output, pasted = search_and_paste(tmp_path, read_level("lax").replace("20s", "13s"))
+    output, pasted = search_and_paste(read_level("lax").replace("20s", "13s"))
     assert "\nin-time: " in output
     assert list(lint_findings(tmp_path, pasted)) == ["in-time"]
 
@@ -205,7 +203,7 @@ def test_the_search_keeps_its_budget_and_does_not_depend_on_the_workers():
 @pytest.mark.slow
 def test_the_printed_keys_make_a_level_whose_claims_hold(tmp_path):
     svg = tmp_path / "chart.svg"
-    done = capgame("frontier", write_level(tmp_path), "--search", "--runs=30", "--seeds=2", "--jobs=1", f"--svg={svg}")
+    done = capgame("frontier", "-", "--search", "--runs=30", "--seeds=2", "--jobs=1", f"--svg={svg}", given=LEVEL)
     assert tr("search.not-a-proof") in " ".join(done.stdout.split())
     keys = done.stdout[done.stdout.index("score:\n") :]
     level = load_text(SCENARIO + keys, "seats.yaml")

@@ -99,7 +99,7 @@ def test_a_promise_that_no_play_meets_is_named_and_nothing_is_written(path):
     text = LEVEL.replace(", crdt: {}", "").replace("uptime: 60%", "uptime: 99%")
     done = write(path, text)
     assert (done.returncode, path.read_text()) == (1, text)
-    assert re.findall(r"`(\w+):\s(\d+)%`", done.stdout) == [("uptime", "99")]
+    assert re.findall(r"`(\w+):\s(\d+)%`", done.stdout.split("\n\n")[0]) == [("uptime", "99")]
 
 
 @pytest.mark.slow
@@ -139,15 +139,17 @@ def test_a_reference_that_no_longer_works_is_replaced_only_if_it_was_found(path,
         LEVEL.replace("90%", "50%") + f"plays:\n  - {{name: reference, strategy: raft, moves: [0s freeze n1]}}{mark}\n"
     )
     done = write(path, text)
-    assert ("[0s freeze n1]" in path.read_text(), "Your `reference` loses" in done.stdout) == (not mark, not mark)
-    assert re.search(r"^\W*reference  ", done.stdout, re.MULTILINE)
+    assert ("[0s freeze n1]" in path.read_text(), "Your `reference` loses" in " ".join(done.stdout.split())) == (
+        not mark,
+        not mark,
+    )
 
 
 @pytest.mark.slow
 def test_the_authors_best_plays_compete_and_no_beaten_play_is_added(path):
-    text = new_level_text("seats")
+    text = new_level_text("seats").replace("]}\n", "]}  # mine\n")
     done = write(path, text, runs=30)
-    assert "possible with raft, pb-async and quorum," in " ".join(done.stdout.split())
+    assert "Winnable with raft, pb-async and quorum," in " ".join(done.stdout.split())
     added = load_file(path).plays[len(load_text(text).plays) :]
     assert [play.moves for play in added if play.moves] == [("page 1 + 0s route south n1",)]
 

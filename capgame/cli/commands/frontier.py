@@ -20,7 +20,7 @@ from capgame.game.rerun import arguments_with_faults
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.discovery import LEVEL_SUFFIX, is_shipped
-from capgame.levels.editing.found_plays import load_without_found_scripts, without_replaceable_plays
+from capgame.levels.editing.found_plays import load_without_found_scripts
 from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
 from capgame.report.frontier_chart import frontier_svg, frontier_text
@@ -78,14 +78,12 @@ def _load_for_search(options: argparse.Namespace) -> Level:
     """Errors in the plays that the search will replace don't stop it."""
     try:
         return load_level(options)
-    except BadInput as error:
+    except BadInput:
         path = Path(options.level)
         text = _read_own_file(path)
-        if not text:
-            raise
-        if level := load_without_found_scripts(text, str(path)):
+        if text and (level := load_without_found_scripts(text, str(path))):
             return warn_about_unused_keys(level)
-        raise without_replaceable_plays(error, text) from None
+        raise
 
 
 def _read_own_file(path: Path) -> str:

@@ -5,7 +5,11 @@ Those that a search wrote have the comment `FOUND_MARK` on one of their lines. T
 
 from __future__ import annotations
 
-from capgame.errors import BadInput
+import re
+from dataclasses import replace
+from difflib import SequenceMatcher
+
+from capgame.errors import BadInput, Problem
 from capgame.levels.editing.inherited import inherited_play_indexes
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
@@ -42,32 +46,46 @@ def found_play_names(level: Level, *, commented: bool = False) -> list[str]:
 
 
 def load_without_found_scripts(text: str, name: str = "level") -> Level | None:
-    """Load a level whose found plays no longer fit it, as after a node was renamed; None if it has other errors.
+    """Load a level whose replaceable plays no longer fit it, as after a node was renamed; None if it has none.
 
-    Those plays keep only their names, so that the next search replaces them where they stand.
+    Those plays keep only their names, so that the next search replaces them where they stand. Raises BadInput with the
+    level's other errors, which those of the plays may have hidden, at their lines in `text`.
     """
     try:
-        replaceable = replaceable_play_indexes(text)
-        if not replaceable:
-            return None
-        items = list(read_layout(text).root.data["plays"])
-        for index in replaceable:
-            if isinstance(items[index], dict) and "name" in items[index]:
-                items[index] = CommentedItem({"name": items[index]["name"]}, FOUND_MARK, index)
-        return load_text(replace_keys(text, {"plays": items}, keeps_comment=is_authors_comment), name)
+        stripped = _without_found_scripts(text)
     except BadInput:
         return None
-
-
-def without_replaceable_plays(error: BadInput, text: str) -> BadInput:
-    """Return the error without its problems in plays that a search replaces, unless it has no others."""
+    if stripped is None:
+        return None
     try:
-        paths = tuple(f"plays[{index}]" for index in replaceable_play_indexes(text))
-    except BadInput:
-        return error
-    problems = [problem for problem in error.problems if not str(problem.thing).startswith(paths)]
-    return BadInput(*problems) if problems else error
+        return load_text(stripped, name)
+    except BadInput as error:
+        raise BadInput(*(_relocated(problem, stripped, text) for problem in error.problems)) from None
 
 
 def is_authors_comment(comment: str) -> bool:
     return comment != FOUND_MARK
+
+
+def _without_found_scripts(text: str) -> str | None:
+    replaceable = replaceable_play_indexes(text)
+    if not replaceable:
+        return None
+    items = list(read_layout(text).root.data["plays"])
+    for index in replaceable:
+        if isinstance(items[index], dict) and "name" in items[index]:
+            items[index] = CommentedItem({"name": items[index]["name"]}, FOUND_MARK, index)
+    return replace_keys(text, {"plays": items}, keeps_comment=is_authors_comment)
+
+
+def _relocated(problem: Problem, edited: str, original: str) -> Problem:
+    """Move a problem from its line in the edited text to the same line in the original."""
+    position = re.fullmatch(r"(.*):(\d+):(\d+)", problem.where)
+    if position is None:
+        return problem
+    file, line, column = position.groups()
+    matcher = SequenceMatcher(None, edited.splitlines(), original.splitlines(), autojunk=False)
+    for edited_start, original_start, size in matcher.get_matching_blocks():
+        if edited_start < int(line) <= edited_start + size:
+            return replace(problem, where=f"{file}:{int(line) - edited_start + original_start}:{column}")
+    return problem

@@ -17,7 +17,6 @@ from textual.widgets import TextArea
 
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.editing.completion import CursorHelp
-from capgame.levels.editing.found_plays import load_without_found_scripts
 from capgame.levels.editing.open_file import OpenFile
 from capgame.playground.own_levels import register_own_level
 from capgame.render.canvas import ClickTarget
@@ -326,9 +325,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             self._search.take_best()
         elif self._parser.level is not None:
             self._search.start(self._text.text)
-        elif self._parser.is_current and (level := load_without_found_scripts(self._text.text)):
-            self._search.start(level.source)
-        else:
+        elif not (self._parser.is_current and self._search.start_despite_stale_plays()):
             self._defer_or_refuse(self.action_search)
 
     def _defer_or_refuse(self, action: Callable[[], None]) -> None:

@@ -6,8 +6,9 @@ import asyncio
 import json
 from collections.abc import Callable
 
-from capgame.errors import sanitize
+from capgame.errors import BadInput, sanitize
 from capgame.i18n import current_language, tr
+from capgame.levels.editing.found_plays import load_without_found_scripts
 from capgame.runtime.user_files import LOADED_FILES
 from capgame.search.frontier import DEFAULT_RUNS
 from capgame.tui.editor.text_area import LevelTextArea
@@ -32,6 +33,17 @@ class BackgroundSearch:
         self.is_open, self._is_done = True, False
         self._task = asyncio.create_task(self._search(source))
         self._report(tr("search.editor-running", status=""))
+
+    def start_despite_stale_plays(self) -> bool:
+        """Search an invalid text, or report its first other error. Return False if it has no plays to replace."""
+        try:
+            level = load_without_found_scripts(self._text.text)
+        except BadInput as error:
+            self._report(sanitize(str(error.problems[0])))
+            return True
+        if level is not None:
+            self.start(level.source)
+        return level is not None
 
     def take_best(self) -> None:
         self.stop()
