@@ -3,21 +3,18 @@
 from __future__ import annotations
 
 import re
-from importlib import resources
 from pathlib import Path
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.discovery import LEVEL_SUFFIX, PLAYTEST_SUFFIX, SCHEMA_FILE
+from capgame.levels.editing.inherited import COPY_MARK
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.schema.value_types import read_slug, title_from_id
+from capgame.levels.template_files import TEMPLATE_NAME, load_template
 from capgame.levels.yaml.layout import read_layout
-
-TEMPLATE_NAME = "template"
-FAILOVER_TEMPLATE_NAME = "failover"
-COPY_MARK = "copied from"  # in a comment, before the id of a shipped level
 
 _SCHEMA_PATH = re.compile(rf"(?<=\$schema=)\S*{re.escape(SCHEMA_FILE)}")
 
@@ -46,10 +43,3 @@ def copied_level_text(name: str, original: Level) -> str:
     """Return a renamed copy. That of a shipped level names it, so that a search can tell which plays came with it."""
     text = new_level_text(name, original.source)
     return f"{text}# {COPY_MARK} {pinned_name(original)}\n" if original.shipped else text
-
-
-def load_template(name: str, level_id: str) -> str:
-    """Return a template in the current language. A placeholder such as `<story>` is the message `template.story`."""
-    text = (resources.files("capgame.levels") / f"{name}.yaml").read_text(encoding="utf-8")
-    file = level_id + LEVEL_SUFFIX
-    return re.sub(r"<([a-z-]+)>", lambda match: tr(f"template.{match[1]}", file=file).replace("\n", "\n# "), text)

@@ -266,7 +266,10 @@ class _Proposer:
         if not any(self._flaws(kept)) or kept.targets is Obstacle.REFERENCE_LOSES:
             return kept, None
         self._tuner.kept_promises = ()
-        free = self._propose(writes=True)
+        try:
+            free = self._propose(writes=True)
+        except BadInput:  # the text can't take other promises
+            return kept, None
         if isinstance(free.targets, Obstacle) or self._flaws(free) >= self._flaws(kept):
             return kept, None
         is_unchanged = free.targets.promises == Promises.of_level(self._level)

@@ -38,7 +38,7 @@ def _user_code_digest() -> bytes:
     if not LOADED_FILES:
         return b""
     sources = [file.source for file in LOADED_FILES.values()]
-    installed = (sys.prefix, sys.base_prefix, Path(__file__).parents[1])
+    installed = (Path(sys.prefix), Path(sys.base_prefix), Path(__file__).parents[1])
     files = {getattr(module, "__file__", None) for module in list(sys.modules.values())}
     for path in sorted(Path(file) for file in files if isinstance(file, str)):
         if not any(map(path.is_relative_to, installed)):

@@ -25,12 +25,13 @@ from capgame.search.targets import Targets
 from capgame.search.tuning import written_choices
 
 NUMBERED_PLAY = "frontier"
+OTHER_SPELLINGS = {"uptime": "availability", "correctness": "truth"}
 PlayKeys = Mapping[str, Any]
 
 
 def written_promises(level: Level) -> tuple[str, ...]:
     score = read_level_tree(level.source.encode(), level.path).get("score", ())
-    return tuple(name for name in PROMISE_NAMES if name in score or (name == "correctness" and "truth" in score))
+    return tuple(name for name in PROMISE_NAMES if name in score or OTHER_SPELLINGS[name] in score)
 
 
 def own_play_names(level: Level) -> list[str]:
@@ -46,9 +47,12 @@ def with_proposal(level: Level, targets: Targets, plays: Sequence[PlayKeys]) -> 
     missing = {REFERENCE_PLAY, *best_names}.difference(own)  # the lint looks for these names
     new = [play for play in plays if play["name"] in missing or _script(play) not in scripts]
     current = Promises.of_level(level).texts
-    values: dict[str, str | list[str]] = {
-        name: text for name, text in targets.promises.texts.items() if text != current[name]
-    }
+    written = read_layout(level.source).root.data.get("score") or {}
+    values: dict[str, str | list[str]] = {}
+    for name, text in targets.promises.texts.items():
+        if text != current[name]:
+            key = OTHER_SPELLINGS[name] if OTHER_SPELLINGS[name] in written else name
+            values[key] = text
     return _edited(level, values | {"stars": [*map(str, targets.stars)]}, new, own)
 
 

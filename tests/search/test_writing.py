@@ -271,3 +271,8 @@ def test_plays_that_the_playground_saves_are_the_authors():
 def test_a_play_that_names_a_renamed_node_stops_the_search_only_if_it_is_the_authors(path, mark):
     done = write(path, LEVEL.replace("90%", "50%") + f"plays:\n- {{name: reference, moves: [1s freeze old]}}{mark}\n")
     assert (done.returncode == 2, "freeze old" in path.read_text()) == (not mark, not mark)
+
+
+def test_a_changed_promise_keeps_the_spelling_of_its_key():
+    level = load_text(SCENARIO + "score: {availability: 70%, truth: 95%}\n")
+    assert "availability: 60%, truth: 90%" in with_proposal(level, TARGETS, FOUND)

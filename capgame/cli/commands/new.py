@@ -12,12 +12,11 @@ from capgame.errors import BadInput, Problem, describe_os_error
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
 from capgame.levels.template import (
-    FAILOVER_TEMPLATE_NAME,
     copied_level_text,
     level_id_for_path,
-    load_template,
     new_level_text,
 )
+from capgame.levels.template_files import FAILOVER_TEMPLATE_NAME, load_template
 from capgame.render.text import wrap_document
 from capgame.runtime import shell
 from capgame.runtime.user_files import load_arguments

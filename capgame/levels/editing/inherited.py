@@ -12,10 +12,11 @@ from typing import Any
 
 from capgame.errors import BadInput
 from capgame.levels.catalogue import find_level
-from capgame.levels.template import COPY_MARK, FAILOVER_TEMPLATE_NAME, TEMPLATE_NAME, load_template
+from capgame.levels.template_files import FAILOVER_TEMPLATE_NAME, TEMPLATE_NAME, load_template
 from capgame.levels.yaml.layout import Layout, read_layout
 
-TARGET_KEYS = ("uptime", "correctness", "stars")
+COPY_MARK = "copied from"  # in a comment, before the id of a shipped level
+TARGET_KEYS = ("uptime", "availability", "correctness", "truth", "stars")  # in either spelling
 
 _COPIED_LEVEL = re.compile(rf"^# {COPY_MARK} ([a-z][a-z0-9-]*(?:@\d+)?)\s*$", re.MULTILINE)
 _TEMPLATE_HEAD = "`capgame schema "  # in its first comment, in every language
