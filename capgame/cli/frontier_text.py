@@ -7,7 +7,7 @@ from statistics import median_low
 from typing import Any
 
 from capgame.cli.output import TABLE_WIDTH, column_headings, print_table
-from capgame.i18n import join_names, join_sentences, tr
+from capgame.i18n import in_level_words, join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.levels.yaml.writer import format_block, format_flow
 from capgame.lint.promises import THIRD_STAR_MIN, Promises
@@ -21,6 +21,7 @@ from capgame.values.units import format_fraction
 from capgame.views.wording.anomalies import anomaly_name
 
 
+@in_level_words
 def print_result(level: Level, result: SearchResult, diagnosis: Diagnosis | None) -> None:
     print_paragraph(describe_verdict(level, result))
     _print_standings(level, result)

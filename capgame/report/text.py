@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.errors import sanitize
@@ -14,6 +16,7 @@ from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.render.text import wrap_document
 from capgame.report.result_text import MAX_ITEMS, PAGE_WIDTH, join_paragraphs, result_lines, title_lines, wrap_text
+from capgame.views.analysis.weaker_model import describe_weaker_model
 from capgame.views.debrief.lesson import find_ending
 from capgame.views.debrief.notes import describe_hidden_costs
 from capgame.views.debrief.summary import DebriefSummary, summarize_run
@@ -30,7 +33,11 @@ def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = No
     judge = run.service.judge
     level = run.config.level
     fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
-    return debrief_text(run.result, level, summary or summarize_run(level, run), fewest, all_items=all_items)
+    if summary is None:
+        summary = summarize_run(level, run)
+        # This is for the author who ran the level, and so is not in the reports that players share.
+        summary = replace(summary, advice=summary.advice or describe_weaker_model(run, summary.account))
+    return debrief_text(run.result, level, summary, fewest, all_items=all_items)
 
 
 def debrief_text(

@@ -166,6 +166,20 @@ def test_the_search_goes_on_and_finds_the_knob_that_mends_a_loss_without_any_fau
     assert done.stdout.startswith("Winnable")
 
 
+def test_run_names_the_model_that_allows_stale_listings():
+    output = unwrapped(capgame("run", "-", given=TICKETS).stdout)
+    assert re.search("`model: invariant` counts stale listings.*`model: eventual`", output)
+
+
+@pytest.mark.slow
+def test_the_search_counts_in_the_levels_unit():
+    output = search(
+        TICKETS.replace("escrow", "crdt").replace("200", "9") + "faults: [{at: 0s, cut: us | eu}]\nunit: room"
+    ).stdout
+    assert "oversold rooms" in unwrapped(output)
+    assert "seat" not in output
+
+
 def advice_for(text, **choices):
     run = run_level(load_text(text), **choices)
     return describe_weaker_model(run, account_of(run))
