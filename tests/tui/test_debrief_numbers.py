@@ -150,9 +150,14 @@ COULD = {
 REACH = {MAJORITY: "majority", SIDE: "one_history", ANY: "any_replica"}
 
 
+def availability_lines(case: Case) -> list[str]:
+    """Return the bar and its legend."""
+    return case.screen(120, 90).partition(tr("report.served"))[2].splitlines()[1:3]
+
+
 def test_availability_legend_equals_the_sums_of_the_causes(case: Case) -> None:
     uptime = case.document["uptime"]
-    legend = next(line for line in case.screen(120, 90).splitlines() if f"█ {SERVED}" in line)
+    legend = availability_lines(case)[1]
     total = 0.0
     for ceiling, word in COULD.items():
         shown = re.search(rf"{word} (<?[\d.]+)", legend)
@@ -167,7 +172,7 @@ def test_availability_legend_equals_the_sums_of_the_causes(case: Case) -> None:
 
 def test_availability_bar_is_to_scale(case: Case) -> None:
     uptime = case.document["uptime"]
-    bar = next(line for line in case.screen(120, 90).splitlines() if line.lstrip().startswith("███"))
+    bar = availability_lines(case)[0]
     assert abs(bar.count("█") - 116 * uptime["in_time"] / uptime["offered"]) <= len(COULD)
 
 

@@ -73,8 +73,8 @@ def test_an_offers_known_play_is_its_reference_or_else_a_win_or_else_no_moves():
         ]
 
 
-def debrief(name, offer, *moves, keys=()):
-    """Return the analysis, and the screen at 80x24 after the keys, once the worker has done its part."""
+def debrief(name, offer, *moves, keys=(), size=(80, 24)):
+    """Return the analysis, and the screen after the keys, once the worker has done its part."""
 
     async def run_at_once(job, *args, **_options):
         return job(*args)
@@ -83,7 +83,7 @@ def debrief(name, offer, *moves, keys=()):
     result = run_level(level, strategy=offer, moves=moves, traced=False).result
     worker, offers = SimpleNamespace(run_on_level=run_at_once), [offer.name for offer in level.offers]
     analysis = DebriefAnalysis(worker, level, result, best=None, unlocked=offers)
-    text = screen_text(lambda: DebriefScreen(analysis), (80, 24), *keys)
+    text = screen_text(lambda: DebriefScreen(analysis), size, *keys)
     return analysis, text
 
 
@@ -125,7 +125,7 @@ def test_with_several_products_the_page_names_the_weakest():
 def test_a_win_in_the_first_levels_shows_the_rule_and_its_details_the_example(name, offer):
     level = find_level(name)
     assert level.teaches.strip() in words(debrief(name, offer)[1])
-    assert level.debrief.aha.strip() in words(debrief(name, offer, keys="d")[1])
+    assert level.debrief.aha.strip() in words(debrief(name, offer, keys="d", size=(120, 40))[1])
 
 
 @pytest.mark.slow

@@ -83,7 +83,7 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> li
     picture = _Block([""] * picture_rows, palette.text)
 
     by_priority = [counts, *headings[:1], hidden_cause, *details[:1], *headings[1:2], theorem]
-    by_priority += [*headings[2:], picture, *details[1:]]
+    by_priority += [picture, *headings[2:], *details[1:]]
     follows = dict(zip(details, headings, strict=True)) | dict(zip(headings[1:], headings, strict=False))
     chosen = [counts, *headings[:1]]
     for block in by_priority[len(chosen) :]:

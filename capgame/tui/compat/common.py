@@ -185,3 +185,13 @@ def begin_direct_update(widget: Widget) -> DirectUpdate | None:
         return DirectUpdate(widget) if is_visible else None
     except AttributeError:
         return None
+
+
+def measure_again(widget: Widget) -> None:
+    """Lay out a widget whose content has changed.
+
+    `refresh` alone keeps the cached size while an earlier request for a layout is pending, or the widget is mounting.
+    """
+    widget._box_model_cache.clear()
+    widget.clear_cached_dimensions()
+    widget.refresh(layout=True)

@@ -9,6 +9,7 @@ from textual.geometry import Region, Size
 from textual.strip import Strip
 
 from capgame.render.canvas import Canvas
+from capgame.tui.compat.common import measure_again
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 
@@ -36,7 +37,7 @@ class Drawing(CanvasWidget):
         has_fixed_size = self.is_attached and self.styles.height is not None and not self.styles.auto_dimensions
         if draw is None or self._drawn_size is None or not has_fixed_size:
             self._drawn_size = None
-            self.refresh(layout=True)
+            measure_again(self)
         else:  # the drawing can't change the layout, so only the lines that differ are sent
             self.show(self._painted(self._drawn_size))
 

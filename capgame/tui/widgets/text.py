@@ -27,6 +27,7 @@ from textual.widget import Widget
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import COLUMN, RULE, Flow, Line, Piece, StyledText, flatten, join_styled
 from capgame.render.glyphs import RenderMode, to_ascii
+from capgame.tui.compat.common import measure_again
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.scrolling import ScrollArea
@@ -61,7 +62,7 @@ class Text(Widget):
             self._spans, self._wrapped = spans, WrappedText(spans, self, self.FLOW)
             if self.is_attached and self in self.screen.selections and self.plain != before:
                 self.screen.clear_selection()  # it would mark other words
-            self.refresh(layout=True)
+            measure_again(self)
 
     def scroll_to_target(self, target: ClickTarget) -> None:
         """If the text has this click target, scroll to as much of the text as fits with the target in view."""
