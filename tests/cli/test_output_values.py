@@ -247,9 +247,8 @@ def test_diff_counts_from_the_second_in_which_the_runs_part():
     assert document(*command) == {"format": "capgame-diff-1", "second": 9, "sides": sides, "apart": []}
     printed = table(*command)
     assert printed[1:3] == [[f"A: {FREEZE[0]}"], [f"B: {tr('pages.diff-no-other')}"]]
-    assert [row[1:] for row in printed[-4:]] == [
-        [str(side[key]) for side in sides] for key in ("uptime", "truth", "unserved", "wrong")
-    ]
+    uptimes = [result_of("crdt", moves).uptime for moves in (FREEZE, ())]
+    assert ["FAILED REQUESTS", *(f"{uptime.spent} (max {int(uptime.budget)})" for uptime in uptimes)] in printed
 
 
 @pytest.mark.parametrize(("name", "verdict", "exit_code"), [("cy", "valid", 0), ("bo", "invalid", 1)])

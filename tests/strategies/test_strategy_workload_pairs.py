@@ -112,4 +112,4 @@ def test_unsupported_pair_is_rejected_with_its_position(strategy: str, workload:
         f"level:{11 + (workload == 'lock')}:14: strategies.{strategy}: "
         + quote("errors.is-not", value=f"'{strategy}'", expected=quote("loader.for-workload", kind=workload))
     )
-    assert complaint.endswith(" — " + quote("loader.offer-another-strategy"))
+    assert complaint.endswith(" — " + quote("errors.choices", names="raft…"))

@@ -20,6 +20,7 @@ class FinalMeter:
     name: MeterName
     reading: Reading
     limit: str  # "max 75"
+    points: int
 
     @property
     def label(self) -> str:
@@ -42,10 +43,10 @@ def _uptime(level: Level, result: RunResult) -> FinalMeter:
     allowed = displayed_budget(spent, Decimal(str(uptime.budget)))
     unit = uptime_units(weakest_product_level(level, result))[0]
     reading = Reading.of(format_total(spent), uptime.spent, uptime.budget)
-    return FinalMeter(uptime_name(unit), reading, format_limit(allowed))
+    return FinalMeter(uptime_name(unit), reading, format_limit(allowed), uptime.points)
 
 
 def _correctness(level: Level, result: RunResult) -> FinalMeter:
     usage = correctness_usage(level, result)
     reading = Reading.of(format_total(usage.used), result.truth.spent, result.truth.budget)
-    return FinalMeter(correctness_name(usage), reading, format_limit(usage.allowed))
+    return FinalMeter(correctness_name(usage), reading, format_limit(usage.allowed), result.truth.points)
