@@ -303,7 +303,7 @@ def test_lints_hint_for_a_piped_level_reads_it_from_a_pipe():
 
 def test_next_steps_of_a_new_level_run():
     steps = capgame("new", "./-my levels/copy.yaml", "--like", *authors_level(NEEDS_A_MOVE + MARK)).stdout
-    lint, search, play = re.findall(r"capgame (?:lint|frontier|play) .*", steps)
+    search, lint, play = re.findall(r"capgame (?:lint|frontier|play) .*", steps)
     assert "route eu" in paste_into_shell(f"{search} --jobs 1")
     paste_into_shell(lint.replace("--watch", "--jobs 1"))
     paste_into_shell(play)
