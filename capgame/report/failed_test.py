@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
 from capgame.account.investigation import account_of
 from capgame.account.items import Account, Meter
 from capgame.api.game import Game
 from capgame.api.observation import product_index
+from capgame.api.request_result import RequestResult
 from capgame.api.result import Result
 from capgame.checkers.anomaly import Anomaly
 from capgame.errors import sanitize
@@ -26,7 +27,10 @@ MAX_OWN_REQUESTS = 3  # to one key
 
 
 def explain_failure(games: Sequence[Game | Result], message: str) -> list[str]:
-    """Explain the request or result whose repr is in the failure's `message`, or else what the test did last."""
+    """Explain the request or result whose repr is in the failure's `message`, or else any of the test's.
+
+    Of several, it takes the last that went wrong, or else the last.
+    """
     return _without_raising(partial(_explain_failure, games, message))
 
 
@@ -45,16 +49,16 @@ def _without_raising(explain: Callable[[], list[str]]) -> list[str]:
 def _explain_failure(games: Sequence[Game | Result], message: str) -> list[str]:
     for game in reversed(games):
         sent = game._sent if isinstance(game, Game) else {}
-        if named := [index for index, request in sent.items() if repr(request) in message]:
-            return _explain_request(_result_of(game), named[-1])
+        if named := {index: request for index, request in sent.items() if repr(request) in message}:
+            return _explain_request(_result_of(game), named)
     results = [_result_of(game) for game in games]
-    for result in reversed(results):
-        if repr(result) in message:
-            return _explain_result(result)
+    named_results = [result for result in results if repr(result) in message]
     last = games[-1]
-    if isinstance(last, Game) and last._sent and not results[-1].finished:
-        return _explain_request(results[-1], max(last._sent))
-    return _explain_result(results[-1])
+    if not named_results and isinstance(last, Game) and last._sent and not results[-1].finished:
+        return _explain_request(results[-1], last._sent)
+    candidates = named_results or results
+    lost = [result for result in candidates if result.finished and not result.won]
+    return _explain_result((lost or candidates)[-1])
 
 
 def _result_of(game: Game | Result) -> Result:
@@ -91,25 +95,42 @@ def _explain_anomaly(run: HeadlessRun, anomaly: Anomaly) -> list[str]:
     return _listing(heading, recording.explain(anomaly, proof))
 
 
-def _explain_request(result: Result, index: int) -> list[str]:
-    """List the messages of the level's request with this index, and the checker's proof if its answer was wrong."""
+def _explain_request(result: Result, candidates: Mapping[int, RequestResult]) -> list[str]:
+    """List the messages of one request, and the checker's proof if its answer was wrong.
+
+    The candidates are keyed by their index among the level's requests.
+    """
     run = _repeat(result)
     if run is None:
         return wrap_text(tr("transcript.unrepeatable"))
-    request = run.config.level.requests[index]
-    product = product_index([service.name for service in run.judged.services], request.product)
-    judge = run.judged.services[product].judge
+    wrong = [index for index in candidates if _anomaly_of(run, index)]
+    failed = [index for index, request in candidates.items() if not request.ok]
+    index = max(wrong or failed or candidates)
+    product = _product_of(run, index)
     own = _own_operations(run, index)
     op = own[-1]
-    anomaly = next((charge.anomaly for charge in judge.charges if charge.anomaly.operations[0] == op.id), None)
+    anomaly = _anomaly_of(run, index)
     if anomaly is None:
         until_us = op.ended or run.config.level.duration_us
         log = _record(run, product, own[0].at, until_us).follow(own, until_us)
     else:
-        proof = proof_operations(judge.history.operations, anomaly)
+        proof = proof_operations(run.judged.services[product].judge.history.operations, anomaly)
         log = _record(run, product, proof[0].at, anomaly.at).explain(anomaly, proof)
     heading = tr("transcript.own-request", operation=op.f, key=op.key, node=op.asked)
     return _listing(heading, log)
+
+
+def _product_of(run: HeadlessRun, index: int) -> int:
+    names = [service.name for service in run.judged.services]
+    return product_index(names, run.config.level.requests[index].product)
+
+
+def _anomaly_of(run: HeadlessRun, index: int) -> Anomaly | None:
+    report = run.judged.request_report(index)
+    if report is None:
+        return None
+    charges = run.judged.services[_product_of(run, index)].judge.charges
+    return next((charge.anomaly for charge in charges if charge.anomaly.operations[0] == report.operation.id), None)
 
 
 def _own_operations(run: HeadlessRun, index: int) -> list[Operation]:
