@@ -25,14 +25,24 @@ def recording_arguments(recording: Recording, words: Sequence[str], code: str = 
     return shell.join([*map(shell.as_operand, source), *load_arguments()])
 
 
-def print_invitation(recording: Recording, outcome: str, arguments: str, *, is_week: bool = False) -> None:
-    """`records/text_search.py` knows these labels, so that a copy of this output counts as one run."""
-    commands = {tr("rival.take-on"): "try"}
-    commands |= {tr("rival.read"): "report"} if is_week else {tr("rival.watch"): "replay --look"}
-    width = max(map(text_width, commands))
+def print_invitation(
+    recording: Recording, outcome: str, arguments: str, *, is_week: bool = False, is_long: bool = False
+) -> None:
+    """`records/text_search.py` knows these labels, so that a copy of this output counts as one run.
+
+    Long arguments, such as a code that holds a whole level, are printed once.
+    """
+    rows = {tr("rival.take-on"): f"capgame try {arguments}"}
+    if is_week:
+        rows[tr("rival.read")] = f"capgame report {arguments}"
+    elif is_long:
+        rows[tr("rival.watch")] = tr("rival.add-look")
+    else:
+        rows[tr("rival.watch")] = f"capgame replay --look {arguments}"
+    width = max(map(text_width, rows))
     print(to_printable(describe_target(outcome, recording.player)))
-    for label, command in commands.items():
-        print(to_printable(f"  {pad(label, width)}  capgame {command} {arguments}"))
+    for label, text in rows.items():
+        print(to_printable(f"  {pad(label, width)}  {text}"))
 
 
 def _can_be_read_again(word: str) -> bool:

@@ -121,7 +121,7 @@ def played(kind="custom"):
 @pytest.mark.parametrize("kind", ["first-cut", "custom"])
 def test_share_text_runs_and_so_do_the_commands_that_it_prints(kind, site):
     output = paste_into_shell(format_share_text(*played(kind), "https://example.org", site))
-    assert run_commands(output) == ["replay", "try"]
+    assert run_commands(output) == (["try"] if kind == "custom" else ["replay", "try"])  # a long code stands once
 
 
 def test_commands_of_an_attack_run():

@@ -36,5 +36,9 @@ async def test_pasted_run_is_the_rival_before_and_after_the_shift(tmp_path):
 def test_replay_says_whose_score_it_is_and_how_to_watch_or_beat_it(before, name):
     result, code = shared()
     lines = capgame("replay", before, code).stdout.splitlines()
-    assert lines[1] == tr("rival.named-to-beat" if name else "rival.to-beat", outcome=result.score, **name)
-    assert [line.partition("capgame ")[2] for line in lines[2:4]] == [f"try {code}", f"replay --look {code}"]
+    start = lines.index(tr("rival.named-to-beat" if name else "rival.to-beat", outcome=result.score, **name))
+    commands = [line.partition("capgame ")[2] for line in lines[start + 1 : start + 3]]
+    assert commands == [
+        f"try {code}",
+        f"replay --look {code}",
+    ]

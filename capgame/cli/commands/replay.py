@@ -96,17 +96,14 @@ def _print_run(recording: Recording, run: VerifiedRun, words: Sequence[str]) -> 
     replay = recording.replay
     code = encode_run_if_it_fits(run.result, run.level, replay.went_back) if replay.whole else ""
     source = recording_arguments(recording, words, code)
-    own_code = clean_code(recording.code) or code
-    if own_code and own_code in source and not run.level.shipped:  # it holds the whole level, so it is printed once
-        code = own_code
-        source = source.replace(code, "CODE")
     print(_verified_line(run.result, replay))
     print(*result_lines(run.level, run.result, account_with_progress(run)), "", sep="\n")
     if run.level.is_attack:
         invitation = tr("puzzles.attack-try", command=f"capgame try {source}")
         print(*map(sanitize, (*describe_attack(run.level, run.result), invitation)), sep="\n")
     else:
-        print_invitation(recording, str(run.result.score), source)
+        holds_level = not run.level.shipped and bool(recording.code) and clean_code(recording.code) in source
+        print_invitation(recording, str(run.result.score), source, is_long=holds_level)
     print(tr("cli.digest", digest=run.result.digest))
     if code:
         print(tr("cli.as-code", code=code))
