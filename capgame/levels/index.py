@@ -65,6 +65,10 @@ def level_key(level: Level) -> str:
     return full_name(level)
 
 
+def is_shipped_key(key: str) -> bool:
+    return key in _shipped_index(shipped_folder()).files
+
+
 def full_name(level: Level) -> str:
     """Return `PACK/ID`, which selects the level even if another pack uses its id."""
     return f"{level.campaign}{KEY_SEPARATOR}{level.id}"

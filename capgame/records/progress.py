@@ -37,6 +37,7 @@ from capgame.records.save_entries import (
     record_result,
     stars_and_score,
     table_at,
+    text_entries,
     update_player_values,
 )
 from capgame.records.save_file import (
@@ -109,8 +110,12 @@ class Progress:
             return self
         key = level_key(level)
         results = TemporaryProgress(self)
-        results._file.document = {"levels": {key: entry_for_text(self._levels.get(key, {}), level.hash)}}
+        results._file.document = {"levels": {key: entry_for_text(self._levels.get(key, {}), key, level.hash)}}
         return results
+
+    def played_texts(self, level: str) -> list[str]:
+        """Return the hashes of a level's texts whose results are kept."""
+        return list(text_entries(self._levels.get(level, {})))
 
     def is_from_earlier_text(self, level: Level) -> bool:
         """Return whether the level was played, but not since it was edited."""
@@ -224,7 +229,7 @@ class Progress:
         def change(document: SaveDocument) -> None:
             entry = table_at(table_at(document, "levels"), level)
             add_distinction(entry, distinction)
-            add_distinction(entry_for_text(entry, level_hash), distinction)
+            add_distinction(entry_for_text(entry, level, level_hash), distinction)
 
         self._file.change(change)
 

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from capgame.game.results.schema import RunResult
+from capgame.levels.index import is_shipped_key
 from capgame.records.save_file import SaveDocument, is_count, is_valid_save
 from capgame.values.units import WHOLE_PPM
 
@@ -116,7 +117,7 @@ def record_result(document: SaveDocument, result: RunResult, *, went_back: bool,
 def record_for_text(document: SaveDocument, result: RunResult, *, went_back: bool, key: str) -> None:
     """Record a run of an editable level under its text's hash. Call it before `record_result`."""
     level = _level_entry(document, key)
-    entry = deepcopy(entry_for_text(level, result.level.hash))
+    entry = deepcopy(entry_for_text(level, key, result.level.hash))
     _add_result(entry, result, went_back=went_back)
     others = [(name, other) for name, other in text_entries(level).items() if name != result.level.hash]
     level[TEXTS_KEY] = dict([*others, (result.level.hash, entry)][-TEXTS_MAX:])
@@ -128,9 +129,12 @@ def text_entries(level: SaveEntry) -> dict[str, SaveEntry]:
     return {name: entry for name, entry in stored.items() if is_valid_save({"levels": {name: entry}})}
 
 
-def entry_for_text(level: SaveEntry, level_hash: str) -> SaveEntry:
-    """Return the results on one text of a level. Those from before texts were told apart count for any."""
-    if TEXTS_KEY not in level:
+def entry_for_text(level: SaveEntry, key: str, level_hash: str) -> SaveEntry:
+    """Return the results on one text of a level.
+
+    Those from before texts were told apart count for any, unless they are those of a shipped level with that key.
+    """
+    if TEXTS_KEY not in level and not is_shipped_key(key):
         return level
     return text_entries(level).get(level_hash, {})
 

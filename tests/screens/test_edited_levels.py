@@ -5,6 +5,7 @@ import json
 import pytest
 from players import playing
 
+import capgame
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -68,7 +69,18 @@ def test_lower_score_on_the_new_text_is_its_best_and_the_old_one_is_kept(tmp_pat
     assert after < before
     assert open_level(tmp_path, HARDER).best_run.score == after
     assert open_level(tmp_path, KIOSK).briefing().best.score == before
+    assert open_level(tmp_path, KIOSK).best_run.score == before
     assert Progress(tmp_path).best("kiosk").score == before
+
+
+def test_variant_of_a_shipped_level_neither_takes_nor_replaces_its_best_run(tmp_path):
+    shipped = find_level("first-cut")
+    variant = capgame.run("first-cut", faults=["{at: 3s, for: 2s, crash: n1}"])._level
+    score = play(tmp_path, shipped)
+    assert open_level(tmp_path, variant).best_run is None
+    lower = play(tmp_path, variant)
+    assert lower < score
+    assert [open_level(tmp_path, level).best_run.score for level in (shipped, variant)] == [score, lower]
 
 
 def test_new_prose_leaves_the_best_current(tmp_path):

@@ -15,7 +15,8 @@ from capgame.records.progress import Progress
 from capgame.records.share_code import decode_run
 from capgame.rewind.race import samples_from_result
 from capgame.tui.briefing.screen import BriefingScreen
-from capgame.tui.progress.campaign import COURSES_SAVE_KEY, Campaign
+from capgame.tui.progress.campaign import Campaign
+from capgame.tui.progress.courses import COURSES_SAVE_KEY
 from capgame.tui.sharing import screens
 from capgame.tui.widgets.clipboard import CopyResult
 

@@ -23,6 +23,7 @@ from capgame.levels.index import KEY_SEPARATOR, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.records.progress import Progress
+from capgame.tui.progress.courses import read_course, write_course
 from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
 
@@ -41,7 +42,6 @@ if TYPE_CHECKING:
 
 KnobValues = Mapping[str, str]
 FIRST_LEVEL_ID = "first-cut"  # selected until the other levels have loaded
-COURSES_SAVE_KEY = "courses"  # each level's best run, sampled over time
 PLANS_SAVE_KEY = "plans"  # each level's last plan
 LAST_LEVEL_SAVE_KEY = "level"  # the level played last
 
@@ -224,7 +224,8 @@ class Campaign:
         """Save the run's score over time if it is the level's best run."""
         from capgame.rewind.storage import format_samples
 
-        best_score, run = self.progress.table(COURSES_SAVE_KEY, self.key).get("score"), self.results.best_run(self.key)
+        best_score = read_course(self.progress, self.level).get("score")
+        run = self.results.best_run(self.key)
         if not isinstance(best_score, int) or (
             (run.night, run.score) == (result.seed, result.score) if run else result.score >= best_score
         ):
@@ -232,12 +233,12 @@ class Campaign:
                 "score": result.score, "course": format_samples(course), "run": self._run_identity(result.seed),
                 "moves": [[move.at_us, move.text] for move in result.moves_done],
             }  # fmt: skip
-            self.progress.choose(**{COURSES_SAVE_KEY: {**self.progress.table(COURSES_SAVE_KEY), self.key: best}})
+            write_course(self.progress, self.level, best)
 
     def _best_course(self) -> dict[str, Any]:
         if not self.level.shipped and self.best_run is None:  # it may be from an earlier text
             return {}
-        return self.progress.table(COURSES_SAVE_KEY, self.key)
+        return read_course(self.progress, self.level)
 
     @property
     def best_run(self) -> SavedRun | None:
@@ -496,7 +497,7 @@ def _saved_best_run(progress: Progress, level: Level) -> SavedRun | None:
     from capgame.rewind.storage import parse_saved_run
 
     key = level_key(level)
-    run = parse_saved_run(progress.table(COURSES_SAVE_KEY, key))
+    run = parse_saved_run(read_course(progress, level))
     best = progress.for_text(level).best_run(key)
     same = run and best and (run.score, run.choices.offer, run.choices.seed) == (best.score, best.offer, best.night)
     return run if same else None
