@@ -98,11 +98,14 @@ def _result_cells(run: ComparedRun) -> dict[str, str]:
 
 def _item_lines(run: ComparedRun) -> Iterator[str]:
     """Yield the largest items, without their letters, since those would be taken for the runs' names."""
-    items = leading_items(result_items(run.level, run.result, run.account)) if run.account else []
-    if items:
+    items = result_items(run.level, run.result, run.account) if run.account else ()
+    shown = leading_items(items)
+    if shown:
         yield tr("transcript.cost-of", name=run.name)
-    for view in items:
+    for view in shown:
         yield from hanging_indent("- ", view.heading, PAGE_WIDTH)
+    if len(items) > len(shown):
+        yield tr("transcript.more-items", count=len(items) - len(shown))
 
 
 def _moves_texts(sides: Sequence[DiffSide]) -> list[str]:
