@@ -13,8 +13,10 @@ from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.editing.found_plays import load_without_found_scripts, replaceable_play_indexes
+from capgame.levels.editing.inherited import has_inherited_targets
 from capgame.levels.loader import load_file, load_text
 from capgame.levels.template import copied_level_text, load_template, new_level_text
+from capgame.levels.yaml.layout import read_layout
 from capgame.render.text import text_width
 from capgame.runtime.user_files import match_loaded_files
 from capgame.search.explorer import Explorer
@@ -244,3 +246,11 @@ def test_a_damaged_or_unwritable_cache_changes_nothing(is_writable):
         Path("cache").rename("moved")
         Path("cache").touch()
     assert (search(TICKETS, "--write").stdout, FILE.read_text()) == expected
+
+
+def test_promises_that_equal_the_templates_by_chance_are_the_authors():
+    by_hand = REGISTER.replace("95%", "89%, correctness: 99%, stars: [700, 850]")
+    assert not has_inherited_targets(read_layout(by_hand))
+    copy = copied_level_text("mine", find_level("first-cut"))
+    for text in (TEMPLATE, TEMPLATE.replace("`capgame schema", ""), load_template("failover", "mine"), copy):
+        assert has_inherited_targets(read_layout(text))

@@ -41,8 +41,11 @@ def inherited_play_indexes(layout: Layout) -> list[int]:
 
 def has_inherited_targets(layout: Layout) -> bool:
     """Return whether both promises and the stars are as `new` wrote them."""
-    origins = (_copied_level(layout), _template(TEMPLATE_NAME), _template(FAILOVER_TEMPLATE_NAME))
-    return any(_targets(origin) == _targets(layout) for origin in origins if origin)
+    if copied := _copied_level(layout):
+        return _targets(copied) == _targets(layout)
+    if _TEMPLATE_HEAD not in layout.text and not inherited_play_indexes(layout):
+        return False  # an author may choose the same figures
+    return any(_targets(_template(name)) == _targets(layout) for name in (TEMPLATE_NAME, FAILOVER_TEMPLATE_NAME))
 
 
 def _template(name: str) -> Layout:
