@@ -14,7 +14,13 @@ from capgame.lint.promises import THIRD_STAR_MIN, Promises
 from capgame.render.text import hanging_indent, text_width, to_printable, wrap_document
 from capgame.search.diagnosis import Diagnosis
 from capgame.search.frontier import DEFAULT_RUNS, RUNS_MAX, FoundPlay, SearchResult
-from capgame.search.messages import describe_other_promises, describe_play, describe_verdict, describe_weak_promises
+from capgame.search.messages import (
+    describe_idle_win,
+    describe_other_promises,
+    describe_play,
+    describe_verdict,
+    describe_weak_promises,
+)
 from capgame.search.standings import Standing, best_standings, idle_standing
 from capgame.search.targets import Obstacle, Targets
 from capgame.values.units import format_fraction
@@ -27,6 +33,8 @@ def print_result(level: Level, result: SearchResult, diagnosis: Diagnosis | None
     _print_standings(level, result)
     if isinstance(result.targets, Targets):
         _print_targets(level, result.targets)
+    if not any(finding.rule == "left-alone" for finding in result.unmet):  # that finding gives the same advice
+        print_paragraph(describe_idle_win(level, result))
     if diagnosis:
         print("\n".join(_diagnosis_lines(diagnosis)), end="\n\n")
     for finding in result.unmet:

@@ -9,7 +9,7 @@ from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.trials.outcome import TrialOutcome, uncapped_score
-from capgame.values.units import WHOLE_PPM, format_share
+from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
 SHARES = (*(percent / 100 for percent in range(1, 100)), 0.995, 0.999)  # the promises that are ever proposed
 PROMISE_NAMES = ("uptime", "correctness")
@@ -50,6 +50,23 @@ class Promises:
         """Put the third star just below the worst of these wins, and the second halfway there from a bare win."""
         third = max(LOWEST_THRESHOLD + 1, min(map(self.score, nights)) // STAR_STEP * STAR_STEP)
         return (LOWEST_THRESHOLD + third) // 2 // STAR_STEP * STAR_STEP, third
+
+
+MEANINGFUL_MIN = Promises(uptime=0.5, correctness=0.8)  # a lower promise gets a warning
+
+
+def weak_promises(promises: Promises) -> list[str]:
+    """Return the names of the promises that mean little."""
+    return [name for name in PROMISE_NAMES if getattr(promises, name) < getattr(MEANINGFUL_MIN, name)]
+
+
+def advise_raising(promises: Promises, idle_win: TrialOutcome) -> str:
+    """Name a weak promise that the run would break if it were higher, or return "" if there is none."""
+    for name in weak_promises(promises):
+        reached = getattr(idle_win, name)
+        if reached < SHARES[-1]:
+            return tr("linter.raise-promise", name=name, promise=promises.texts[name], reached=format_fraction(reached))
+    return ""
 
 
 def advise_easier(level: Level, wins: Sequence[TrialOutcome], starred: Sequence[TrialOutcome]) -> str:

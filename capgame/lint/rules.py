@@ -27,7 +27,7 @@ from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
 from capgame.lint.choice_rule import choice_trials, judge_choice
 from capgame.lint.findings import LintFinding, finding_for_run, finding_for_unwanted_win
-from capgame.lint.promises import THIRD_STAR_MIN, advise_easier, advise_harder
+from capgame.lint.promises import THIRD_STAR_MIN, Promises, advise_easier, advise_harder, advise_raising
 from capgame.lint.variations import (
     OTHER_NIGHTS,
     PLAN_LESSON,
@@ -236,7 +236,8 @@ class LintRule:
         """Yield the rule's findings, with advice appended to all but notes."""
         for finding in self.judge(level, outcomes):
             advice = finding.advice or _search_advice(level, finding) or self.advice
-            if not finding.advice and (numbers := _score_advice(level, outcomes, finding)):
+            wants_numbers = finding.unwanted_win or not finding.advice
+            if wants_numbers and (numbers := _score_advice(level, outcomes, finding)):
                 advice = tr("linter.or-else", first=numbers, second=advice)
             yield finding if finding.is_note else replace(finding, happened=with_advice(str(finding.happened), advice))
 
@@ -343,7 +344,14 @@ def _loss_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
 def _judge_left_alone(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     for trial in _loss_trials(level, outcomes):
         if outcomes[trial].won:
-            yield finding_for_unwanted_win(level, "left-alone", tr("linter.idle", offer=trial.offer), outcomes[trial])
+            tried = tr("linter.idle", offer=trial.offer)
+            finding = finding_for_unwanted_win(level, "left-alone", tried, outcomes[trial])
+            yield replace(finding, advice=_idle_win_advice(level, outcomes[trial]))
+
+
+def _idle_win_advice(level: Level, outcome: TrialOutcome) -> str:
+    """Return advice for a win that a longer fault would not prevent, or else ""."""
+    return "" if level.products else advise_raising(Promises.of_level(level), outcome)
 
 
 def _lesson_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
@@ -491,8 +499,9 @@ def _judge_stars(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]
     chosen = {trial_of_play(level, play) for play in level.plays} if level.lesson.choice else set()
     for trial in idle_trials(level):
         if outcomes[trial].stars == 3 and trial not in chosen:
+            advice = _idle_win_advice(level, outcomes[trial]) or NEEDS_NO_MOVE_ADVICE
             yield finding_for_run(
-                level, "stars", tr("linter.left-alone", offer=trial.offer), outcomes[trial], advice=NEEDS_NO_MOVE_ADVICE
+                level, "stars", tr("linter.left-alone", offer=trial.offer), outcomes[trial], advice=advice
             )
     for play in level.plays:
         claimed = play.name == REFERENCE_PLAY or set(THREE_STAR_CLAIMS) & set(play.expect)

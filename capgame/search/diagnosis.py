@@ -12,9 +12,10 @@ from capgame.game.crashes import is_crash
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.lint.promises import weak_promises
 from capgame.runtime.pools.base import Pool
 from capgame.search.frontier import SearchResult
-from capgame.search.standings import best_standings, weak_promises
+from capgame.search.standings import best_standings
 from capgame.search.targets import Obstacle
 from capgame.search.writing import written_promises
 from capgame.trials.plays import trial_on_night

@@ -27,7 +27,7 @@ from capgame.levels.yaml.layout import read_layout
 from capgame.lint.findings import LintFinding, schema_findings
 from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
-from capgame.lint.promises import THIRD_STAR_MIN, Promises
+from capgame.lint.promises import THIRD_STAR_MIN, Promises, weak_promises
 from capgame.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
 from capgame.runtime.pools.base import Pool
 from capgame.search.explorer import Explorer, unbeaten
@@ -272,11 +272,12 @@ class _Proposer:
             return kept, None
         if isinstance(free.targets, Obstacle) or self._flaws(free) >= self._flaws(kept):
             return kept, None
-        is_unchanged = free.targets.promises == Promises.of_level(self._level)
-        if is_unchanged or has_inherited_targets(read_layout(self._level.source)):
+        if free.targets.promises == Promises.of_level(self._level):
             return free, None
-        if free.unmet:  # following that advice would only lead to the next finding
+        if free.unmet:  # those promises would only lead to the next finding
             return kept, None
+        if _may_replace_promises(self._level, free.targets.promises):
+            return free, None
         return kept, free.targets.promises
 
     def _flaws(self, proposal: _Proposal) -> tuple[int, ...]:
@@ -312,6 +313,14 @@ class _Proposer:
             text = with_proposal(level, draft.targets, keys["plays"])
         unmet = self._lint(text or replace_keys(level.source, keys))
         return replace(draft, unmet=tuple(unmet), text=text)
+
+
+def _may_replace_promises(level: Level, proposed: Promises) -> bool:
+    """Return whether to write these unasked. They then count as the author's, so none may change to a weak value."""
+    current = Promises.of_level(level)
+    if any(getattr(proposed, name) != getattr(current, name) for name in weak_promises(proposed)):
+        return False
+    return has_inherited_targets(read_layout(level.source))
 
 
 def _is_idle(play: RunChoices) -> bool:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
-from capgame.lint.promises import Promises
+from capgame.lint.promises import Promises, advise_raising, weak_promises
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
-from capgame.search.standings import best_standings, weak_promises
+from capgame.search.standings import best_standings
 from capgame.search.targets import Obstacle
 from capgame.search.writing import written_promises
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
@@ -40,6 +40,18 @@ def describe_weak_promises(promises: Promises) -> str:
         allowed = format_share(round((1 - getattr(promises, name)) * WHOLE_PPM))
         warnings.append(tr(f"search.weak-{name}", promise=promises.texts[name], allowed=allowed))
     return join_sentences(*warnings)
+
+
+def describe_idle_win(level: Level, result: SearchResult) -> str:
+    """Advise raising a weak promise of the level's own, if an offer wins under it without a move."""
+    targets = result.targets
+    if isinstance(targets, Obstacle) or targets.promises != Promises.of_level(level):
+        return ""
+    idle_winners = [play for play in result.plays if play.is_idle and targets.stars_for(play.nights[0])]
+    for play in idle_winners:
+        if advice := advise_raising(targets.promises, play.nights[0]):
+            return tr("search.idle-wins", offer=play.offer, advice=advice)
+    return ""
 
 
 def describe_other_promises(result: SearchResult) -> str:

@@ -7,11 +7,8 @@ from statistics import median_low
 
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
-from capgame.lint.promises import PROMISE_NAMES, Promises
 from capgame.search.frontier import FoundPlay, SearchResult
 from capgame.search.targets import Obstacle, Targets
-
-MEANINGFUL_MIN = Promises(uptime=0.5, correctness=0.8)  # a lower promise gets a warning
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,8 +47,3 @@ def idle_standing(result: SearchResult, offer: str) -> Standing | None:
         if play.offer == offer and play.is_idle:
             return standing_of(play, result.targets)
     return None
-
-
-def weak_promises(promises: Promises) -> list[str]:
-    """Return the names of the promises that mean little."""
-    return [name for name in PROMISE_NAMES if getattr(promises, name) < getattr(MEANINGFUL_MIN, name)]

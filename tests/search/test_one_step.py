@@ -254,3 +254,20 @@ def test_promises_that_equal_the_templates_by_chance_are_the_authors():
     copy = copied_level_text("mine", find_level("first-cut"))
     for text in (TEMPLATE, TEMPLATE.replace("`capgame schema", ""), load_template("failover", "mine"), copy):
         assert has_inherited_targets(read_layout(text))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("offer", "lesson"), [("crdt", ""), ("raft", "lesson: {without: [freeze]}")], ids=["weak", "fails the lint"]
+)
+def test_inherited_promises_are_not_replaced_by_bad_ones(offer, lesson):
+    text = REGISTER.replace("95%", "89%, correctness: 99%, stars: [700, 850]").replace("raft, crdt", offer)
+    search(f"# `capgame schema > level.schema.json`{text}{lesson}", "--write", runs=4)
+    assert "uptime: 89%, correctness: 99%" in FILE.read_text()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", ["", "lesson: {without: [reads]}"])
+def test_an_idle_win_under_a_weak_promise_gets_advice_to_raise_it(lesson):
+    output = search(REGISTER.replace("95%", "95%, correctness: 2%") + lesson, runs=4).stdout
+    assert "raise `correctness: 2%` above" in unwrapped(output)
