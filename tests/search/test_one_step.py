@@ -271,3 +271,18 @@ def test_inherited_promises_are_not_replaced_by_bad_ones(offer, lesson):
 def test_an_idle_win_under_a_weak_promise_gets_advice_to_raise_it(lesson):
     output = search(REGISTER.replace("95%", "95%, correctness: 2%") + lesson, runs=4).stdout
     assert "raise `correctness: 2%` above" in unwrapped(output)
+
+
+@pytest.mark.parametrize(
+    ("reference", "others", "replaceable"),
+    [
+        ("east a", "east a", [0, 1, 2, 3, 4]),
+        ("south n1", "south n1", [0, 1, 2, 3, 4]),
+        ("west b", "east a", [0, 1]),
+        ("west b", "south n1", [0, 1, 3, 4]),
+    ],
+)
+def test_a_renaming_counts_only_if_all_plays_agree_on_it(reference, others, replaceable):
+    text = TEMPLATE.replace("n1", "a").replace("n2", "b").replace("south", "east").replace("north", "west")
+    text = text.replace("route east a", f"route {others}").replace(f"route {others}", f"route {reference}", 1)
+    assert replaceable_play_indexes(text) == replaceable

@@ -6,7 +6,8 @@ They are recognised by their content, so a play becomes the author's as soon as 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -22,6 +23,8 @@ _COPIED_LEVEL = re.compile(rf"^# {COPY_MARK} ([a-z][a-z0-9-]*(?:@\d+)?)\s*$", re
 _TEMPLATE_HEAD = "`capgame schema "  # in its first comment, in every language
 _NAME = re.compile(r"[\w-]+")
 
+_WordPair = tuple[str, str]  # a word of the original, and what stands in its place
+
 
 def inherited_play_indexes(layout: Layout) -> list[int]:
     """Return the positions of the plays that are as `new` wrote them, apart from renamed nodes and regions."""
@@ -29,10 +32,13 @@ def inherited_play_indexes(layout: Layout) -> list[int]:
     origin = copied or _template(TEMPLATE_NAME)
     renamed = _cluster_words(origin) - _cluster_words(layout)
     originals = _plays_with_comments(origin)
-    indexes = []
+    matches = {}
     for index, play in enumerate(_plays_with_comments(layout)):
-        if any(_is_same(play, original, renamed) for original in originals):
-            indexes.append(index)
+        for original in originals:
+            pairs = list(_word_pairs(original, play))
+            if all(old == new or old in renamed for old, new in pairs):
+                matches[index] = pairs
+    indexes = _consistent_plays(matches)
     if copied or _TEMPLATE_HEAD in layout.text:
         return indexes
     # An author who starts from a blank file may well write one or two of the same plays.
@@ -78,14 +84,28 @@ def _plays_with_comments(layout: Layout) -> list[list[Any]]:
     return [[entry.value.data, layout.comments(entry)] for entry in plays.entries]
 
 
-def _is_same(value: object, original: object, renamed: Collection[str]) -> bool:
-    """Compare two YAML values. Any word may stand where the original has one of `renamed`."""
-    if isinstance(value, Mapping) and isinstance(original, Mapping):
-        return value.keys() == original.keys() and all(_is_same(value[key], original[key], renamed) for key in value)
-    if isinstance(value, list) and isinstance(original, list):
-        pairs = zip(value, original, strict=False)
-        return len(value) == len(original) and all(_is_same(new, old, renamed) for new, old in pairs)
-    if isinstance(value, str) and isinstance(original, str):
-        words = [r"\S+" if word in renamed else re.escape(word) for word in original.split()]
-        return re.fullmatch(r"\s+".join(words), value) is not None
-    return value == original
+def _consistent_plays(matches: Mapping[int, list[_WordPair]]) -> list[int]:
+    """Return the plays in which each word is the original, or is renamed as it is in all the plays."""
+    spellings: dict[str, set[str]] = defaultdict(set)
+    for pairs in matches.values():
+        for old, new in pairs:
+            spellings[old].add(new)
+    indexes = []
+    for index, pairs in matches.items():
+        if all(old == new or spellings[old] == {new} for old, new in pairs):
+            indexes.append(index)
+    return indexes
+
+
+def _word_pairs(original: object, value: object) -> Iterator[_WordPair]:
+    """Pair the words of two YAML values. Parts of different shapes are paired whole."""
+    if isinstance(original, Mapping) and isinstance(value, Mapping) and original.keys() == value.keys():
+        for key in original:
+            yield from _word_pairs(original[key], value[key])
+    elif isinstance(original, list) and isinstance(value, list) and len(original) == len(value):
+        for old, new in zip(original, value, strict=True):
+            yield from _word_pairs(old, new)
+    elif isinstance(original, str) and isinstance(value, str) and len(original.split()) == len(value.split()):
+        yield from zip(original.split(), value.split(), strict=True)
+    else:
+        yield repr(original), repr(value)
