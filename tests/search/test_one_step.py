@@ -43,6 +43,7 @@ strategies: [escrow]
 workload: {{kind: tickets, seats: 200, reserve: 50%, list: 50%}}
 """
 HOPELESS = TICKETS.replace("80%", "80%, correctness: 99%") + "moves: {allow: [freeze]}\n"
+STALE = TICKETS + "plays:\n  - {name: reference, strategy: gone}  # found by --search\n"
 TEMPLATE = new_level_text("mine")
 SMALL_TEMPLATE = re.sub(r"  pb-async:.*\n", "", TEMPLATE).replace("12/s", "2/s").replace("8/s", "6/s")
 
@@ -286,3 +287,15 @@ def test_a_renaming_counts_only_if_all_plays_agree_on_it(reference, others, repl
     text = TEMPLATE.replace("n1", "a").replace("n2", "b").replace("south", "east").replace("north", "west")
     text = text.replace("route east a", f"route {others}").replace(f"route {others}", f"route {reference}", 1)
     assert replaceable_play_indexes(text) == replaceable
+
+
+def test_json_without_write_refuses_a_level_with_invalid_plays():
+    assert search(STALE, "--json").returncode == 2
+
+
+@pytest.mark.slow
+def test_write_replaces_the_found_plays_of_a_yml_file():
+    path = Path("mine.yml")
+    path.write_text(STALE)
+    capgame("frontier", "./mine.yml", "--search", "--runs=4", "--seeds=1", "--jobs=1", "--write")
+    assert "gone" not in path.read_text()

@@ -80,6 +80,9 @@ def _load_for_search(options: argparse.Namespace) -> Level:
         return load_level(options)
     except BadInput:
         path = Path(options.level)
+        is_preview = not options.json and path.suffix.lower() == LEVEL_SUFFIX
+        if not (options.write or is_preview):
+            raise
         text = _read_own_file(path)
         if text and (level := load_without_found_scripts(text, str(path))):
             return warn_about_unused_keys(level)
@@ -88,7 +91,7 @@ def _load_for_search(options: argparse.Namespace) -> Level:
 
 def _read_own_file(path: Path) -> str:
     with suppress(OSError, ValueError):
-        if path.suffix.lower() == LEVEL_SUFFIX and path.is_file() and not is_shipped(path):
+        if path.is_file() and not is_shipped(path):
             return decode_text(read_file_bytes(path, "level"))
     return ""
 
