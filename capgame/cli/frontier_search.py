@@ -23,6 +23,7 @@ from capgame.errors import BadInput, Problem, SimulationError, describe_os_error
 from capgame.game.config import configure_run
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import tr
+from capgame.levels.catalogue import STDIN
 from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.level import Level
 from capgame.report.frontier_chart import searched_frontier_svg
@@ -98,6 +99,8 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
         print_json(_document(level, result))
     else:
         print_result(level, result, diagnosis)
+        if not (diagnosis and diagnosis.advice):  # the model is the thing to change first
+            _advise_more_runs(level, result, options)
         _print_next_step(level, result, options, is_preview=is_preview)
     return _finish(level, result, original)
 
@@ -127,20 +130,34 @@ def _warn_of_faultless_losses(level: Level, seed: str, pool: Pool) -> None:
         print_error(format_faultless_losses(diagnoses))
 
 
+def _advise_more_runs(level: Level, result: SearchResult, options: argparse.Namespace) -> None:
+    has_win = isinstance(result.targets, Targets) or any(play.wins == len(play.nights) for play in result.plays)
+    if has_win or result.exhausted or result.budget >= RUNS_MAX or not (level.moves.allow or level.plan_knobs):
+        return
+    runs = min(RUNS_MAX, max(DEFAULT_RUNS, 4 * result.budget))
+    print(format_paragraph(tr("search.more-runs")))
+    print(f"  {_search_command(options.level, options, runs=str(runs), writes=options.write)}", end="\n\n")
+
+
 def _print_next_step(level: Level, result: SearchResult, options: argparse.Namespace, *, is_preview: bool) -> None:
     if is_preview and result.text:
         print(format_paragraph(tr("search.write-it")))
-        print(f"  {_write_command(level, options)}")
+        print(f"  {_search_command(level.path, options, runs=options.runs, writes=True)}")
     elif not is_preview and not options.write:
         print_paragraph(tr("search.paste"))
         print_keys(proposed_keys(level, result.targets, result.plays))
 
 
-def _write_command(level: Level, options: argparse.Namespace) -> str:
-    words = ["capgame", "frontier", shell.as_operand(level.path), "--search", "--write"]
-    for name in ("seed", "runs", "seeds"):
-        if value := getattr(options, name):
-            words += [f"--{name}", value]
+def _search_command(level_name: str, options: argparse.Namespace, *, runs: str | None, writes: bool) -> str:
+    operand = level_name if level_name == STDIN else shell.as_operand(level_name)
+    words = ["capgame", "frontier", operand, "--search"]
+    if writes:
+        words.append("--write")
+    for name, value in (("--seed", options.seed), ("--runs", runs), ("--seeds", options.seeds)):
+        if value:
+            words += [name, value]
+    for folder in options.levels:
+        words += ["--levels", shell.as_operand(folder)]
     return shell.join([*words, *load_arguments()])
 
 

@@ -13,7 +13,7 @@ from capgame.levels.yaml.writer import format_block, format_flow
 from capgame.lint.promises import THIRD_STAR_MIN, Promises
 from capgame.render.text import hanging_indent, text_width, to_printable, wrap_document
 from capgame.search.diagnosis import Diagnosis
-from capgame.search.frontier import DEFAULT_RUNS, RUNS_MAX, FoundPlay, SearchResult
+from capgame.search.frontier import FoundPlay, SearchResult
 from capgame.search.messages import (
     describe_idle_win,
     describe_other_promises,
@@ -22,7 +22,7 @@ from capgame.search.messages import (
     describe_weak_promises,
 )
 from capgame.search.standings import Standing, best_standings, idle_standing
-from capgame.search.targets import Obstacle, Targets
+from capgame.search.targets import Targets
 from capgame.values.units import format_fraction
 from capgame.views.wording.anomalies import anomaly_name
 
@@ -43,7 +43,7 @@ def print_result(level: Level, result: SearchResult, diagnosis: Diagnosis | None
         lesson = join_names(level.lesson.without, "or")
         print_paragraph(tr("search.shortcut", lesson=lesson, play=describe_play(shortcut), score=shortcut.result.score))
     if not (diagnosis and diagnosis.advice):  # another model would change all the figures
-        print_paragraph(describe_other_promises(result), _advise_more_runs(result, diagnosis))
+        print_paragraph(describe_other_promises(result))
 
 
 def format_faultless_losses(diagnoses: Sequence[Diagnosis]) -> str:
@@ -133,14 +133,6 @@ def _diagnosis_lines(diagnosis: Diagnosis) -> Iterator[str]:
         yield from hanging_indent("  - ", item, TABLE_WIDTH)
     if diagnosis.advice:
         yield from hanging_indent("  ", diagnosis.advice, TABLE_WIDTH)
-
-
-def _advise_more_runs(result: SearchResult, diagnosis: Diagnosis | None) -> str:
-    if result.targets is not Obstacle.PROMISE_UNMET or result.exhausted or result.budget >= RUNS_MAX:
-        return ""
-    if diagnosis and diagnosis.needs_no_fault:
-        return ""
-    return tr("search.more-runs", runs=min(RUNS_MAX, max(DEFAULT_RUNS, 4 * result.budget)))
 
 
 def _play_lines(play: Mapping[str, Any]) -> list[str]:

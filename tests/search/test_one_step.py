@@ -299,3 +299,10 @@ def test_write_replaces_the_found_plays_of_a_yml_file():
     path.write_text(STALE)
     capgame("frontier", "./mine.yml", "--search", "--runs=4", "--seeds=1", "--jobs=1", "--write")
     assert "gone" not in path.read_text()
+
+
+@pytest.mark.slow
+def test_a_search_that_runs_out_without_a_win_prints_a_longer_one():
+    output = search(REGISTER.replace("95%", "99%, correctness: 99%").replace(", crdt", ""), "--write", runs=2).stdout
+    assert "  capgame frontier mine.yaml --search --write --runs 240 --seeds 1\n" in output
+    assert "on its worst seed" in unwrapped(output)
