@@ -28,6 +28,7 @@ show:
   settings:
     r: {say: "<setting>", values: [1, 2, 3]}
 
+# <kinds>
 # <unit>
 workload: {kind: register, keys: 6, reads: 70%}
 deadline: 300ms  # <deadline>

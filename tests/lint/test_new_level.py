@@ -5,9 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from command import capgame
 
 from capgame.cli.app import run
 from capgame.i18n import tr
+from capgame.levels.template import new_level_text
 
 
 @pytest.mark.slow
@@ -21,3 +23,14 @@ def test_new_level_passes_the_lint(tmp_path: Path, capsys: pytest.CaptureFixture
         output.out.count(f"my-level ({path}): {tr('pages.lint-runs', verdict=tr('pages.lint-clean'), count=20)}\n") == 1
     )
     assert output.err == ""
+
+
+def lint_output(folder: Path, text: str) -> str:
+    path = folder / "mine.yaml"
+    path.write_text(text, encoding="utf-8")
+    return " ".join(capgame("lint", str(path), "--jobs=1", "--no-cache").stdout.split())
+
+
+def test_an_unknown_workload_kind_lists_all_kinds(tmp_path: Path) -> None:
+    output = lint_output(tmp_path, new_level_text("mine").replace("kind: register", "kind: stock"))
+    assert "bank, tickets, lock; see Workloads in `capgame docs level-reference`" in output
