@@ -10,12 +10,18 @@ from capgame.i18n import punctuate, tr
 from capgame.lint.findings import SCHEMA_RULE, LintFinding
 from capgame.lint.report import LintReport, PackReport, build_pack_report
 from capgame.render.text import hanging_indent, pad, to_printable
+from capgame.runtime import shell
+from capgame.runtime.user_files import load_arguments
 
 
 def report_lines(report: LintReport) -> Iterator[str]:
     """Yield a level's findings with their commands, then its notes, its verdict and the rules that were skipped."""
     for finding in sorted(report.findings, key=lambda finding: finding.is_note):
         yield from _finding_lines(finding, report.path)
+    if report.has_stale_plays:
+        yield tr("search.replaces-invalid")
+        command = ["capgame", "frontier", shell.as_operand(report.path), "--search", "--write", *load_arguments()]
+        yield 2 * CONTINUATION + sanitize(shell.join(command))
     suffix = f" ({report.path})" if report.path != report.name else ""
     verdict = punctuate("{}: {}", report.name + suffix, _verdict_text(report))
     yield sanitize(verdict)  # one line, for grep; only a long path makes it overflow

@@ -32,6 +32,7 @@ class LintReport:
     audit: PuzzleAudit | None = None  # only for a puzzle
     skipped: Mapping[str, str] = field(default_factory=dict)  # why each rule was not evaluated, by its name
     outclassed: frozenset[str] = frozenset()  # see `pack_rules.outclassed_strategies`
+    has_stale_plays: bool = False  # some errors are in plays that a search would replace
 
     @property
     def clean(self) -> bool:

@@ -242,8 +242,15 @@ class LintRule:
             yield finding if finding.is_note else replace(finding, happened=with_advice(str(finding.happened), advice))
 
 
+def _lacks_faults(level: Level) -> bool:
+    """Return whether the player has nothing to respond to on any night."""
+    return not (level.faults or level.causes or level.pages)
+
+
 def _search_advice(level: Level, finding: LintFinding) -> str:
     """Advise a search if the level lacks a winning play, or one that a search wrote no longer ends as it did."""
+    if finding.rule == "winnable" and _lacks_faults(level):
+        return tr("search.needs-faults", file=quoted_file_arguments(level))
     name = next((play.name for play in level.plays if play.where == finding.where), None)
     if finding.rule in ("plays", "winnable") and name and name in found_play_names(level):
         return tr("search.again", file=quoted_file_arguments(level))
@@ -351,6 +358,8 @@ def _judge_left_alone(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFin
 
 def _idle_win_advice(level: Level, outcome: TrialOutcome) -> str:
     """Return advice for a win that a longer fault would not prevent, or else ""."""
+    if _lacks_faults(level):
+        return tr("linter.add-faults")
     return "" if level.products else advise_raising(Promises.of_level(level), outcome)
 
 

@@ -34,3 +34,19 @@ def lint_output(folder: Path, text: str) -> str:
 def test_an_unknown_workload_kind_lists_all_kinds(tmp_path: Path) -> None:
     output = lint_output(tmp_path, new_level_text("mine").replace("kind: register", "kind: stock"))
     assert "bank, tickets, lock; see Workloads in `capgame docs level-reference`" in output
+
+
+def test_a_level_without_faults_is_advised_to_add_them(tmp_path: Path) -> None:
+    text = "capgame: 1\nid: mine\ncluster: {regions: {us: {nodes: n1, clients: 3/s}}}\nduration: 5s\n"
+    output = lint_output(tmp_path, text + "strategies: [crdt]\nworkload: {kind: register}\nscore: {uptime: 90%}\n")
+    assert output.count("add `faults:`") == 2
+    assert "last longer" not in output
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_advised"), [("  pb-async:", "  async:", True), ("0s route south", "0s route east", False)]
+)
+def test_only_unedited_invalid_plays_get_advice_to_search(tmp_path: Path, old: str, new: str, is_advised: bool) -> None:
+    output = lint_output(tmp_path, new_level_text("mine").replace(old, new))
+    assert "plays[3]" in output
+    assert ("--search --write" in output) == is_advised

@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import time
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -18,9 +19,11 @@ from capgame.cli.streams import is_output_gone
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import STDIN, find_level, load_with_id, problems_by_file
-from capgame.levels.discovery import LEVEL_SUFFIX, PLAYTEST_SUFFIX, level_files, shipped_folder
+from capgame.levels.discovery import LEVEL_SUFFIX, PLAYTEST_SUFFIX, is_shipped, level_files, shipped_folder
+from capgame.levels.editing.found_plays import replaceable_play_indexes
 from capgame.levels.index import index_levels
 from capgame.levels.level import Level
+from capgame.levels.loader import read_file_bytes
 from capgame.lint.linter import lint_levels
 from capgame.lint.outcome_cache import OutcomeCache, default_cache_folder
 from capgame.lint.report import (
@@ -29,6 +32,7 @@ from capgame.lint.report import (
     schema_only_report,
     unreadable_file_report,
 )
+from capgame.runtime.files import decode_text
 from capgame.runtime.pools.base import Pool
 from capgame.strategies.user_strategies import load_strategies
 
@@ -125,7 +129,18 @@ def _load_level(name: str, *, named: bool) -> Level | LintReport:
     except BadInput as error:
         if named and not all(problem.where for problem in error.problems):
             raise
-        return unreadable_file_report(name, error)
+        return replace(unreadable_file_report(name, error), has_stale_plays=_has_stale_plays(Path(name), error))
+
+
+def _has_stale_plays(path: Path, error: BadInput) -> bool:
+    keys = {str(problem.thing).partition(".")[0] for problem in error.problems}
+    if not any(key.startswith("plays[") for key in keys) or not path.is_file() or is_shipped(path):
+        return False
+    try:
+        replaceable = replaceable_play_indexes(decode_text(read_file_bytes(path, "level")))
+    except (BadInput, OSError, ValueError):  # under --watch, the file may have changed again
+        return False
+    return any(f"plays[{index}]" in keys for index in replaceable)
 
 
 def _lint_and_print(
