@@ -9,7 +9,8 @@ story: >
 
 cluster:
   regions:
-    paris: {nodes: db1, clients: 3/s}  # <region>
+    # <region>
+    paris: {nodes: db1, clients: 3/s}
     dublin: {nodes: db2, clients: 12/s}
   rtt: {inside: 2ms, paris~dublin: 20ms}
 
@@ -18,8 +19,10 @@ strategies:
   async: {is: primary-backup, primary: db1, replication: async}
   sync: {is: primary-backup, primary: db1, replication: sync}
 
-workload: {kind: register, keys: fresh, reads: 20%}  # <failover-workload>
-show: {values: [order]}  # <failover-values>
+# <failover-workload>
+workload: {kind: register, keys: fresh, reads: 20%}
+# <failover-values>
+show: {values: [order]}
 duration: 60s
 
 # <faults>

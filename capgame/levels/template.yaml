@@ -4,16 +4,19 @@ capgame: 1
 id: template
 title: Template
 act: 1
-teaches: <teaches>  # <teaches-note>
+# <teaches-note>
+teaches: <teaches>
 story: >
   <story>
 
 cluster:
   regions:
-    north: {nodes: n1 n2, clients: 12/s}  # <region>
+    # <region>
+    north: {nodes: n1 n2, clients: 12/s}
     south: {nodes: n3, clients: 8/s}
   rtt: {inside: 2ms, north~south: 60ms}  # <rtt>
-  client-rtt: {north~south: 90ms}  # <client-rtt>
+  # <client-rtt>
+  client-rtt: {north~south: 90ms}
 
 # <strategies>
 strategies:
@@ -58,14 +61,16 @@ plays:
   - {name: reference, strategy: raft, moves: [page 1 + 3s route south n1], expect: [stars is 3]}
   - {name: best pb-async, strategy: pb-async, moves: [page 1 + 0s route south n1], expect: [outcome is won]}
   - {name: best quorum, strategy: quorum, knobs: {r: 2}, moves: [page 1 + 3s route south n1], expect: [stars is 3]}
-lesson: {without: [route], choice: on}  # <lesson>
+# <lesson>
+lesson: {without: [route], choice: on}
 
 hints:
   - <hint>
 debrief:
   aha: <aha>
   frontier: on
-  nouns:  # <nouns>
-    places: {north: <north>, south: <south>}
-    people: {write: <writer>, read: <reader>}
-    things: {write: <thing>}
+  # <nouns>
+  # nouns:
+  #   places: {north: <north>, south: <south>}
+  #   people: {write: <writer>, read: <reader>}
+  #   things: {write: <thing>}

@@ -8,8 +8,10 @@ import pytest
 from command import capgame
 
 from capgame.cli.app import run
-from capgame.i18n import tr
+from capgame.i18n import tr, using_language
+from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
+from capgame.render.text import text_width
 
 
 @pytest.mark.slow
@@ -50,3 +52,16 @@ def test_only_unedited_invalid_plays_get_advice_to_search(tmp_path: Path, old: s
     output = lint_output(tmp_path, new_level_text("mine").replace(old, new))
     assert "plays[3]" in output
     assert ("--search --write" in output) == is_advised
+
+
+def test_the_templates_nouns_are_a_valid_example_that_survives_a_renamed_region() -> None:
+    text = new_level_text("mine")
+    assert load_text(text.replace("north: {", "west: {").replace("north~", "west~")).warnings == ()
+    assert load_text(text.replace("# nouns:", "nouns:").replace("#   ", "  ")).debrief != load_text(text).debrief
+
+
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+def test_the_templates_comments_fit_80_columns(language: str) -> None:
+    with using_language(language):
+        lines = new_level_text("my-level").splitlines()
+    assert [line for line in lines if "#" in line and text_width(line) > 80] == []

@@ -163,13 +163,13 @@ async def test_editor_works_by_mouse(tmp_path: Path) -> None:
         await player.until(lambda: quote("editor.valid") in player.text)
         await player.click(f"╱ {tr('faults.cut-tag')} ")
         assert editor(player).cursor_location[0] == editor(player).document.lines.index("  - at: 6s..11s")
-        row = editor(player).document.lines.index("duration: 60s")
-        editor(player).go_to(row + 1, len("duration: 60") + 1)
+        duration_row = editor(player).document.lines.index("duration: 60s")
+        editor(player).go_to(duration_row + 1, len("duration: 60") + 1)
         await player.press("backspace", "backspace")
         await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
         editor(player).go_to(1)
         await player.click(quote("values.more-duration-examples"))
-        assert editor(player).cursor_location[0] == row
+        assert editor(player).cursor_location[0] == duration_row
         await player.press("6", "0", "end", "enter")
         await player.click("causes:")
         await player.click("ctrl+s " + tr("keys.save"))
