@@ -69,8 +69,7 @@ hints:
 debrief:
   aha: <aha>
   frontier: on
-  # <nouns>
-  # nouns:
+  # nouns:  # <nouns>
   #   places: {north: <north>, south: <south>}
   #   people: {write: <writer>, read: <reader>}
   #   things: {write: <thing>}

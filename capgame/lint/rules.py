@@ -51,7 +51,7 @@ from capgame.lint.variations import (
     uses_lesson,
 )
 from capgame.moves import VERBS, parse_move
-from capgame.moves.parser import split_command
+from capgame.moves.parser import parse_timed_move, split_command
 from capgame.trials.outcome import TrialOutcome, TrialOutcomes
 from capgame.trials.plays import trial_of_play
 from capgame.values.units import SECOND_US, format_duration, format_seconds
@@ -158,7 +158,6 @@ LOSS_CLAIM = "outcome is lost"
 BLIND_WINS_MAX = 3
 THIRD_STAR_SLACK_MAX = 200  # points below the reference
 QUIET_END_MAX_US = 30 * SECOND_US
-NO_LESSON_ADVICE = tr_lazy("linter.no-lesson-advice")
 NEEDS_NO_MOVE_ADVICE = tr_lazy("linter.needs-no-move")
 
 
@@ -368,9 +367,17 @@ def _lesson_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     return [] if play is None or not level.lesson.without else [trial_without_lesson(level, play)]
 
 
+def _no_lesson_advice(level: Level) -> str:
+    """Suggest the moves of the reference play, since a lesson about any other would fail this rule."""
+    play = reference_play(level)
+    moves = trial_of_play(level, play).moves if play else ()
+    verbs = dict.fromkeys(parse_timed_move(text).verb for text in moves)
+    return tr("linter.no-lesson-advice", verbs=", ".join(verbs) or "MOVE")
+
+
 def _judge_lesson(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     if not (level.lesson.without or level.lesson.choice):
-        yield LintFinding("lesson", level.path, tr("linter.no-lesson"), NO_LESSON_ADVICE, is_note=True)
+        yield LintFinding("lesson", level.path, tr("linter.no-lesson"), _no_lesson_advice(level), is_note=True)
     for trial in _lesson_trials(level, outcomes):
         play = reference_play(level)
         assert play is not None, "there is a trial only if there is a reference"

@@ -33,9 +33,10 @@ def lint_output(folder: Path, text: str) -> str:
     return " ".join(capgame("lint", str(path), "--jobs=1", "--no-cache").stdout.split())
 
 
-def test_an_unknown_workload_kind_lists_all_kinds(tmp_path: Path) -> None:
-    output = lint_output(tmp_path, new_level_text("mine").replace("kind: register", "kind: stock"))
-    assert "bank, tickets, lock; see Workloads in `capgame docs level-reference`" in output
+@pytest.mark.parametrize(("word", "kind"), [("stock", "tickets"), ("balances", "bank")])
+def test_another_word_for_a_workload_names_its_kind(tmp_path: Path, word: str, kind: str) -> None:
+    output = lint_output(tmp_path, new_level_text("mine").replace("kind: register", f"kind: {word}"))
+    assert f"did you mean {kind}?" in output
 
 
 def test_a_level_without_faults_is_advised_to_add_them(tmp_path: Path) -> None:
@@ -65,3 +66,24 @@ def test_the_templates_comments_fit_80_columns(language: str) -> None:
     with using_language(language):
         lines = new_level_text("my-level").splitlines()
     assert [line for line in lines if "#" in line and text_width(line) > 80] == []
+
+
+SMALL = """capgame: 1
+id: mine
+cluster: {regions: {us: {nodes: n1 n2, clients: 3/s}}}
+duration: 5s
+strategies: [primary-backup]
+workload: {kind: bank, accounts: 2, deposit: 30%, withdraw: 30%, balance: 40%}
+"""
+
+
+def test_a_contract_that_cannot_break_is_told_those_that_can() -> None:
+    (warning,) = load_text(SMALL + "score: {uptime: 90%, contracts: [no-oversell]}").warnings
+    names = warning.advice.removeprefix("choose from ")
+    assert "money-conserved" in names
+    assert load_text(SMALL + f"score: {{uptime: 90%, contracts: [{names}]}}").warnings == ()
+
+
+def test_the_suggested_lesson_names_the_references_move(tmp_path: Path) -> None:
+    rest = "score: {uptime: 50%}\nmoves: {allow: [promote]}\nplays: [{name: reference, moves: [2s promote n2]}]"
+    assert "`lesson: {without: [promote]}`" in lint_output(tmp_path, SMALL + rest)

@@ -70,6 +70,8 @@ _OTHER_WORDS = {
     "primary": "leader master",
     # workloads and switches
     "register": "kv key-value",
+    "tickets": "stock inventory bookings reservations",
+    "bank": "balances money wallet",
     "on": "yes y enabled 1",
     "off": "no n disabled 0",
 }

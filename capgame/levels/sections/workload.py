@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from capgame.errors import BadInput, Problem, list_choices
+from capgame.errors import BadInput, Problem
 from capgame.i18n import ENGLISH, tr, tr_lazy, using_language
 from capgame.levels.schema.diagnostics import DiagnosticCollector, not_scalar_problem
 from capgame.levels.schema.json_schema import (
@@ -30,7 +30,7 @@ from capgame.levels.schema.json_schema import (
 )
 from capgame.levels.schema.keys import ReferenceRow
 from capgame.levels.schema.suggestions import suggest_key, suggest_known_key
-from capgame.levels.schema.value_types import as_inline_code, read_switch
+from capgame.levels.schema.value_types import as_inline_code, read_choice, read_switch
 from capgame.levels.schema.vocabulary import ALL_OPERATIONS
 from capgame.levels.sections.workload_advice import example_shares, intended_key, shares_advice
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlSequence
@@ -94,7 +94,9 @@ def try_read_workload(node: YamlNode, notes: DiagnosticCollector) -> WorkloadSpe
     if "kind" not in node:
         _report_missing_kind(node, notes)
         return None
-    kind = notes.within(".kind").attempt(node["kind"], _read_kind)
+    kind = notes.within(".kind").attempt(
+        node["kind"], lambda text: read_choice(text, WORKLOADS, tr("loader.a-workload"))
+    )
     if kind is None:
         return None
     workload = WORKLOADS[kind]
@@ -124,14 +126,6 @@ def workload_keys(workload: type[Workload]) -> tuple[str, ...]:
     short = (READS_KEY,) if "write" in workload.operations else ()
     parameters = (parameter.name for parameter in _parameters_of(workload))
     return ("kind", *parameters, *short, *workload.operations)
-
-
-def _read_kind(text: str) -> str:
-    if text not in WORKLOADS:
-        # The closest spelling would mislead: `stock` is `tickets`, not `lock`.
-        advice = tr("loader.workload-kinds", choices=list_choices(WORKLOADS))
-        raise BadInput(Problem("", text, tr("loader.a-workload"), advice))
-    return text
 
 
 def _parameters_of(workload: type[Workload]) -> tuple[WorkloadParameter, ...]:

@@ -150,12 +150,16 @@ def _unused_in_score(product: Product, *, has_refunds: bool) -> Iterator[UnusedK
         if kind not in possible:
             reason = tr("unused.price", anomaly=kind, kind=workload.id, model=model)
             yield UnusedKey(("score", "prices", kind), reason, advice=list_choices(sorted(possible)))
+    fitting = [name for name, kinds in CONTRACTS.items() if possible.intersection(kinds)]
+    has_money = AnomalyKind.MONEY_LOST in possible
+    if has_money:
+        fitting = [name for name in fitting if name != "no-lost-writes"]
     for index, contract in enumerate(score.contracts):
-        if contract == "no-lost-writes" and AnomalyKind.MONEY_LOST in possible:
+        if contract == "no-lost-writes" and has_money:
             yield UnusedKey(("score", "contracts", index), tr("unused.lost-money"))
-        elif not possible.intersection(CONTRACTS[contract]):
+        elif contract not in fitting:
             reason = tr("unused.contract", contract=contract, kind=workload.id, model=model)
-            yield UnusedKey(("score", "contracts", index), reason)
+            yield UnusedKey(("score", "contracts", index), reason, advice=list_choices(fitting) if fitting else "")
     shares = dict(product.workload.shares)
     for operation, _ in score.weights:
         if not shares.get(operation) and not (has_refunds and operation == CANCEL):
