@@ -33,7 +33,7 @@ SYNC = "primary-backup: {primary: n1, replication: sync, reads: nearest, failove
 MANUAL = SYNC.replace("failover: auto", "failover: manual")
 REGISTER = "{kind: register, keys: 4, reads: 50%}"
 CUT = "{at: 5s, for: 15s, cut: a | b}"
-EXAMPLE = "a2 read x=v2 from n2 at 7.0 s, but a1's write of x=v2 was never confirmed"
+EXAMPLE = "A read at n2 showed a write that was never confirmed"
 
 
 def play(*changes, name="dirty-read", requests=None, moves=()):

@@ -89,10 +89,12 @@ def test_updates_that_are_gone_are_no_longer_at_risk():
 
 
 @pytest.mark.slow
-def test_the_bar_counts_the_tickets_in_the_hall_and_json_counts_updates():
+def test_the_bar_counts_the_tickets_in_the_hall_and_json_counts_updates(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
     arguments = "run", "volunteers-wanted", "--play", "reference"
-    assert "618 sales: 182 cancelled, 320 kept, 115 refunded, 1 lost" in run_command(*arguments).stdout
-    ledger = json.loads(run_command(*arguments, "--json").stdout)["ledger"]
+    ledger = json.loads(run_command(*arguments, "--json", "--save", "a.capreplay").stdout)["ledger"]
+    run_command("report", "a.capreplay", "--out", "a.md")
+    assert "618 sales: 182 cancelled, 320 kept, 115 refunded, 1 lost" in (tmp_path / "a.md").read_text(encoding="utf-8")
     assert (ledger["acknowledged"], ledger["kept"], "sales" in ledger) == (800, 320 + 2 * 182, False)
     assert " cancelled, 320 safe, " in view_at(find_level("volunteers-wanted"), 39).ledger.text
 
@@ -145,10 +147,10 @@ def test_run_sweep_diff_and_reports_give_one_count(tmp_path, monkeypatch):
     result = json.loads(run_command("run", *arguments, "--json", "--save", "a.capreplay").stdout)
     charged = sum(not anomaly["refunded"] for anomaly in result["anomalies"])
     assert 0 < charged < len(result["anomalies"])
-    assert f"(wrong answers){charged:>13} " in run_command("run", *arguments).stdout
+    assert f"\n{charged} wrong answers (" in run_command("run", *arguments).stdout
     run_command("sweep", *arguments, "--seeds", "1", "--out", "runs.csv")
     (row,) = csv.DictReader((tmp_path / "runs.csv").read_text(encoding="utf-8-sig").splitlines())
-    assert f"(wrong answers){row['wrong']:>13} " in run_command("run", *arguments, "--seed", row["night"]).stdout
+    assert f"\n{row['wrong']} wrong answers (" in run_command("run", *arguments, "--seed", row["night"]).stdout
     run_command("run", "level.yaml", "--seed", "OTHER", "--save", "b.capreplay")
     assert (
         json.loads(run_command("diff", "a.capreplay", "b.capreplay", "--json").stdout)["sides"][0]["wrong"] == charged
