@@ -42,7 +42,7 @@ def test_the_debrief_labels_faults_as_the_shift_did(name):
 def test_the_debrief_blames_the_side_that_the_map_marked():
     level = find_level("sold-out")
     cause = main_view(level, strategy="crdt").cause
-    assert cause.index("EU") < cause.index("US")  # the side that is cut off comes first
+    assert cause.index("EUROPE") < cause.index("AMERICA")  # the side that is cut off comes first
 
 
 @pytest.mark.parametrize(
