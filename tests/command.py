@@ -20,9 +20,10 @@ class CommandResult:
     stderr: QuotableText
 
 
-def capgame(*words: str, given: str = "") -> CommandResult:
+def capgame(*words: str, given: str = "", errors_on_terminal: bool = False) -> CommandResult:
     """Run a command with `given` on standard input."""
     out, err = io.StringIO(), io.StringIO()
+    err.isatty = lambda: errors_on_terminal
     stdin = io.TextIOWrapper(io.BytesIO(given.encode()), encoding="utf-8")
     with mock.patch.object(sys, "stdin", stdin), redirect_stdout(out), redirect_stderr(err):
         code = run(words)

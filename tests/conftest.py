@@ -148,17 +148,3 @@ def _keep_first_soak_cases(config: pytest.Config, items: list[pytest.Item]) -> N
 def pytest_collection_finish() -> None:
     gc.collect()
     gc.freeze()
-
-
-@pytest.fixture(autouse=True, scope="session")
-def _errors_on_one_line():
-    """Where an error wraps depends on the length of temporary paths, so tests of its words get it unwrapped."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("capgame.cli.output.ERROR_WIDTH", sys.maxsize)
-        yield
-
-
-@pytest.fixture
-def wrapped_errors(monkeypatch):
-    """Wrap errors as a user sees them."""
-    monkeypatch.setattr("capgame.cli.output.ERROR_WIDTH", 80)

@@ -15,7 +15,7 @@ from capgame.cli.wrapping import PAGE_WIDTH, wrap_message
 from capgame.i18n import tr
 from capgame.render.text import hanging_indent, pad, text_width, to_printable
 
-TABLE_WIDTH = ERROR_WIDTH = PAGE_WIDTH
+TABLE_WIDTH = PAGE_WIDTH
 
 
 def print_json(document: object) -> None:
@@ -24,8 +24,13 @@ def print_json(document: object) -> None:
 
 
 def print_error(text: str, names: Iterable[str] = ()) -> None:
-    """Print a message on standard error, wrapped, but never inside one of the file `names`."""
-    print_log("\n".join(wrap_message(errors.sanitize(str(text)), names, ERROR_WIDTH)))
+    """Print a message on standard error. A terminal gets it wrapped, but never inside one of the file `names`.
+
+    Scripts and editors get it as it is, because they match a message within one line.
+    """
+    if sys.stderr is not None and sys.stderr.isatty():
+        text = "\n".join(wrap_message(errors.sanitize(str(text)), names))
+    print_log(text)
 
 
 def print_log(text: str) -> None:

@@ -79,7 +79,8 @@ def test_play_without_a_terminal_exits_2_and_suggests_run() -> None:
         )
         assert completed.returncode == 2
         assert not completed.stdout
-        assert completed.stderr.splitlines()[1:] == [b"  capgame run first-cut"]
+        assert completed.stderr.count(b"\n") == 1
+        assert b"capgame run" in completed.stderr
 
 
 @pytest.mark.parametrize("words", [[], ["play", "first-cut"]])

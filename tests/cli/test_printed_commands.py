@@ -33,7 +33,7 @@ from capgame.tui.app.application import CapgameApp
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE, replay_command, save_run_crash
 
-pytestmark = [pytest.mark.slow, needs_posix_shell, pytest.mark.usefixtures("wrapped_errors")]
+pytestmark = [pytest.mark.slow, needs_posix_shell]
 
 CATALOGUES = Path(__file__).parents[2] / "capgame/i18n"
 WEEK = Path(__file__).parents[1] / "released/week-1.zh.txt"

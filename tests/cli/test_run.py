@@ -169,7 +169,7 @@ def test_saved_path_is_printed_only_on_a_terminal_without_json(
         monkeypatch.setattr(getattr(sys, name), "isatty", lambda name=name: name != pipes)
     kept = tmp_path / "mine.capreplay"
     assert run(["run", "first-cut", "--until", "1s", "--save", str(kept), *words]) == 0
-    assert capsys.readouterr().err == (tr("cli.saved", path=kept) + "\n" if says else "")
+    assert capsys.readouterr().err.split() == (tr("cli.saved", path=kept).split() if says else [])
 
 
 def test_a_saved_run_verifies_until_it_is_changed(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -13,8 +13,6 @@ from capgame.errors import BadInput
 from capgame.levels.loader import load_file
 from capgame.runtime.user_errors import print_notice
 
-pytestmark = pytest.mark.usefixtures("wrapped_errors")
-
 LISTINGS = (
     "levels",
     "levels the-king-who-did-not-know",
@@ -91,7 +89,7 @@ def test_each_level_error_starts_a_line_with_its_position(tmp_path, monkeypatch,
     Path("inn.yaml").write_text("id: inn\ncolour: red\nworkload: {kind: bank}\nstrategies: [mine]\n", encoding="utf-8")
     with pytest.raises(BadInput) as raised:
         load_file(Path("inn.yaml"))
-    done = capgame(command, "inn.yaml", "--lang", language)
+    done = capgame(command, "inn.yaml", "--lang", language, errors_on_terminal=True)
     text = done.stdout + done.stderr
     assert text.startswith("inn.yaml:1:1: ")
     positions = re.findall(r"^inn\.yaml:(\d+:\d+): \S", text, re.MULTILINE)
@@ -111,4 +109,13 @@ def test_indented_prose_wraps_under_its_own_indent():
 
 def test_a_notice_from_below_the_command_line_wraps_too(monkeypatch):
     monkeypatch.setattr("capgame.cli.app._dispatch", lambda _: print_notice("a long notice " * 9) or 0)
-    assert [len(line) <= 80 for line in capgame("run").stderr.splitlines()] == [True, True]
+    lines = capgame("run", errors_on_terminal=True).stderr.splitlines()
+    assert [len(line) <= 80 for line in lines] == [True, True]
+
+
+def test_a_script_gets_a_long_error_on_one_line():
+    words = "run", "first-cut", "--strategy", "an-unknown-strategy-with-a-long-name"
+    [line] = capgame(*words).stderr.splitlines()
+    wrapped = capgame(*words, errors_on_terminal=True).stderr
+    assert len(wrapped.splitlines()) > 1
+    assert wrapped.split() == line.split()

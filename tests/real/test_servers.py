@@ -20,7 +20,7 @@ import pytest
 import trio
 from command import capgame as command
 from harness import S
-from quotes import QuotableText, quote, refusal
+from quotes import quote, refusal
 
 import capgame
 from capgame.api.levels import load_level
@@ -336,7 +336,7 @@ def test_a_server_that_crashes_ends_the_run_without_a_result(backend, scratch, t
     with running_game(backend, scratch, tmp_path) as game:
         os.kill(min(servers_in(scratch)), signal.SIGKILL)
         assert game.wait(PATIENCE_S) == 3
-        assert QuotableText(game.stderr.read()).startswith(quote("real.server-exited", status=-9))
+        assert quote("real.server-exited", status=-9) == game.stderr.read().splitlines()[0]
     assert (servers_in(scratch), list(scratch.iterdir())) == ([], [])
 
 

@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from capgame.cli.arguments import LOAD, CliArgument, CliCommand
-from capgame.cli.output import TABLE_WIDTH
+from capgame.cli.output import print_message
 from capgame.errors import BadInput, Problem, describe_os_error
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
@@ -17,7 +17,6 @@ from capgame.levels.template import (
     new_level_text,
 )
 from capgame.levels.template_files import FAILOVER_TEMPLATE_NAME, load_template
-from capgame.render.text import wrap_document
 from capgame.runtime import shell
 from capgame.runtime.user_files import load_arguments
 
@@ -41,16 +40,12 @@ def run_new(options: argparse.Namespace) -> int:
     like, text = _copy_original(options.like, name) if options.like else ("", new_level_text(name))
     _write_new_file(path, text)
     quoted = shell.join([shell.as_operand(str(path)), *load_arguments()])
-    _print_wrapped(tr("cli.new-level", path=path))
+    print_message(tr("cli.new-level", path=path))
     print(tr("search.new-schema", path=shell.quote(str(path.parent / "level.schema.json"))))
     print(tr("search.new-steps", shown=quoted))
     if like:
-        _print_wrapped(tr("search.new-like", id=like))
+        print_message(tr("search.new-like", id=like))
     return 0
-
-
-def _print_wrapped(text: str) -> None:
-    print("\n".join(wrap_document(text, TABLE_WIDTH, break_words=False)))
 
 
 def _copy_original(like: str, level_id: str) -> tuple[str, str]:
@@ -72,7 +67,7 @@ def _create_node_program(path: Path, like: str | None) -> int:
     _write_new_file(path, starter_node_source())
     with suppress(OSError):  # a file system without modes; `capgame test` explains what to do
         path.chmod(path.stat().st_mode | 0o111)
-    _print_wrapped(tr("nodes.new-node", path=path))
+    print_message(tr("nodes.new-node", path=path))
     print(f"  capgame test --challenge echo --bin {shell.quote(str(path))}")
     print("  capgame test --challenges")
     return 0

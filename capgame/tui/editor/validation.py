@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import json
 import os
-import re
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
@@ -17,7 +16,6 @@ from capgame.levels.editing.open_file import OpenFile
 from capgame.levels.level import Level
 from capgame.lint.findings import LintFinding
 from capgame.render.pages.editor import LintView
-from capgame.render.text import unwrap
 from capgame.runtime.pools.base import Pool, WorkerLost
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.runtime.user_files import load_arguments
@@ -113,7 +111,7 @@ class BackgroundLinter:
             if output is None:
                 raise OSError(tr("editor.too-long", minutes=LINT_TIMEOUT_S // 60))
             if not output.stdout:
-                raise OSError(_last_message(output.stderr))
+                raise OSError(sanitize(output.stderr.decode("utf-8", "replace").strip().rpartition("\n")[2]))
             self.view = replace(_parse_lint_output(output.stdout), stale=self.view.stale)
         except (OSError, ValueError, LookupError) as error:
             self.view = LintView(status=tr("editor.lint-failed", error=error))
@@ -135,9 +133,3 @@ def _parse_lint_output(stdout: bytes) -> LintView:
     notes = [_parse_finding(fields, is_note=True) for fields in level["notes"]]
     verdict = tr("editor.clean") if level["clean"] else tr("editor.findings", count=len(findings))
     return LintView((*findings, *notes), tr("editor.linted", verdict=verdict, runs=level["runs"]))
-
-
-def _last_message(stderr: bytes) -> str:
-    """Return a command's last message on one line. The later lines of a wrapped message are indented."""
-    messages = re.split(r"\n(?! )", stderr.decode("utf-8", "replace").strip())
-    return sanitize(unwrap(line.strip() for line in messages[-1].splitlines()))
