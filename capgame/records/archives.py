@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 import struct
 import zipfile
 import zlib
@@ -20,6 +21,12 @@ _ENCRYPTED, _UTF8_NAME = 0x1, 0x800  # flag bits
 _UNICODE_PATH_FIELD = 0x7075
 # Python unpacks the other methods without a limit, whatever size the archive states.
 _BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+# Two or three characters of GBK may be valid UTF-8 too, but hardly ever with any of these.
+_SIGN_OF_UTF8 = re.compile(
+    r"[^\x00-\u07ff]{2}"  # Chinese, Japanese or Korean
+    r"|[\u0386-\u03ce]{4}|[\u0400-\u045f]{4}|[\u05d0-\u064a]{4}"  # a word in Greek, Cyrillic, Hebrew or Arabic
+    r"|[A-Za-z][\u00c0-\u017f\u0300-\u030f]+[ -~]|[\u00c0-\u017f][a-z]"  # accents in a Latin word
+)
 _DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, OSError, OverflowError, ValueError)
 
 
@@ -70,8 +77,8 @@ def _is_clutter(member: zipfile.ZipInfo) -> bool:
 
 
 def _decode_paths(infos: Sequence[zipfile.ZipInfo], name: str, decoder: Decoder) -> Iterator[str]:
-    """Decode all names that declare no encoding with the same one. Windows writes them in the machine's code page."""
-    paths = [_path(info) for info in infos]
+    """Decode all names of unknown encoding with the same one. Windows writes them in the machine's code page."""
+    paths = [_path(info, decoder) for info in infos]
     undecoded = b"\n".join(path for path in paths if isinstance(path, bytes))
     encoding = "utf-8"
     if not _is_utf8(undecoded, decoder):
@@ -88,7 +95,7 @@ def _is_utf8(names: bytes, decoder: Decoder) -> bool:
     return "utf-8" in decoder.best_fitting(names, ("utf-8", *ZIP_NAME_ENCODINGS))
 
 
-def _path(info: zipfile.ZipInfo) -> str | bytes:
+def _path(info: zipfile.ZipInfo, decoder: Decoder) -> str | bytes:
     """Return the path, as bytes if its encoding is unknown."""
     if info.flag_bits & _UTF8_NAME or info.orig_filename.isascii():
         return info.filename
@@ -96,6 +103,8 @@ def _path(info: zipfile.ZipInfo) -> str | bytes:
     with suppress(UnicodeError):
         if declared := _unicode_path(info.extra, raw):
             return declared
+    if _is_utf8(raw, decoder) and _SIGN_OF_UTF8.search(raw.decode()):  # it may have been added on another machine
+        return raw.decode()
     return raw
 
 

@@ -145,16 +145,33 @@ def test_the_roster_decides_the_code_page_of_a_zip(name, encoding):
     assert ranked("a.zip", *STUDENTS) == [name]
 
 
+def names_in_zip(encodings):
+    """Rank a zip whose names declare no encoding. `encodings` has each student's."""
+    raw_names = [f"{student}.txt".encode(encoding) for student, encoding in encodings.items()]
+    archive = zipped({seed * len(raw): code(seed) for seed, raw in zip("ABCDE", raw_names, strict=False)})
+    for seed, raw in zip("ABCDE", raw_names, strict=False):
+        archive = archive.replace(seed.encode() * len(raw), raw)
+    write({"a.zip": archive})
+    return sorted(names("a.zip"))
+
+
 @pytest.mark.parametrize("encoding", ["gbk", "utf-8"])
 def test_all_names_of_a_zip_have_one_encoding(encoding):
     """In GBK, 郑伟 alone would pass for UTF-8."""
-    students = ["王芳", "李娜", "张敏", "郑伟"]
-    raw_names = [f"{student}.txt".encode(encoding) for student in students]
-    archive = zipped({seed * len(raw): code(seed) for seed, raw in zip("ABCD", raw_names, strict=True)})
-    for seed, raw in zip("ABCD", raw_names, strict=True):
-        archive = archive.replace(seed.encode() * len(raw), raw)
-    write({"a.zip": archive})
-    assert sorted(names("a.zip")) == sorted(students)
+    encodings = dict.fromkeys(["王芳", "李娜", "张敏", "郑伟"], encoding)
+    assert names_in_zip(encodings) == sorted(encodings)
+
+
+@pytest.mark.parametrize("name", ["Lab毛伟", "谢小平学"])
+def test_a_name_in_gbk_is_not_taken_for_a_mix_of_alphabets(name):
+    encodings = dict.fromkeys(["王芳", "李娜", "张敏", name], "gbk")
+    assert names_in_zip(encodings) == sorted(encodings)
+
+
+@pytest.mark.parametrize("added", ["陈静", "Zoë", "Émile", "Иван"])
+def test_a_name_in_utf8_stays_whole_among_names_in_gbk(added):
+    encodings = dict.fromkeys(["王芳", "李娜", "张敏", "郑伟"], "gbk") | {added: "utf-8"}
+    assert names_in_zip(encodings) == sorted(encodings)
 
 
 def test_the_roster_does_not_claim_a_strangers_file():
