@@ -8,6 +8,7 @@ from capgame.cli.wrapping import CONTINUATION, PAGE_WIDTH, wrap_message
 from capgame.errors import sanitize, with_advice
 from capgame.i18n import punctuate, tr
 from capgame.lint.findings import SCHEMA_RULE, LintFinding
+from capgame.lint.positions import locate_finding
 from capgame.lint.report import LintReport, PackReport, build_pack_report
 from capgame.render.text import hanging_indent, pad, to_printable
 from capgame.runtime import shell
@@ -17,7 +18,7 @@ from capgame.runtime.user_files import load_arguments
 def report_lines(report: LintReport) -> Iterator[str]:
     """Yield a level's findings with their commands, then its notes, its verdict and the rules that were skipped."""
     for finding in sorted(report.findings, key=lambda finding: finding.is_note):
-        yield from _finding_lines(finding, report.path)
+        yield from _finding_lines(finding, report)
     if report.has_stale_plays:
         yield tr("search.replaces-invalid")
         command = ["capgame", "frontier", shell.as_operand(report.path), "--search", "--write", *load_arguments()]
@@ -57,7 +58,7 @@ def _pack_lines(pack: PackReport) -> Iterator[str]:
         yield from _wrap_beside(pad(head.lstrip(), 30) + "  ", ", ".join(won))
 
 
-def _finding_lines(finding: LintFinding, path: str) -> Iterator[str]:
+def _finding_lines(finding: LintFinding, report: LintReport) -> Iterator[str]:
     message = tr("errors.of-thing", thing=finding.tried, problem=finding.happened)
     if finding.rule == SCHEMA_RULE:
         message = with_advice(message, finding.advice)
@@ -65,8 +66,8 @@ def _finding_lines(finding: LintFinding, path: str) -> Iterator[str]:
         message = f"[{finding.rule}] {message}"
     if finding.is_note:
         message = tr("errors.of-thing", thing=tr("pages.lint-note"), problem=message)
-    line = f"{finding.where or path}: {message}".replace("\n", " ")
-    yield from wrap_message(sanitize(line), [path])
+    line = f"{locate_finding(finding, report)}: {message}".replace("\n", " ")
+    yield from wrap_message(sanitize(line), [report.path])
     if finding.rerun_command:
         yield 2 * CONTINUATION + sanitize(finding.rerun_command)
 

@@ -146,20 +146,19 @@ def _with_unique_id(pack: Pack, taken: Collection[str]) -> Pack:
     if pack.id not in taken:
         return pack
     free = next(name for number in count(2) if (name := f"{pack.id}-{number}") not in taken)
-    problem = Problem("id", pack.id, tr("packs.a-free-id"), tr("packs.free-id-advice", id=free), str(pack.manifest))
+    problem = Problem("id", pack.id, tr("packs.a-free-id"), tr("packs.free-id-advice", id=free), pack.locate("id"))
     return replace(pack, id=free, problems=(*pack.problems, problem))
 
 
 def _pack_problems(pack: Pack, level_ids: Sequence[str]) -> Iterator[Problem]:
     yield from pack.problems
-    where = str(pack.manifest)
     if not level_ids:
-        yield Problem("pack", pack.id, tr("packs.with-levels"), tr("packs.add-level"), where)
+        yield Problem("pack", pack.id, tr("packs.with-levels"), tr("packs.add-level"), pack.locate("order"))
         return
     for name in pack.listed:
         if name not in level_ids:
             key = "order" if name in pack.order else "side"
-            yield Problem(key, name, tr("packs.a-level-of-pack"), suggest_name(name, level_ids), where)
+            yield Problem(key, name, tr("packs.a-level-of-pack"), suggest_name(name, level_ids), pack.locate(key))
 
 
 def _misnamed_file_problems(paths: Sequence[Path]) -> Iterator[Problem]:

@@ -28,7 +28,7 @@ DEFAULT_POSITION = 100  # after the shipped packs
 
 _LIKELY_MEANT = {"name": "title", "levels": "order", "summary": "description"}
 _ID = re.compile("[a-z0-9]+(-[a-z0-9]+)*")
-_ERROR_LINE = re.compile(r"\(at line (\d+), column \d+\)")
+_ERROR_POSITION = re.compile(r"\(at line (\d+), column (\d+)\)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,6 +54,7 @@ class Pack:
     shipped: bool = False
     problems: tuple[Problem, ...] = field(default=(), compare=False)
     side: dict[str, list[str]] = field(default_factory=dict, hash=False)  # ids, by the level that they build on
+    source: str = field(default="", compare=False, repr=False)  # the manifest's text
 
     @property
     def manifest(self) -> Path:
@@ -63,6 +64,13 @@ class Pack:
     def listed(self) -> tuple[str, ...]:
         """The ids that the manifest names: the main line, then the side levels."""
         return *self.order, *(name for parent in self.order for name in self.side.get(parent, ()))
+
+    def locate(self, key: str) -> str:
+        """Return the `file:line:column` of a key in the manifest, or of its start if it lacks the key."""
+        for number, line in enumerate(self.source.split("\n"), start=1):
+            if match := re.match(rf"[ \t\[\"']*({re.escape(key)})[\"']?\s*[=.\]]", line):
+                return f"{self.manifest}:{number}:{match.start(1) + 1}"
+        return f"{self.manifest}:1:1"
 
     def restricted_to(self, ids: Sequence[str]) -> Pack:
         """Return a pack that lists exactly these levels. A side level without its parent joins the main line."""
@@ -123,12 +131,12 @@ def read_pack(folder: Path, *, shipped: bool = False) -> Pack:
     name = folder.resolve().name
     pack = Pack(folder, _id_from_name(name), sanitize(name)[:TITLE_MAX], shipped=shipped)
     try:
-        text = _read_manifest(pack.manifest)
-        values = tomllib.loads(text)
+        pack = replace(pack, source=_read_manifest(pack.manifest))
+        values = tomllib.loads(pack.source)
     except (OSError, ValueError, RecursionError) as error:
-        return replace(pack, problems=(_unreadable_problem(pack.manifest, error),))
+        return replace(pack, problems=(_unreadable_problem(pack, error),))
     valid = {key: value for key, value in values.items() if key in MANIFEST_KEYS and MANIFEST_KEYS[key].accepts(value)}
-    problems = tuple(_key_problems(values, valid, text, pack.manifest))
+    problems = tuple(_key_problems(values, valid, pack))
     valid["order"] = tuple(valid.get("order", ()))
     return _without_misplaced_sides(replace(pack, **valid, problems=problems))
 
@@ -144,7 +152,9 @@ def _format_value(value: object) -> str:
 
 def _without_misplaced_sides(pack: Pack) -> Pack:
     """Report and drop the entries of `side` that start off the main line, or that end on it."""
-    side, problems, where = {}, list(pack.problems), str(pack.manifest)
+    side = {}
+    problems = list(pack.problems)
+    where = pack.locate("side")
     for parent, names in pack.side.items():
         if parent not in pack.order:
             problems.append(Problem("side", parent, tr("packs.a-main-level"), tr("packs.add-to-order"), where))
@@ -170,26 +180,26 @@ def _read_manifest(path: Path) -> str:
     return decode_text(data)
 
 
-def _unreadable_problem(path: Path, error: Exception) -> Problem:
-    # Before Python 3.14, tomllib has the line only in its message.
-    line = _ERROR_LINE.search(error.args[0]) if isinstance(error, tomllib.TOMLDecodeError) else None
+def _unreadable_problem(pack: Pack, error: Exception) -> Problem:
+    # Before Python 3.14, tomllib has the position only in its message.
+    position = _ERROR_POSITION.search(error.args[0]) if isinstance(error, tomllib.TOMLDecodeError) else None
     why = describe_os_error(error) if isinstance(error, OSError) else str(error)
-    where = f"{path}:{line[1] if line else 1}"
+    last_line = pack.source.rstrip().count("\n") + 1  # for "at end of document"
+    line, column = position.groups() if position else (last_line, 1)
+    where = f"{pack.manifest}:{line}:{column}"
     return Problem("file", "", tr("packs.a-manifest", why=why), tr("packs.manifest-advice"), where)
 
 
-def _key_problems(values: dict[str, Any], valid: dict[str, Any], text: str, path: Path) -> Iterator[Problem]:
+def _key_problems(values: dict[str, Any], valid: dict[str, Any], pack: Pack) -> Iterator[Problem]:
     for key, value in values.items():
         if key in valid:
             continue
-        match = re.search(rf"^[ \t\[]*{re.escape(key)}\b", text, re.MULTILINE)
-        line = 1 + text.count("\n", 0, match.start() if match else 0)
         if key in MANIFEST_KEYS:
             advice = tr("packs.write", example=f"{key} = {MANIFEST_KEYS[key].example}")
-            yield Problem(key, str(value), MANIFEST_KEYS[key].expected, advice, f"{path}:{line}")
+            yield Problem(key, str(value), MANIFEST_KEYS[key].expected, advice, pack.locate(key))
         else:
             advice = suggest_name(_LIKELY_MEANT.get(key, key), MANIFEST_KEYS)
-            yield Problem("key", key, tr("packs.a-key"), advice, f"{path}:{line}")
+            yield Problem("key", key, tr("packs.a-key"), advice, pack.locate(key))
     if "title" not in values:
         advice = tr("packs.write", example=f"title = {MANIFEST_KEYS['title'].example}")
-        yield Problem("title", "", tr("packs.missing"), advice, f"{path}:1", missing=True)
+        yield Problem("title", "", tr("packs.missing"), advice, pack.locate("title"), missing=True)

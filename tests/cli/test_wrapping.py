@@ -90,7 +90,7 @@ def test_each_level_error_starts_a_line_with_its_position(tmp_path, monkeypatch,
     with pytest.raises(BadInput) as raised:
         load_file(Path("inn.yaml"))
     done = capgame(command, "inn.yaml", "--lang", language, errors_on_terminal=True)
-    text = done.stdout + done.stderr
+    text = done.stdout or done.stderr  # the lint has its progress bar on standard error
     assert text.startswith("inn.yaml:1:1: ")
     positions = re.findall(r"^inn\.yaml:(\d+:\d+): \S", text, re.MULTILINE)
     assert positions == ["1:1", "1:1", "1:1", "2:1", "3:11", "3:11", "4:14"]
@@ -119,3 +119,21 @@ def test_a_script_gets_a_long_error_on_one_line():
     wrapped = capgame(*words, errors_on_terminal=True).stderr
     assert len(wrapped.splitlines()) > 1
     assert wrapped.split() == line.split()
+
+
+@pytest.mark.slow
+def test_a_finding_about_the_whole_level_points_at_the_key_to_change(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    lines = [
+        "capgame: 1",
+        "id: inn",
+        "cluster: {regions: {us: {nodes: n1 n2 n3, clients: 2/s}}}",
+        "strategies: [raft]",
+        "workload: {kind: register}",
+        "score: {uptime: 50%}",
+        "duration: 10s",
+    ]
+    Path("inn.yaml").write_text("\n".join(lines), encoding="utf-8")
+    text = capgame("lint", "inn.yaml", "--jobs", "1").stdout
+    assert "inn.yaml:6:1: [stars]" in text
+    assert "inn.yaml:1:1: [winnable]" in text

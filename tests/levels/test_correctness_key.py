@@ -62,3 +62,8 @@ def test_claims_accept_truth_and_correctness(name):
 def test_a_misspelt_claim_is_corrected_to_the_new_name():
     with pytest.raises(BadInput, match=r"correctness\.charged"):
         Expectation.parse("correctness.charge is 4")
+
+
+def test_availability_beside_uptime_is_called_the_same_key_and_not_an_invalid_one():
+    with pytest.raises(BadInput, match=r"only `uptime`, which is the same key.*delete `availability`"):
+        load_text(ONE_PRODUCT.replace("  truth: 97%", "  availability: 97%"), "both.yaml")

@@ -178,3 +178,20 @@ def test_sweep_finds_a_level_in_a_pack(tmp_path):
 def test_wrong_manifest_key_gets_a_suggestion(tmp_path, key, meant):
     (problem,) = read_pack(write_pack(tmp_path / "mine", "one", **{key: "x"})).problems
     assert quote("errors.did-you-mean", names=meant) == problem.advice
+
+
+@pytest.mark.parametrize(
+    ("text", "position"),
+    [
+        ('title = "Mine"\n\n  colour = 1', "3:3"),
+        ('title = "Mine"\n "order" = ["gone"]', "2:3"),
+        ('title = "Mine"\n[side]\ngone = ["one"]', "2:2"),
+        ("\ntitle = Mine", "2:9"),
+        ('title = "Mine"\norder = ["one"\n', "2:1"),
+        ('\norder = ["one"]', "1:1"),
+    ],
+)
+def test_an_error_in_a_manifest_has_a_line_and_a_column(tmp_path, text, position):
+    manifest = write_pack(tmp_path / "mine", "one") / "pack.toml"
+    manifest.write_text(text, encoding="utf-8")
+    assert capgame("lint", str(manifest.parent), "--fast").stdout.startswith(f"{manifest}:{position}: ")

@@ -23,6 +23,7 @@ from capgame.i18n import ENGLISH, join_names, tr, using_language
 from capgame.levels.schema.cluster_advice import cluster_advice
 from capgame.levels.schema.keys import key_rows
 from capgame.levels.schema.suggestions import key_for_value, suggest_key, suggest_known_key
+from capgame.levels.schema.vocabulary import SCORE_SYNONYMS
 from capgame.levels.yaml.tree import (
     FilePosition,
     YamlMapping,
@@ -251,7 +252,8 @@ def _unknown_key_problem(cls: type, loc: KeyPath, parent: YamlMapping) -> Proble
         return Problem("key", key, expected, advice)
     known = _model_fields_at(cls, loc[:-1])
     for name, field in known.items():
-        if key in getattr(field.validation_alias, "choices", ()):  # a former name is extra only next to the current one
+        is_former_name = key in getattr(field.validation_alias, "choices", ())
+        if is_former_name or SCORE_SYNONYMS.get(key) == name:  # either is extra only next to the usual name
             expected = tr("loader.only-current-name", name=name)
             return Problem("key", key, expected, tr("loader.drop-former", former=key))
     meant = key_for_value(key, parent[key])

@@ -1,0 +1,33 @@
+"""Gives a finding about a whole level the position of the key that its rule is about, for an editor to jump to."""
+
+from __future__ import annotations
+
+from capgame.levels.spellings import read_level_tree
+from capgame.lint.findings import CRASH_RULE, SCHEMA_RULE, LintFinding
+from capgame.lint.report import LintReport
+
+_KEY_OF_RULE = {
+    SCHEMA_RULE: "score",  # its other findings have their own positions
+    CRASH_RULE: "strategies",
+    "left-alone": "score",
+    "tricks": "score",
+    "stars": "score",
+    "lesson": "lesson",
+    "choice": "strategies",
+    "foresight": "moves",
+    "causes": "causes",
+    "blind": "faults",
+    "quiet-end": "duration",
+    "hints": "hints",
+}
+
+
+def locate_finding(finding: LintFinding, report: LintReport) -> str:
+    """Return `file:line:column`, or the file alone if it couldn't be read. A missing key is reported at the start."""
+    where = finding.where or report.path
+    level = report.level
+    if level is None or where != level.path:
+        return where
+    key = "chair" if level.is_puzzle else _KEY_OF_RULE.get(finding.rule, "plays")
+    mark = read_level_tree(level.source.encode(), level.path).key_marks.get(key)
+    return f"{where}:{mark.line}:{mark.column}" if mark else f"{where}:1:1"
