@@ -29,9 +29,11 @@ from capgame.records.save_entries import (
     PLAYER_KEY,
     RecentRun,
     SaveEntry,
+    assign_old_results,
     best_without_rewind,
     entry_for_text,
     fewest_moves,
+    old_results,
     recent_runs,
     record_for_text,
     record_result,
@@ -116,6 +118,15 @@ class Progress:
     def played_texts(self, level: str) -> list[str]:
         """Return the hashes of a level's texts whose results are kept."""
         return list(text_entries(self._levels.get(level, {})))
+
+    def old_best_score(self, level: str) -> int | None:
+        """Return the best run's score among an editable level's results whose text is unknown, if it has any."""
+        score: int | None = table_at(old_results(self._levels.get(level, {}), level), "best").get("score")
+        return score
+
+    def assign_old_results(self, level: str, replayed: RunResult | None) -> None:
+        """Note what that best run comes to on the level's present text; None if it can't be played there."""
+        self._file.change(lambda document: assign_old_results(document, level, replayed))
 
     def is_from_earlier_text(self, level: Level) -> bool:
         """Return whether the level was played, but not since it was edited."""

@@ -23,6 +23,7 @@ RECENT_RUNS_MAX = 9
 ALL_STARS = 3
 TEXTS_KEY = "texts"  # in the entry of a level that can be edited: an entry of the same shape for each hash
 TEXTS_MAX = 10
+UNKNOWN_TEXT = "unknown"  # in place of a hash, for results from before texts were told apart
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,11 +133,32 @@ def text_entries(level: SaveEntry) -> dict[str, SaveEntry]:
 def entry_for_text(level: SaveEntry, key: str, level_hash: str) -> SaveEntry:
     """Return the results on one text of a level.
 
-    Those from before texts were told apart count for any, unless they are those of a shipped level with that key.
+    Those from before texts were told apart count for any until `assign_old_results`, unless they are those of a
+    shipped level with that key.
     """
     if TEXTS_KEY not in level and not is_shipped_key(key):
         return level
     return text_entries(level).get(level_hash, {})
+
+
+def old_results(level: SaveEntry, key: str) -> SaveEntry:
+    """Return the results whose text is unknown."""
+    return entry_for_text(level, key, UNKNOWN_TEXT)
+
+
+def assign_old_results(document: SaveDocument, key: str, replayed: RunResult | None) -> None:
+    """Set apart the results whose text is unknown. If their best was `replayed` alike, they count for that text."""
+    level = _level_entry(document, key)
+    results = deepcopy(old_results(level, key))
+    texts = {UNKNOWN_TEXT: results} | text_entries(level)
+    if replayed is not None and _is_same_outcome(table_at(results, "best"), replayed):
+        texts.setdefault(replayed.level.hash, deepcopy(results))
+    level[TEXTS_KEY] = texts
+
+
+def _is_same_outcome(saved: SaveEntry, result: RunResult) -> bool:
+    """Compare the figures that the saved run has. The oldest saves lack some."""
+    return all(saved[name] == value for name, value in _run_summary(result).items() if name in saved)
 
 
 def _level_entry(document: SaveDocument, key: str) -> SaveEntry:

@@ -32,7 +32,7 @@ def parse_saved_moves(saved: object) -> TimedMoves | None:
     """Parse a saved list of (time, move text) pairs. Return None if the value is malformed."""
     try:
         return tuple((int(at), parse_move(text)) for at, text in saved) if isinstance(saved, list) else None
-    except (TypeError, ValueError, AttributeError, BadInput):
+    except (TypeError, ValueError, OverflowError, AttributeError, BadInput):
         return None
 
 

@@ -13,6 +13,7 @@ from capgame.levels.loader import load_file, load_text
 from capgame.playground.own_levels import list_own_levels, register_own_level
 from capgame.records.progress import Progress
 from capgame.rewind.race import Opponent
+from capgame.strategies import STRATEGIES
 from capgame.tui.app import launch
 from capgame.tui.progress.campaign import Campaign
 
@@ -81,6 +82,49 @@ def test_variant_of_a_shipped_level_neither_takes_nor_replaces_its_best_run(tmp_
     lower = play(tmp_path, variant)
     assert lower < score
     assert [open_level(tmp_path, level).best_run.score for level in (shipped, variant)] == [score, lower]
+
+
+def play_in_older_version(folder, level):
+    """Leave a save that names no text."""
+    result = run_level(level).result
+    progress = Progress(folder)
+    progress.record(result)
+    run = {"night": result.seed, "offer": result.offer, "knobs": {}}
+    progress.choose(courses={level.id: {"score": result.score, "course": [], "run": run, "moves": []}})
+    return result.score
+
+
+def test_best_of_an_older_version_stays_current_on_its_own_text(tmp_path):
+    score = play_in_older_version(tmp_path, KIOSK)
+    best = open_level(tmp_path, KIOSK).briefing().best
+    assert (best.score, best.is_from_earlier_text, best.is_replayable) == (score, False, True)
+
+
+@pytest.mark.parametrize("edited", [HARDER, load_text(TEXT.replace("raft: {leader: n1}", "chain: {}"))])
+def test_best_of_an_older_version_counts_only_for_a_text_that_repeats_it(tmp_path, edited):
+    before = play_in_older_version(tmp_path, KIOSK)
+    assert open_level(tmp_path, edited).briefing().best.is_from_earlier_text
+    after = play(tmp_path, edited)
+    assert after < before
+    assert open_level(tmp_path, edited).briefing().best.score == after
+    best = open_level(tmp_path, KIOSK).briefing().best
+    assert (best.score, best.is_from_earlier_text, best.is_replayable) == (before, False, True)
+
+
+@pytest.mark.parametrize(("stars", "is_earlier"), [("[990, 999]", True), ("[501, 502]", False)])
+def test_best_of_an_older_version_needs_its_stars_too_and_stays_with_its_own_text(tmp_path, stars, is_earlier):
+    play_in_older_version(tmp_path, KIOSK)
+    edited = load_text(TEXT.replace("60%", f"60%, stars: {stars}"))
+    assert open_level(tmp_path, edited).briefing().best.is_from_earlier_text == is_earlier
+    assert open_level(tmp_path, KIOSK).briefing().best.is_replayable
+
+
+def test_a_strategy_that_raises_in_the_replay_of_an_old_best_stops_nothing_and_loses_nothing(tmp_path, monkeypatch):
+    play_in_older_version(tmp_path, KIOSK)
+    with monkeypatch.context() as patch:
+        patch.setattr(STRATEGIES["raft"], "__init__", lambda *_: 1 / 0)
+        assert open_level(tmp_path, KIOSK).next_night() == "PEAR"
+    assert open_level(tmp_path, KIOSK).briefing().best.is_replayable
 
 
 def test_new_prose_leaves_the_best_current(tmp_path):

@@ -23,7 +23,7 @@ from capgame.levels.index import KEY_SEPARATOR, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.records.progress import Progress
-from capgame.tui.progress.courses import read_course, write_course
+from capgame.tui.progress.courses import check_old_best, read_course, write_course
 from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
 
@@ -75,6 +75,7 @@ class Campaign:
         self._nights = NightPicker(progress, {self.key: seed} if seed else {})
         self._offers = {self.key: offer} if offer else {}  # the last offer used, by level key
         self._knobs: dict[tuple[str, str], KnobValues] = {}  # the last values used, by level key and offer
+        self._checked_texts: set[tuple[str, str]] = set()  # level keys and hashes
 
     @property
     def key(self) -> str:
@@ -160,7 +161,15 @@ class Campaign:
         return reveals_night(self.level) and not self._nights.requested(self.level)
 
     def next_night(self, wanted: str = "", *, watch: bool = False) -> str:
+        self._check_old_best()
         return self._nights.next(self.level, wanted, watch=watch)
+
+    def _check_old_best(self) -> None:
+        """Call `check_old_best` once for a text, because it may take a run."""
+        text = self.key, self.level.hash
+        if text not in self._checked_texts:
+            self._checked_texts.add(text)
+            check_old_best(self.progress, self.level)
 
     @property
     def selected_offer(self) -> str:
@@ -390,6 +399,7 @@ class Campaign:
         """Return the briefing's view for the current level and plan."""
         from capgame.views.briefing.details import briefing_view
 
+        self._check_old_best()
         view = briefing_view(
             self.level,
             offer=self.offer,

@@ -13,7 +13,7 @@ TEXT_COURSES_SAVE_KEY = "text-courses"  # of levels that can be edited: by level
 
 
 def read_course(progress: Progress, level: Level) -> dict[str, Any]:
-    """An older version kept one course for all texts of a level, so check that it is the best run's."""
+    """Return the saved course. Older versions kept one for all texts, so it may not be that of this text's best run."""
     key = level_key(level)
     of_text = {} if level.shipped else progress.table(TEXT_COURSES_SAVE_KEY, key, level.hash)
     return of_text or progress.table(COURSES_SAVE_KEY, key)
@@ -28,3 +28,21 @@ def write_course(progress: Progress, level: Level, course: dict[str, Any]) -> No
     courses = {text: stored[text] for text in progress.played_texts(key) if text in stored}
     courses[level.hash] = course
     progress.choose(**{TEXT_COURSES_SAVE_KEY: progress.table(TEXT_COURSES_SAVE_KEY) | {key: courses}})
+
+
+def check_old_best(progress: Progress, level: Level) -> None:
+    """Replay a best run that an older version saved without its text, and note whether it holds on this one."""
+    key = level_key(level)
+    old_score = progress.old_best_score(key)
+    if level.shipped or old_score is None or level.hash in progress.played_texts(key):
+        return
+    from capgame.rewind.storage import parse_saved_run  # imported late: it needs the simulator
+
+    best = parse_saved_run(progress.table(COURSES_SAVE_KEY, key))
+    if best is None or best.score != old_score:
+        return
+    try:
+        replayed = best.choices.run(level, traced=False).result
+    except Exception:  # the level may no longer have its strategy or nodes, and a user's strategy may raise anything
+        replayed = None
+    progress.assign_old_results(key, replayed)
