@@ -43,7 +43,8 @@ DEMANDS = {
     "counter": "keys: 2, add: 60%, read: 40%",
     "cart": "carts: 4, add: 60%, view: 40%",
     "feed": "users: 4, read: 40%, post: 50%, set-acl: 10%",
-    "bank": "accounts: 2, opening: 1000000, deposit: 30%, withdraw: 30%, balance: 40%",
+    # With equal shares, lost deposits and withdrawals would cancel out in the balances, and a loss would do no harm.
+    "bank": "accounts: 2, opening: 1000000, deposit: 50%, withdraw: 10%, balance: 40%",
     "tickets": "seats: 3000, reserve: 100%",
     "lock": "work: 100%, locks: 60, hold: 10ms",
 }
