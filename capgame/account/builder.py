@@ -156,20 +156,35 @@ def _is_from_forced_leader(item: Item) -> bool:
 
 
 def _needs_partition(item: Item, harms: Sequence[Harm]) -> bool:
-    """Return whether the CAP theorem bears on an item.
+    """Return whether the CAP theorem bears on an item: it needed a cut, and most of it happened during one.
 
-    It says nothing about late answers, slow elections, or customers who can't reach a running node.
+    Late answers don't count.
     """
-    cuts = [cause for cause in item.causes if isinstance(cause, FaultCause) and cause.is_partition]
-    if not cuts or not item.is_exhaustive or item.kind is AnomalyKind.REFUND:
+    cuts = _needed_cuts(item)
+    if not cuts or _is_outside_theorem(item):
         return False
-    if not all(any(cut in causes for cut in cuts) for causes in item.alternatives):
-        return False
-    reason = item.reason
-    if isinstance(reason, reasons.Blocked) and reason.obstacle.kind not in PARTITION_OBSTACLES:
-        return False
-    if isinstance(reason, reasons.MechanismSeen) and reason.name == FAILED_WRITES.name:
-        return False  # the strategy refused, and was wrong all the same
     not_late = [harm for harm in harms if harm.anomaly or harm.operation.completion is not OK]
     during = [harm for harm in not_late if any(cut.at_us <= harm.key.sent_us < cut.until_us for cut in cuts)]
     return 2 * len(during) > len(harms)
+
+
+def _needed_cuts(item: Item) -> list[FaultCause]:
+    """Return the item's cuts between replicas, or none if it may also come about without any."""
+    if not item.is_exhaustive:
+        return []
+    cuts = [cause for cause in item.causes if isinstance(cause, FaultCause) and cause.is_partition]
+    for causes in item.alternatives:
+        if not any(cut in causes for cut in cuts):
+            return []
+    return cuts
+
+
+def _is_outside_theorem(item: Item) -> bool:
+    """Return whether the harm is not the price of refusing or of answering in a partition."""
+    if item.kind is AnomalyKind.REFUND:
+        return True
+    reason = item.reason
+    if isinstance(reason, reasons.Blocked):
+        return reason.obstacle.kind not in PARTITION_OBSTACLES  # such as an election, or a customer's own link
+    # With failed writes the strategy refused, and was wrong all the same.
+    return isinstance(reason, reasons.MechanismSeen) and reason.name == FAILED_WRITES.name
