@@ -33,7 +33,7 @@ def test_truth_and_correctness_keys_give_the_same_level(text):
     ids=["one product", "two products"],
 )
 def test_truth_and_correctness_together_are_rejected(text):
-    with pytest.raises(BadInput, match=r"only `correctness`, which is the same key.*delete `truth`"):
+    with pytest.raises(BadInput, match=r"not allowed beside `correctness`.*delete `truth`"):
         load_text(text, "both.yaml")
 
 
@@ -65,5 +65,5 @@ def test_a_misspelt_claim_is_corrected_to_the_new_name():
 
 
 def test_availability_beside_uptime_is_called_the_same_key_and_not_an_invalid_one():
-    with pytest.raises(BadInput, match=r"only `uptime`, which is the same key.*delete `availability`"):
+    with pytest.raises(BadInput, match=r"not allowed beside `uptime`.*delete `availability`"):
         load_text(ONE_PRODUCT.replace("  truth: 97%", "  availability: 97%"), "both.yaml")

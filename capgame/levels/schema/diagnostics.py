@@ -255,7 +255,7 @@ def _unknown_key_problem(cls: type, loc: KeyPath, parent: YamlMapping) -> Proble
         is_former_name = key in getattr(field.validation_alias, "choices", ())
         if is_former_name or SCORE_SYNONYMS.get(key) == name:  # either is extra only next to the usual name
             expected = tr("loader.only-current-name", name=name)
-            return Problem("key", key, expected, tr("loader.drop-former", former=key))
+            return Problem("key", key, expected, tr("spelling.same-key", key=key, other=name))
     meant = key_for_value(key, parent[key])
     if loc[-2:] == ("score", "latency"):
         meant = "deadline"  # anywhere else it is the network's `rtt`
