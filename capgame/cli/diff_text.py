@@ -14,7 +14,7 @@ from capgame.levels.level import Level
 from capgame.moves.parser import parse_timed_move
 from capgame.records.share_text import format_outcome
 from capgame.render.text import hanging_indent, pad, wrap_document
-from capgame.report.result_text import PAGE_WIDTH, contract_name, join_paragraphs, wrap_text
+from capgame.report.result_text import PAGE_WIDTH, contract_name, contract_state, join_paragraphs, wrap_text
 from capgame.values.units import SECOND_US, format_clock, format_tenths
 from capgame.views.account.items import leading_items
 from capgame.views.debrief.diff import DiffSide, RunDiff, diff_results
@@ -92,7 +92,7 @@ def _result_cells(run: ComparedRun) -> dict[str, str]:
     for meter in final_meters(run.level, result):
         cells[meter.name.harm] = punctuate("{} ({})", meter.reading.figure, meter.limit)
     for contract, status in result.contracts.items():
-        cells[contract_name(run.level, contract)] = tr("result.broken" if status == "broken" else "pages.budget-kept")
+        cells[contract_name(run.level, contract)] = contract_state(status)
     return cells
 
 

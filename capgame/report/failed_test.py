@@ -14,14 +14,16 @@ from capgame.api.result import Result
 from capgame.checkers.anomaly import Anomaly
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
+from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.i18n import tr
+from capgame.i18n import tr, using_level_words
 from capgame.render.text import hanging_indent
 from capgame.report.result_text import PAGE_WIDTH, result_lines, title_lines, wrap_text
 from capgame.strategies.user_strategies import is_built_in
 from capgame.views.sequence.listing import listing_rows
 from capgame.views.sequence.messages import MessageRecording, proof_operations, record_messages
 from capgame.views.sequence.view import MessageLog
+from capgame.views.wording.anomalies import as_shown
 
 MAX_OWN_REQUESTS = 3  # to one key
 
@@ -92,7 +94,7 @@ def _explain_anomaly(run: HeadlessRun, anomaly: Anomaly) -> list[str]:
     proof = proof_operations(run.service.judge.history.operations, anomaly)
     recording = _record(run, run.judged.services.index(run.service), proof[0].at, anomaly.at)
     heading = tr("transcript.wrong-answer", kind=anomaly.kind)
-    return _listing(heading, recording.explain(anomaly, proof))
+    return _listing(heading, recording.explain(_in_words_of_level(run.service, anomaly), proof))
 
 
 def _explain_request(result: Result, candidates: Mapping[int, RequestResult]) -> list[str]:
@@ -114,10 +116,16 @@ def _explain_request(result: Result, candidates: Mapping[int, RequestResult]) ->
         until_us = op.ended or run.config.level.duration_us
         log = _record(run, product, own[0].at, until_us).follow(own, until_us)
     else:
-        proof = proof_operations(run.judged.services[product].judge.history.operations, anomaly)
-        log = _record(run, product, proof[0].at, anomaly.at).explain(anomaly, proof)
+        service = run.judged.services[product]
+        proof = proof_operations(service.judge.history.operations, anomaly)
+        log = _record(run, product, proof[0].at, anomaly.at).explain(_in_words_of_level(service, anomaly), proof)
     heading = tr("transcript.own-request", operation=op.f, key=op.key, node=op.asked)
     return _listing(heading, log)
+
+
+def _in_words_of_level(service: Service, anomaly: Anomaly) -> Anomaly:
+    with using_level_words(service.level.words):
+        return as_shown(service, anomaly)
 
 
 def _product_of(run: HeadlessRun, index: int) -> int:

@@ -16,7 +16,7 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import Charge
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.i18n import in_level_words, tr, tr_prose
+from capgame.i18n import in_level_words, region_name, tr, tr_prose
 from capgame.records.replay_file import parse_replay
 from capgame.records.share_text import OUTCOME_LABELS, format_stars
 from capgame.records.verification import load_replay_level, verify
@@ -135,7 +135,14 @@ def _wrong_answer_data(service: Service, charge: Charge, dirty: DirtyRead | None
 
 
 def _operation_data(op: Operation) -> dict[str, Any]:
-    return {"f": op.f, "key": op.key, "who": f"{op.group}", "node": op.node or "", "at": op.at, "ended": op.ended}
+    return {
+        "f": op.f,
+        "key": op.key,
+        "who": region_name(op.group),
+        "node": op.node or "",
+        "at": op.at,
+        "ended": op.ended,
+    }
 
 
 SCRIPTS = ("common.js", "map.js", "course.js", "shift.js")

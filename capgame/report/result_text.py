@@ -62,7 +62,8 @@ def meter_lines(level: Level, result: RunResult) -> list[str]:
             lines += [*wrap_text(meter.label), gauge]
     if result.contracts:
         states = [
-            tr(f"pages.contract-{status}", name=contract_name(level, name)) for name, status in result.contracts.items()
+            punctuate("{} ({})", contract_name(level, name), contract_state(status))
+            for name, status in result.contracts.items()
         ]
         lines += wrap_text(tr("pages.contracts", kept=" · ".join(states)))
     return lines
@@ -88,6 +89,10 @@ def item_lines(level: Level, result: RunResult, account: Account, max_items: int
 def contract_name(level: Level, key: str) -> str:
     """Return a contract's key, or its name if the level has a unit: tokens are not `money-conserved`."""
     return tr_term(key.replace("-", " ")) if level.units else key
+
+
+def contract_state(status: str) -> str:
+    return tr("result.broken" if status == "broken" else "pages.budget-kept")
 
 
 def wrap_text(text: str) -> list[str]:

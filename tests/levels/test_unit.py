@@ -12,6 +12,7 @@ from own_units import ARCADE, FORBIDDEN, HOTEL, forbidden_lines
 
 from capgame import i18n
 from capgame.account.investigation import account_of
+from capgame.api.runs import run as run_with_api
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.i18n import LevelWords, tr, tr_prose, using_language, using_level_words
@@ -21,6 +22,7 @@ from capgame.render.map.region_title import region_title
 from capgame.report.asciicast import asciicast
 from capgame.report.capture import FrameRecorder
 from capgame.report.card import social_card
+from capgame.report.failed_test import explain_failure
 from capgame.report.markdown import markdown_report
 from capgame.report.playback_page import playback_data
 from capgame.report.trade_off import comparison_text
@@ -199,6 +201,12 @@ def test_harm_axis_has_distinct_labels(promise, ticks):
     """Half of 115 requests is 57 points, which is five rooms at 10 each."""
     captured = capture(HOTEL.replace(", lost-seat: 10}", f"}}, correctness: {promise}"))
     assert re.findall(r"(\S*)┤", "\n".join(comparison_text(captured))) == ticks
+
+
+@pytest.mark.parametrize(("source", "words"), [(HOTEL, "was sold a room"), (ARCADE, r"by \d+ tokens")])
+def test_failed_test_explains_a_wrong_answer_in_the_unit(source, words):
+    lines = explain_failure([run_with_api(load(source))], "")
+    assert re.search(words, " ".join(" ".join(lines[-3:]).split()))
 
 
 def test_customer_is_named_by_region_and_not_by_session():

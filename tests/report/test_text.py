@@ -54,7 +54,7 @@ def test_report_starts_with_the_verdict_and_the_meters(level: Level) -> None:
         "",
         "FAILED REQUESTS (uptime)     ████████████████┃███  258  max 125",
         "WRONG ANSWERS (correctness)  ················┃       0  max 100",
-        "contracts: no-lost-writes kept",
+        "contracts: no-lost-writes (kept)",
     ]
 
 

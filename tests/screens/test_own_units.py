@@ -19,6 +19,7 @@ pytestmark = pytest.mark.slow
 
 SMALL = (80, 24)
 LARGE = (120, 40)
+BARE_REGION = re.compile(r"(?<![(\w])(?<!route )(us|eu)\b(?! n\d)")  # a map's title and a move have the id
 
 
 async def tour(player, offer, move):
@@ -75,6 +76,7 @@ async def test_no_screen_has_the_default_unit_or_a_bare_region(source, offer, mo
         assert sorted(set(forbidden_lines(text))) == []
         assert level.units[0].one in text
         assert "LISBON (eu)" in text
+        assert [line for line in text.splitlines() if BARE_REGION.search(line)] == []
         player.app.post_message(GoHome())
         await player.until(lambda: isinstance(player.app.screen, HomeScreen))
         assert level_words() == NO_WORDS

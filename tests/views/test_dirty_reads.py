@@ -33,7 +33,6 @@ SYNC = "primary-backup: {primary: n1, replication: sync, reads: nearest, failove
 MANUAL = SYNC.replace("failover: auto", "failover: manual")
 REGISTER = "{kind: register, keys: 4, reads: 50%}"
 CUT = "{at: 5s, for: 15s, cut: a | b}"
-EXAMPLE = "A read at n2 showed a write that was never confirmed"
 
 
 def play(*changes, name="dirty-read", requests=None, moves=()):
@@ -99,7 +98,7 @@ def test_the_item_and_the_report_name_the_dirty_read():
     assert item_of(run, "stale-read").explanation.reason == DirtyReads(("n2",))
     report = " ".join(text_report(run).split())
     assert why_wrong(level, run) in report
-    assert EXAMPLE in report
+    assert report.count("never confirmed") == 1
     assert "local copy" not in report
     assert_oracle_agrees(level, run)
 

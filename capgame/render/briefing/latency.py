@@ -7,7 +7,7 @@ Each bar is split into network time and time spent on agreement:
 
 from __future__ import annotations
 
-from capgame.i18n import tr, tr_term
+from capgame.i18n import region_name, tr, tr_term
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.text import clip_middle, first_that_fits, text_width
 from capgame.values.units import format_ms
@@ -33,7 +33,7 @@ def draw_baseline_latency(canvas: Canvas, latencies: tuple[BaselineLatencyView, 
         + [baseline.latency.total_us for baseline in latencies],
         default=1,
     )
-    labels = [f"{baseline.group} {tr_term(baseline.f)}" for baseline in latencies]
+    labels = [f"{region_name(baseline.group)} {tr_term(baseline.f)}" for baseline in latencies]
     label_width = min(canvas.width // 2, max(map(text_width, labels), default=0) + 2)
     for y, (label, baseline) in enumerate(zip(labels, latencies, strict=True), 1):
         canvas.put(0, y, clip_middle(label, label_width - 1, end=6), palette.muted)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from capgame.i18n import join_names, tr, tr_lazy, tr_term
+from capgame.i18n import join_names, region_name, tr, tr_lazy, tr_term
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.map.chips import node_colour, node_glyph, sparkline
 from capgame.render.text import clip_middle, text_width, wrap
@@ -23,7 +23,9 @@ def draw_inspector(canvas: Canvas, rect: Rect, view: ShiftView, name: str) -> No
     x = rect.x
     y = rect.y
     width = rect.width
-    canvas.heading(x, y, width, " ".join(filter(None, (node.name, node.region, view.product))), tr("screens.tab-next"))
+    canvas.heading(
+        x, y, width, " ".join(filter(None, (node.name, region_name(node.region), view.product))), tr("screens.tab-next")
+    )
     for label, parts in _property_rows(canvas, view, node):
         y = _draw_property(canvas, x, y + 1, width, label, parts)
     y = _draw_log_comparison(canvas, x, y + 2, width, view, node) if node.tail and not view.is_experiment else y + 1

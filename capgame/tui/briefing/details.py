@@ -13,7 +13,7 @@ from functools import partial
 
 from textual.app import ComposeResult
 
-from capgame.i18n import punctuate, tr
+from capgame.i18n import punctuate, region_name, tr
 from capgame.render.briefing.latency import draw_baseline_latency
 from capgame.render.canvas import Span
 from capgame.render.flow import StyledText, join_styled
@@ -87,10 +87,12 @@ def _cluster_facts(brief: BriefingView) -> Iterator[str]:
     operation, ppm = brief.commonest_operation
     yield f"{format_share(ppm)} {operation}" if ppm else operation
     for distance in brief.distances:
-        yield f"{distance.one}–{distance.other} {format_ms(distance.nodes_us)}"
+        one = region_name(distance.one)
+        other = region_name(distance.other)
+        yield f"{one}–{other} {format_ms(distance.nodes_us)}"
         if distance.customers_us != distance.nodes_us:
             took = format_ms(distance.customers_us)
-            yield tr("screens.customers-way", one=distance.one, other=distance.other, took=took)
+            yield tr("screens.customers-way", one=one, other=other, took=took)
     if brief.monitor:
         yield brief.monitor
 

@@ -38,6 +38,7 @@ from capgame.views.sequence.recording import sample_service, trace_requests
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US
 from capgame.views.sequence.view import SequenceStep
 from capgame.views.shift.workload_state import describe_key_share
+from capgame.views.wording.regions import capitalize_regions
 from capgame.workloads.lock import WORK
 
 # Anomalies that the replicas show only when they have caught up, after the night.
@@ -321,7 +322,8 @@ class CaseNarrator:
             return tr_prose(active.fault.say).strip()
         if self._cuts_the_link(active) and any(link.cut for link in self._snapshots[at_us].picture.links):
             return tr("case.cut", sides=join_names([self._wording.replica(side) for side in self._sides]))
-        clause = describe_past_fault(active)
+        regions = self._run.judged.nemesis.topology.regions
+        clause = capitalize_regions(describe_past_fault(active), active.target, regions)
         return tr("summary.fault", at=format_clock(active.began, tenths=False), fault=clause) if clause else ""
 
     def _describe_moves(self) -> str:

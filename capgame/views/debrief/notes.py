@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.account.items import Account, Item
+from capgame.account.reasons import DirtyReads
 from capgame.game.results.schema import RunResult, standing_anomalies
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
@@ -50,6 +51,8 @@ def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
 def describe_first_case(level: Level, result: RunResult, item: Item) -> str:
     """Return what happened to the first customer of an item, as the pager says it; "" for failed requests."""
     if not item.anomalies or item.first_operation is None:
+        return ""
+    if isinstance(item.reason, DirtyReads):  # the reason has said it
         return ""
     anomaly = item.anomalies[0]
     for wrong in standing_anomalies(result):

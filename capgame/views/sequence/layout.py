@@ -21,7 +21,7 @@ from capgame.sim.cluster import client_endpoint
 from capgame.values.units import SECOND_US
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US, SAMPLE_INTERVAL_US, OperationTrail
 from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView, StepKind
-from capgame.views.wording.regions import client_label
+from capgame.views.wording.regions import capitalize_regions, client_label
 
 
 class SequenceBuilder:
@@ -198,12 +198,9 @@ class SurroundingEvents:
             if active.machines and not touched and len(between) == 1:
                 touched = tuple(between)
                 names[0] = punctuate("{} ({})", between[0], names[0])
-            yield SequenceStep(
-                active.began,
-                StepKind.FAULT,
-                punctuate("{}.", describe_past_fault(active, names, tr_capitalized)),
-                touched,
-            )
+            clause = describe_past_fault(active, names, tr_capitalized)
+            clause = capitalize_regions(clause, active.target, self._run.judged.nemesis.topology.regions)
+            yield SequenceStep(active.began, StepKind.FAULT, punctuate("{}.", clause), touched)
 
     def takeover_steps(self, since: int, last: int) -> list[SequenceStep]:
         """Return steps for the takeovers in the interval: all of them, or the first and last of three or more."""
