@@ -86,8 +86,9 @@ def node_impaired(claim, truth):
     machines = truth.at(claim.at, claim.product).machines
     machine = machines[claim.node]
     statuses = [other.status for other in machines.values() if other.status is not None]
-    # Between two leaders, the newest configuration says who is a member.
-    leaders = [status for status in statuses if status.leads] or sorted(statuses, key=lambda status: status.epoch)[-1:]
+    # Between two leaders, the newest configuration says who is a member. A `force` shrinks it within an epoch.
+    by_age = sorted(statuses, key=lambda status: (status.epoch, -len(status.members)))
+    leaders = [status for status in statuses if status.leads] or by_age[-1:]
     takeovers = [
         takeover.node for takeover in truth.service(claim.product).cluster.takeovers if takeover.at <= claim.at
     ]
