@@ -179,8 +179,21 @@ def _find_inherent(harms: Harms, suspects: Causes, budget: RerunBudget) -> Findi
         return Finding(harms, Basis.STRATEGY)
     first_us = min(suspect.at_us for suspect in earlier)
     calm = budget.without(earlier, decided_by(harms))
-    recurring = calm.recurring if calm else ()
+    recurring = _recurring_by_kind(harms, calm) if calm else ()
     return Finding([harm for harm in harms if harm.decided_us < first_us or harm in recurring], Basis.STRATEGY)
+
+
+def _recurring_by_kind(harms: Harms, comparison: Comparison) -> set[Harm]:
+    """Return the harms that recur. Where most of a kind do, that includes those which chance may have spared."""
+    by_kind = defaultdict[tuple[str, AnomalyKind | None], list[Harm]](list)
+    for harm in harms:
+        if harm not in comparison.gone:
+            by_kind[harm.key.product, harm.kind].append(harm)
+    recurring = set(comparison.recurring)
+    for alike in by_kind.values():
+        if comparison.repeats_most(alike):
+            recurring.update(alike)
+    return recurring
 
 
 def _by_near_suspects(groups: Sequence[Harms], wanted: Container[Harm], suspects: Causes) -> list[tuple[Causes, Harms]]:

@@ -42,7 +42,7 @@ class Rerun:
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """A harm that was not decided by `until_us` is neither gone nor recurring."""
+    """A harm is neither gone nor recurring if it was not decided by `until_us`, or if its absence may be chance."""
 
     until_us: int
     gone: Set[Harm]
@@ -51,6 +51,9 @@ class Comparison:
     gain: float  # the shares of the limits that the rerun saves, less those that it adds
     breaks_contract: bool  # that the run kept
     events: int
+
+    def repeats_most(self, harms: Sequence[Harm]) -> bool:
+        return 2 * sum(harm in self.recurring for harm in harms) > len(harms)
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,12 +97,13 @@ class HarmGroups:
             for name, group in self._by_group(decided).items()
         ]
         gone = {harm for difference in _beyond_chance(differences, changed) for harm in difference.gone}
+        absent = {harm for difference in differences for harm in difference.gone}
         gain = total_share(self._harms) - sum(share for _, share in rerun.harms)
         broken = {name for harm in self._harms for name in harm.broken_contracts}
         return Comparison(
             until_us=until_us,
             gone=gone,
-            recurring=set(decided) - gone,
+            recurring=set(decided) - absent,
             spared={harm for difference in differences if not difference.substitutes for harm in difference.spared},
             gain=gain,
             breaks_contract=not rerun.broken_contracts <= broken,

@@ -24,7 +24,7 @@ class Basis(Enum):
     NEEDED = auto()  # it is gone without any one of its causes
     ENOUGH = auto()  # each set of causes brings it about without the rest of the others
     STRATEGY = auto()  # it happens without any fault or move too
-    UNKNOWN = auto()  # the budget ended first, or the run can't be repeated
+    UNKNOWN = auto()  # the budget ended first, the reruns could not tell, or the run can't be repeated
     POOLED = auto()  # the small remainder, which may be chance
 
 
@@ -42,7 +42,7 @@ class Item:
     last_us: int
     basis: Basis
     alternatives: tuple[Causes, ...] = ()  # one set of causes or, if each is `ENOUGH`, several
-    is_exhaustive: bool = True  # False if the budget ended before further sets were ruled out
+    is_exhaustive: bool = True  # False if the search ended before further sets were ruled out
     anomalies: tuple[Anomaly, ...] = ()  # those of `operations`, if they were charged
     broken_contracts: tuple[str, ...] = ()
     explanation: Explanation | None = None

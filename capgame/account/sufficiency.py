@@ -12,6 +12,7 @@ from itertools import product
 
 from capgame.account.budget import RerunBudget
 from capgame.account.causes import Causes, in_time_order
+from capgame.account.comparison import Comparison
 from capgame.account.harms import Harm, decided_by
 
 MAX_SETS = 6
@@ -23,8 +24,8 @@ class SufficientSets:
     is_exhaustive: bool  # False if there may be others
 
 
-class _OutOfBudget(Exception):
-    pass
+class _Inconclusive(Exception):
+    """The budget has ended, or a rerun could not tell."""
 
 
 class SufficiencySearch:
@@ -36,12 +37,12 @@ class SufficiencySearch:
         """Search the first circle of suspects without which the harms are gone. All others stay in the night."""
         sets: list[Causes] = []
         try:
-            circle = next((circle for circle in circles if not self._recur_without(circle)), ())
+            circle = next((circle for circle in circles if circle and self._are_gone(self._without(circle))), ())
             while circle and (left_out := self._find_gap(sets)) is not None:
                 if len(sets) == MAX_SETS:
-                    raise _OutOfBudget
+                    raise _Inconclusive
                 sets.append(self._minimal_set(circle, left_out))
-        except _OutOfBudget:
+        except _Inconclusive:
             return SufficientSets(tuple(sets), is_exhaustive=False)
         return SufficientSets(tuple(sets), is_exhaustive=True)
 
@@ -72,8 +73,18 @@ class SufficiencySearch:
     def _recur_without(self, causes: Causes) -> bool:
         if not causes:
             return True
+        comparison = self._without(causes)
+        if comparison.repeats_most(self._harms):
+            return True
+        if self._are_gone(comparison):
+            return False
+        raise _Inconclusive  # many are absent, but that may be chance
+
+    def _are_gone(self, comparison: Comparison) -> bool:
+        return 2 * sum(harm in comparison.gone for harm in self._harms) >= len(self._harms)
+
+    def _without(self, causes: Causes) -> Comparison:
         comparison = self._budget.without(causes, decided_by(self._harms))
         if comparison is None:
-            raise _OutOfBudget
-        gone = sum(harm in comparison.gone for harm in self._harms)
-        return 2 * gone < len(self._harms)
+            raise _Inconclusive
+        return comparison

@@ -92,6 +92,18 @@ def test_causes_that_each_fail_a_request_or_two_are_not_each_enough_for_all():
     assert found == {(Basis.NEEDED, ((A,),)): 1, (Basis.NEEDED, ((C,),)): 2}
 
 
+def test_a_cause_is_not_enough_for_harm_that_is_mostly_absent_with_it_alone():
+    def failing(present):
+        return when(A in present, 100, 102) + when(A in present or C in present, 102, 103)
+
+    assert findings(failing) == {(Basis.ENOUGH, ((A,),)): 3}
+
+
+def test_the_strategy_is_blamed_only_for_what_recurs_if_that_is_the_lesser_part():
+    found = findings(lambda present: when(True, 100, 101) + when(A in present or C in present, 101, 103))
+    assert found[Basis.STRATEGY, ()] == 1
+
+
 def test_other_requests_failing_instead_make_no_cause():
     found = findings(lambda present: range(101, 200, 2) if A in present else range(100, 200, 2))
     assert found == {(Basis.STRATEGY, ()): 50}

@@ -190,7 +190,7 @@ def test_a_loss_without_a_warning_is_caught(monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", range(12))
+@pytest.mark.parametrize("number", [*range(12), 50, 208])  # the last two have items that are close to chance
 def test_a_generated_level_has_no_false_cause_mechanism_advice_or_label(number):
     report = Report()
     check_generated(number, report)
@@ -198,7 +198,8 @@ def test_a_generated_level_has_no_false_cause_mechanism_advice_or_label(number):
 
 
 # In level 98, the cure for R + W <= N gives a counter more stale reads, so it cannot confirm that mechanism.
-UNCONFIRMED = {50: ["98"]}
+# In level 159, two failures recur for an item of three, but one is sent 39 ms after the times that the oracle counts.
+UNCONFIRMED = {50: ["98"], 150: ["159"]}
 
 
 @pytest.mark.soak
