@@ -105,9 +105,8 @@ class AccountBuilder:
         if item.basis is not Basis.STRATEGY and not _is_from_forced_leader(item):
             takeovers = list_takeovers(self._recording.session, service, shift.stop)
             tonight = [change for change in takeovers if change.at_us in shift]
-            declines = service.cluster.evidence.declined_failovers
             is_too_far = isinstance(item.reason, reasons.TooFar)
-            item = replace(item, failover=find_failover(harms, tonight, declines, is_too_far=is_too_far))
+            item = replace(item, failover=find_failover(harms, tonight, service, is_too_far=is_too_far))
         return replace(item, needs_partition=_needs_partition(item, harms))
 
     def _explain(self, item: Item, harms: Sequence[Harm]) -> reasons.Explanation | None:

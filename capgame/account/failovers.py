@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from capgame.account.harms import Harm
 from capgame.account.reasons import NoFailover
 from capgame.game.results.schema import Takeover
+from capgame.game.service import Service
 from capgame.values.declined_failover import DeclinedFailover, Obstacle
 from capgame.values.units import SECOND_US
 
@@ -15,13 +16,13 @@ MIN_DECLINED_SECONDS = 2  # the sites miss a primary at slightly different times
 
 
 def find_failover(
-    harms: Sequence[Harm], takeovers: Sequence[Takeover], declines: Sequence[DeclinedFailover], *, is_too_far: bool
+    harms: Sequence[Harm], takeovers: Sequence[Takeover], service: Service, *, is_too_far: bool
 ) -> Takeover | NoFailover | None:
     """Return what bears on one item's harms, which are in the order of their requests."""
     if harms[0].anomaly is not None:
         return _replaced_acknowledger(harms, takeovers)
     if not is_too_far:
-        return _longest_decline(harms, takeovers, declines)
+        return _longest_decline(harms, service)
     # A distant leader makes answers late for as long as it leads.
     median_us = harms[len(harms) // 2].key.sent_us
     earlier = [change for change in takeovers if change.at_us < median_us]
@@ -36,14 +37,13 @@ def _replaced_acknowledger(harms: Sequence[Harm], takeovers: Sequence[Takeover])
     return min(changes, key=lambda change: abs(change.at_us - median_us), default=None)
 
 
-def _longest_decline(
-    harms: Sequence[Harm], takeovers: Sequence[Takeover], declines: Sequence[DeclinedFailover]
-) -> NoFailover | None:
+def _longest_decline(harms: Sequence[Harm], service: Service) -> NoFailover | None:
     seconds = range(harms[0].key.sent_us // SECOND_US, harms[-1].key.sent_us // SECOND_US + 1)
     groups = defaultdict[tuple[int, Obstacle, str], list[DeclinedFailover]](list)
-    for decline in declines:
+    for decline in service.cluster.evidence.declined_failovers:
         if decline.at_us // SECOND_US in seconds:
-            reign = sum(change.at_us <= decline.at_us for change in takeovers)
+            # The monitor may promote the same node again, which ends a wait too.
+            reign = sum(promotion.at <= decline.at_us for promotion in service.cluster.takeovers)
             groups[reign, decline.obstacle, decline.detail].append(decline)
     lasting = [group for group in groups.values() if _count_seconds(group) >= MIN_DECLINED_SECONDS]
     if not lasting:

@@ -7,9 +7,11 @@ from pathlib import Path
 import pytest
 
 from capgame.account import reasons
+from capgame.account.investigation import observed_account
 from capgame.game.headless import run_level
 from capgame.game.results.serialization import as_json
 from capgame.i18n import Reason, ReasonCode, tr
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.strategies.primary_backup.failover import FailoverController
 from capgame.strategies.primary_backup.messages import Promote
@@ -198,3 +200,15 @@ def test_a_primary_that_stayed_is_named_and_a_promotion_is_no_failover(knob, mov
     view = play(*moves, text=text)[2]
     assert bool(view.item.failover) == (knob == "auto")
     assert "n1" in view.why, view.text
+
+
+@pytest.mark.slow
+def test_a_second_promotion_of_the_same_node_ends_the_time_in_which_nobody_was_promoted():
+    moves = ["18s fence n1", "47.9s tune witness-vote on", "1m4.4s tune fencing try"]
+    run = run_level(
+        find_level("shoot-the-other-node"), strategy="pb-semi", seed="E5", moves=["15.7s unfence n2", *moves]
+    )
+    _, first, second, *_ = run.service.cluster.takeovers
+    assert first.node == second.node
+    waited = next(item.failover for item in observed_account(run).items if not item.anomalies)
+    assert second.at < waited.first.at_us
