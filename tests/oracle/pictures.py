@@ -95,7 +95,9 @@ def _miscounted(service, now, picture, gaps, sees_all):
 
     overdue = {gap for gap in own if history[gap[1] - 1].ended <= now - ON_ITS_WAY_US and gap[1] not in pending}
     least = total(overdue - doubtful) - picture.number(Mark.LEAKED) if sees_all else 0
-    most = total(own if sees_all or is_sharded else own.keys() - nowhere)
+    logged = {op_id for name in gaps for op_id in service.inspector.pending_updates(name)}  # held, but not yet applied
+    unseen = {gap for gap in nowhere if gap[1] not in logged}
+    most = total(own if sees_all or is_sharded else own.keys() - unseen)
     most += _unconfirmed_elsewhere(service, picture.node, gaps)
     if not least <= (drawn := sum(map(picture.number, NOT_HELD))) <= most:
         yield f"{picture.node} draws {drawn} gaps, and has {least} to {most}"
