@@ -7,12 +7,14 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 
 from capgame.account import reasons
+from capgame.account.causes import Cause, FaultCause
 from capgame.account.evidence import RunEvidence
 from capgame.account.harms import Harm
 from capgame.account.items import Basis, Item
 from capgame.account.reasons import Explanation, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.inspection import ask
+from capgame.nemesis.kinds import FaultKind
 from capgame.sim.evidence import Sighting
 from capgame.strategies.mechanisms import RareState
 
@@ -66,12 +68,25 @@ def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Si
     if anomaly.kind is AnomalyKind.LOST_SEAT and was_resold and not item.omission:  # a replay in time found a seat
         seller = evidence.involved(anomaly)[0].node or ""
         return NO_SEAT_LEFT, Sighting(NO_SEAT_LEFT, anomaly.at, seller, anomaly.key)
-    # Harm that happens without any fault or move is not explained by a fault that it also met.
-    ignored = STATES_WITH_A_CAUSE if item.basis is Basis.STRATEGY else ()
-    if match := evidence.explain(anomaly, ignored):
+    if match := evidence.explain(anomaly, _ruled_out_states(item)):
         mechanism, sighting = match
         return mechanism.name, sighting
     return None
+
+
+def _ruled_out_states(item: Item) -> tuple[RareState, ...]:
+    """Return the states that the reruns showed an item's requests only happened to meet."""
+    if item.basis is Basis.STRATEGY:
+        return STATES_WITH_A_CAUSE
+    if item.causes and not any(map(_may_lose_disk, item.causes)):
+        return (RareState.DISK_LOST,)
+    return ()
+
+
+def _may_lose_disk(cause: Cause) -> bool:
+    if isinstance(cause, FaultCause):
+        return cause.fault.spec.crashes or cause.fault.word == FaultKind.LOSE_SYNC
+    return cause.move.row.wipes
 
 
 def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:

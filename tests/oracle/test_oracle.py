@@ -190,7 +190,7 @@ def test_a_loss_without_a_warning_is_caught(monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", [*range(12), 50, 208])  # the last two have items that are close to chance
+@pytest.mark.parametrize("number", [*range(12), 50, 208, 350])  # also two that are near chance, and a harmless wipe
 def test_a_generated_level_has_no_false_cause_mechanism_advice_or_label(number):
     report = Report()
     check_generated(number, report)
