@@ -66,7 +66,7 @@ async def test_each_row_equals_a_headless_run(tmp_path, name):
     async with result_on_screen(tmp_path, level, last_try, own, size=(120, 40)) as (player, analysis):
         text, table, outcome = str(player.text), analysis.table, analysis.outcome
     lines = [line for line in text.splitlines() if ROW.search(line)]
-    limits = [number(limit) for limit in re.findall(r"max ([\d,.]+)", text)]
+    limits = [number(limit) for limit in re.findall(r"(?<!\()max ([\d,.]+)", text)]  # not the first line's
     run = own.run(level, traced=False)
     idle = [replace(own, moves=())] if run.result.moves_done else []
     expected = [own, *idle, last_try, *(row.play.choices for row in table.others)]
