@@ -25,7 +25,7 @@ async def test_m_in_the_details_shows_the_selected_item_and_keeps_the_last_one_s
         screen = player.app.screen
         assert isinstance(screen, SequenceScreen)
         _, second, third = analysis.report.items
-        await player.until(lambda: screen.view and "south was cut off" in player.text)
+        await player.until(lambda: screen.view and "SOUTH GATE was cut off" in player.text)
         assert second.harm in player.text.splitlines()[0]
         await player.press("right")
         await player.until(lambda: screen.view and "cut off from each other" in player.text)

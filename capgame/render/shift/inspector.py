@@ -23,9 +23,8 @@ def draw_inspector(canvas: Canvas, rect: Rect, view: ShiftView, name: str) -> No
     x = rect.x
     y = rect.y
     width = rect.width
-    canvas.heading(
-        x, y, width, " ".join(filter(None, (node.name, region_name(node.region), view.product))), tr("screens.tab-next")
-    )
+    title = " ".join(filter(None, (node.name, region_name(node.region), view.product)))
+    canvas.heading(x, y, width, title, tr("screens.tab-next"))
     for label, parts in _property_rows(canvas, view, node):
         y = _draw_property(canvas, x, y + 1, width, label, parts)
     y = _draw_log_comparison(canvas, x, y + 2, width, view, node) if node.tail and not view.is_experiment else y + 1
