@@ -58,7 +58,7 @@ async def test_details_show_offer_knobs_latencies_and_promises_at_any_size(tmp_p
         assert knob.name in shown
         assert f"[{knob.value}]" in shown
     for day in view.baseline_latencies:
-        assert verbatim(f"{day.group[:6]}…{tr_term(day.f)} ") in shown
+        assert verbatim(f"{day.group[:6].upper()}…{tr_term(day.f)} ") in shown
     for name in ("may-fail", "room-for", "pay-with", "the-shift"):
         assert quote(f"screens.{name}") in shown
     assert "~ 93 ms" in shown  # over the deadline

@@ -27,7 +27,7 @@ def run() -> HeadlessRun:
 def test_diverged_write_diagram_runs_from_the_cut_to_the_lost_write(run: HeadlessRun) -> None:
     story = diagram_of(run, item_of(run, "diverged-write"))
     assert [step.kind for step in story.steps] == ["fault", "move", "ok", "wrong", "lost"]
-    assert story.steps[0].sentence == tr("faults.cut-off-from", side="north", other="south", count=1) + "."
+    assert story.steps[0].sentence == tr("faults.cut-off-from", side="NORTH", other="SOUTH", count=1) + "."
     assert story.steps[1].sentence == tr("story.ordered-takeover", move="promote n2", node="n2")
     assert QuotableText(story.steps[2].sentence).endswith(
         quote("case.confirmed-in") + " " + quote("story.message-is-lost", nodes="n2")
