@@ -68,7 +68,8 @@ def _may_answer(move: MoveCause, faults: Sequence[FaultCause]) -> bool:
 def _faults(session: Session, shift: range, begun: Sequence[ActiveFault]) -> Iterator[FaultCause]:
     cluster = session.services[0].cluster
     for active in begun:
-        if active.in_vain or active.target == NOBODY or active.began not in shift:
+        is_tonight = shift.start <= active.began <= shift.stop  # a run may be stopped at the instant of a wipe
+        if active.in_vain or active.target == NOBODY or not is_tonight:
             continue
         leaders = [takeover.node for takeover in cluster.takeovers if takeover.at <= active.began]
         yield FaultCause(

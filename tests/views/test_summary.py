@@ -120,6 +120,7 @@ def test_write_that_was_never_overwritten_is_not_blamed_on_timestamps() -> None:
     """Every key is written once."""
     view = main_view(DISK, *LONELY, strategy="sloppy", seed="JESO4", until_us=50_000_000)
     assert mechanism(view) == ("lost-disk", "n5")
+    assert 50 in cause_seconds(view), "the wipe at the run's last instant is a cause"
 
 
 @pytest.mark.slow
