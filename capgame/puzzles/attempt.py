@@ -111,14 +111,17 @@ class PuzzleAttempt:
         """Move the selected fault to another start time, keeping its duration."""
         return self._change_selected(at=self._clamp_start(at)) if self.placed else self
 
-    def end_at(self, at: int) -> PuzzleAttempt:
-        """Set the selected fault's end time, up to the duration that its menu entry allows."""
+    def end_at(self, at: int, *, is_timed: bool = False) -> PuzzleAttempt:
+        """Set the selected fault's end time, up to the duration that its menu entry allows.
+
+        From the end of the night on, it becomes permanent if it may, unless it `is_timed`.
+        """
         if not self.placed or not FAULTS[self.placed[self.selected].fault.word].lasts:
             return self
         entry = self.placed[self.selected]
         night_us = self.puzzle.level.duration_us
         limit_us = self.puzzle.menu[entry.menu_index][1].fault.for_us
-        if limit_us is None and at >= night_us:
+        if limit_us is None and at >= night_us and not is_timed:
             return self._change_selected(for_us=None)
         length_us = max(FAULT_DURATION_MIN_US, _snap_to_grid(at - entry.fault.at))
         return self._change_selected(for_us=length_us if limit_us is None else min(limit_us, length_us))
@@ -159,14 +162,20 @@ def _snap_to_grid(at: int) -> int:
 def serialize_attempt(attempt: PuzzleAttempt) -> list[list[int | str]]:
     """Return the attempt for the save: [menu index, target, start, end] for each fault."""
     return [
-        [
-            entry.menu_index,
-            entry.fault.target,
-            entry.fault.at,
-            max(attempt.end_time(index), entry.fault.at + (entry.fault.for_us or 0)),
-        ]
+        [entry.menu_index, entry.fault.target, entry.fault.at, _saved_end(attempt, index)]
         for index, entry in enumerate(attempt.placed)
     ]
+
+
+def _saved_end(attempt: PuzzleAttempt, index: int) -> int:
+    """Return a fault's end. In a save, the exact end of the night stands for a permanent fault."""
+    fault = attempt.placed[index].fault
+    if fault.for_us is None:
+        return attempt.end_time(index)
+    end_us = fault.at + fault.for_us
+    if end_us == attempt.puzzle.level.duration_us:
+        return end_us + 1  # restoring snaps it back to the grid
+    return end_us
 
 
 def restore_attempt(puzzle: Puzzle, saved: object) -> PuzzleAttempt:
@@ -176,5 +185,7 @@ def restore_attempt(puzzle: Puzzle, saved: object) -> PuzzleAttempt:
         match row:
             case [int(menu_index), str(target), int(at), int(end)]:
                 extended = attempt.add_fault(menu_index)
-                attempt = attempt if extended is attempt else extended.aim_at(target).start_at(at).end_at(end)
+                if extended is not attempt:
+                    is_timed = end > puzzle.level.duration_us
+                    attempt = extended.aim_at(target).start_at(at).end_at(end, is_timed=is_timed)
     return attempt

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from capgame.game.config import build_topology
@@ -57,6 +57,8 @@ VERBS = st.one_of(
 
 @settings(max_examples=60)
 @given(st.lists(VERBS, max_size=25))
+@example([("add_fault", CUT), ("end_at", 5 * SECOND_US), ("start_at", 12 * SECOND_US)])  # it ends with the night
+@example([("add_fault", CUT), ("end_at", 5 * SECOND_US), ("start_at", 13 * SECOND_US)])
 def test_any_edits_give_a_legal_affordable_script_that_round_trips(verbs: list[tuple[str, int]]) -> None:
     attempt = EMPTY
     for verb, *given_ in verbs:
