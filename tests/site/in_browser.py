@@ -55,6 +55,21 @@ def rendered_glyphs() -> str:
     )
 
 
+def finish_tutorial(player: Visitor) -> None:
+    """Send no key too many: it would start the first level, and a running shift refuses links."""
+    player.press("w")
+    player.until(tr("tutorial.do-read"))
+    player.press(*"rcwr12wh")
+    for prompt, key in (
+        (tr("tutorial.do-rewind"), "Enter"),
+        (tr("tutorial.c-heading"), "1"),
+        (tr("tutorial.a-heading"), "2"),
+        (tr("tutorial.do-play"), "Enter"),
+    ):
+        player.until(prompt)
+        player.press(key)
+
+
 def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path) -> None:
     """This is one long scenario, because starting the game in a browser is slow."""
     requested_urls, console_messages = [], []
@@ -67,14 +82,8 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
             glyphs = rendered_glyphs()
             widths = dict(zip(glyphs, player.page.evaluate(MEASURE_WIDTHS, glyphs), strict=True))
             assert {glyph for glyph, width in widths.items() if width != 60} == set()
-            player.press("w")
-            player.until(tr("tutorial.do-read"))
-            player.press(*"rcwr12wh")
+            finish_tutorial(player)
             first_title = next(level.title for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN)
-            for _ in range(30):  # a busy game takes a run of one key for a held key, and drops some
-                if first_title not in player.text:
-                    player.press("Enter", "1", "2")  # the tasks: refuse, then answer
-                    player.page.wait_for_timeout(1_000)
             player.until(first_title)
             player.page.goto(f"{address}#level=first-cut&seed={find_level('first-cut').seed}&strategy=raft")
             player.until("The First Cut")
