@@ -19,8 +19,8 @@ from statistics import median_high
 
 from capgame.account.budget import RerunBudget
 from capgame.account.causes import Cause, Causes, FaultCause, MoveCause, Omission, in_time_order
-from capgame.account.comparison import NEARLY_ALL, Comparison
-from capgame.account.harms import AFTER_SETTLING, Harm, decided_by, total_share
+from capgame.account.comparison import CHANCE_COUNT, NEARLY_ALL, Comparison
+from capgame.account.harms import AFTER_SETTLING, NIGHTLY_FAMILIES, Harm, decided_by, total_share
 from capgame.account.items import Basis
 from capgame.account.sufficiency import SufficiencySearch
 from capgame.checkers.anomaly import AnomalyKind
@@ -30,8 +30,8 @@ SINGLES_PART = 0.7  # of the budget, for step 1
 NEAR_US = 3 * SECOND_US
 SMALL_PART = 0.03  # of a meter's harms; less is not worth steps 2 and 4
 LARGE_PART = 0.2  # less is not worth step 5
-# A part of a finding that needs one more cause becomes its own only if it is this large. An election that takes a
-# second longer is chance.
+# A part of a finding that needs one more cause becomes its own if it is this large, or if it spreads the harm to
+# another region. An election that takes a second longer is chance.
 SPLIT_MIN_PART = 0.2
 SPLIT_MIN_COUNT = 8
 SPLIT_MIN_SECONDS = 4
@@ -160,7 +160,7 @@ def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Itera
         is_needed = len(gone) >= NEARLY_ALL * len(harms)
         if is_needed and all(suspect.at_us <= harm.decided_us for harm in harms if harm not in single.gone):
             needed.append(suspect)
-        elif is_needed or _is_worth_splitting(gone, harms):
+        elif is_needed or _is_worth_splitting(gone, harms) or _spreads_harm(suspect, gone, harms):
             yield from _split_by_causes(gone, singles)
             yield from _split_by_causes([harm for harm in harms if harm not in single.gone], singles)
             return
@@ -168,8 +168,32 @@ def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Itera
 
 
 def _is_worth_splitting(part: Harms, whole: Harms) -> bool:
-    seconds = {harm.key.sent_us // SECOND_US for harm in part}
-    return len(part) >= max(SPLIT_MIN_COUNT, SPLIT_MIN_PART * len(whole)) and len(seconds) >= SPLIT_MIN_SECONDS
+    return len(part) >= max(SPLIT_MIN_COUNT, SPLIT_MIN_PART * len(whole)) and _is_lasting(part)
+
+
+def _spreads_harm(suspect: Cause, gone: Harms, whole: Harms) -> bool:
+    """Return whether a suspect brought the harm to a region that was otherwise free of it at that time.
+
+    A brief spread counts only if it began with the suspect. Later, it may be an election that chance brought about.
+    """
+    if whole[0].key.family in NIGHTLY_FAMILIES:
+        return False
+    for region in dict.fromkeys(harm.key.region for harm in gone):
+        part = [harm for harm in gone if harm.key.region == region]
+        if len(part) <= CHANCE_COUNT or len(part) < SMALL_PART * len(whole):
+            continue
+        times = [harm.key.sent_us for harm in part]
+        period = range(min(times) - SECOND_US, max(times) + 1)
+        meanwhile = [harm for harm in whole if harm.key.region == region and harm.key.sent_us in period]
+        is_prompt = min(times) <= suspect.at_us + NEAR_US
+        if len(part) == len(meanwhile) and (is_prompt or _is_lasting(part)):
+            return True
+    return False
+
+
+def _is_lasting(harms: Harms) -> bool:
+    seconds = {harm.key.sent_us // SECOND_US for harm in harms}
+    return len(seconds) >= SPLIT_MIN_SECONDS
 
 
 def _find_inherent(harms: Harms, suspects: Causes, budget: RerunBudget) -> Finding:

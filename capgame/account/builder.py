@@ -9,6 +9,7 @@ from dataclasses import replace
 from capgame.account import reasons
 from capgame.account.attribution import Finding
 from capgame.account.causes import FaultCause, MoveCause
+from capgame.account.comparison import CHANCE_COUNT
 from capgame.account.evidence import RunEvidence
 from capgame.account.failovers import find_failover
 from capgame.account.harms import Harm, total_cost, total_share
@@ -23,7 +24,6 @@ from capgame.moves import MoveKind
 from capgame.strategies.mechanisms import FAILED_WRITES
 
 SMALL_PART = 0.05  # of what its meter shows
-CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
 PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEERS)
 
 

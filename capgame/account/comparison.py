@@ -19,6 +19,7 @@ from dataclasses import dataclass
 from capgame.account.harms import NIGHTLY_FAMILIES, Harm, HarmKey, total_share
 
 SIGNIFICANT_DEVIATIONS = 2.5
+CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
 NOTABLE_PART = 0.2
 NEARLY_ALL = 0.8
 AS_GOOD_AS_ALL = 0.95  # the rest of such a group is not worth a search of its own

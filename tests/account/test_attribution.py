@@ -30,8 +30,13 @@ NO_THAW = Omission(300 * TICK_US, END * TICK_US, Move("thaw", ("n1",)), FREEZE)
 
 
 def harms_at(ticks):
-    times = [tick * TICK_US for tick in ticks]
-    return [Harm(HarmKey("", FAILED, "eu", False, at), None, Decimal(1), 0.01, at) for at in times]
+    """A request is in Europe, unless its tick is paired with another region."""
+    harms = []
+    for entry in ticks:
+        tick, region = entry if isinstance(entry, tuple) else (entry, "eu")
+        at = tick * TICK_US
+        harms.append(Harm(HarmKey("", FAILED, region, False, at), None, Decimal(1), 0.01, at))
+    return harms
 
 
 def events_by(at):
@@ -119,6 +124,31 @@ def test_a_few_more_failures_than_the_strategy_has_anyway_are_chance(extra, is_n
 def test_a_second_cause_gets_its_own_item_only_if_it_lasts_into_a_fourth_second(extra, is_split):
     found = findings(lambda present: when(C in present) + when({A, C} <= present, 200, 200 + extra))
     assert found[Basis.NEEDED, ((C,),)] == (100 if is_split else 100 + extra)
+
+
+@pytest.mark.parametrize(
+    ("added", "anyway", "is_named"),
+    [
+        pytest.param(range(150, 157), (), True, id="seven at once"),
+        pytest.param(range(150, 156), (), False, id="six may be chance"),
+        pytest.param(range(180, 187), (), True, id="three seconds later"),
+        pytest.param(range(181, 188), (), False, id="brief and later still"),
+        pytest.param(range(185, 220, 5), (), True, id="later but lasting"),
+        pytest.param(range(150, 157), (140,), False, id="an outage only goes on"),
+        pytest.param(range(150, 157), (139,), True, id="an earlier outage was over"),
+    ],
+)
+def test_a_second_cause_is_named_if_it_spreads_the_harm_to_another_region(added, anyway, is_named):
+    second = fault("second", 150)
+
+    def failing(present):
+        if A not in present:
+            return []
+        american = [*anyway, *added] if second in present else anyway
+        return when(True) + [(tick, "us") for tick in american]
+
+    found = findings(failing, (A, second))
+    assert found.get((Basis.NEEDED, ((A, second),))) == (len(added) if is_named else None)
 
 
 def test_a_later_fault_is_never_named_for_earlier_harm():

@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import combinations
 
 import pytest
+from own_units import HOTEL
 from quotes import QuotableText, quote
 
 from capgame.account.causes import MoveCause
@@ -168,3 +169,13 @@ def test_a_broken_contract_comes_before_a_larger_harm(contract, meter):
     text = FUND.replace("85%, correctness: 90%", f"99%, correctness: 10%, contracts: [{contract}]")
     run = run_level(load_text(text.replace("9000", "90000")), moves=["2s promote n2"])
     assert observed_account(run).main_item.meter is meter
+
+
+def test_a_late_route_across_a_cut_is_named_for_the_failures_that_it_adds():
+    level = load_text(HOTEL)
+    without = run_level(level, strategy="primary-backup", moves=["4s promote n3"])
+    run = run_level(level, strategy="primary-backup", moves=["4s promote n3", "8s route us n3"])
+    of_cut, of_route = [item for item in account_of(run).items if item.meter is Meter.UPTIME]
+    assert of_cut.cost == without.result.uptime.spent
+    assert of_route.cost == run.result.uptime.spent - without.result.uptime.spent
+    assert [cause.at_us for cause in of_route.causes] == [3 * S, 8 * S]
