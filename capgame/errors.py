@@ -54,6 +54,11 @@ class Problem:
     where: str = ""  # file:line:column, where there is a file
     missing: bool = False  # the thing is absent, and `expected` is the whole complaint
     column: int = 0  # 1-based position in the value; 0 if unknown
+    position: str = ""  # file:line:column for people, if `where` has a shorter form that programs rely on
+
+    @property
+    def location(self) -> str:
+        return self.position or self.where
 
     @property
     def complaint(self) -> str:
@@ -68,7 +73,7 @@ class Problem:
         return tr("errors.is-not", value=repr(shorten(sanitize(self.value))), expected=expected)
 
     def __str__(self) -> str:
-        position = f"{sanitize(self.where)}: " if self.where else ""
+        position = f"{sanitize(self.location)}: " if self.location else ""
         message = tr("errors.of-thing", thing=sanitize(str(self.thing)), problem=self.complaint)
         return position + with_advice(message, self.advice)
 
@@ -94,7 +99,9 @@ class BadInput(CapgameError):
 
     @property
     def subjects(self) -> tuple[str, ...]:
-        return tuple(str(name) for problem in self.problems for name in (problem.where, problem.thing, problem.value))
+        return tuple(
+            str(name) for problem in self.problems for name in (problem.location, problem.thing, problem.value)
+        )
 
     def beside(self, name: str) -> str:
         """Return the problems, one per line, without `name`, for a context that already shows it."""

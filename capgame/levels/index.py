@@ -146,19 +146,19 @@ def _with_unique_id(pack: Pack, taken: Collection[str]) -> Pack:
     if pack.id not in taken:
         return pack
     free = next(name for number in count(2) if (name := f"{pack.id}-{number}") not in taken)
-    problem = Problem("id", pack.id, tr("packs.a-free-id"), tr("packs.free-id-advice", id=free), pack.locate("id"))
-    return replace(pack, id=free, problems=(*pack.problems, problem))
+    problem = Problem("id", pack.id, tr("packs.a-free-id"), tr("packs.free-id-advice", id=free))
+    return replace(pack, id=free, problems=(*pack.problems, pack.locate(problem, "id")))
 
 
 def _pack_problems(pack: Pack, level_ids: Sequence[str]) -> Iterator[Problem]:
     yield from pack.problems
     if not level_ids:
-        yield Problem("pack", pack.id, tr("packs.with-levels"), tr("packs.add-level"), pack.locate("order"))
+        yield pack.locate(Problem("pack", pack.id, tr("packs.with-levels"), tr("packs.add-level")), "order")
         return
     for name in pack.listed:
         if name not in level_ids:
             key = "order" if name in pack.order else "side"
-            yield Problem(key, name, tr("packs.a-level-of-pack"), suggest_name(name, level_ids), pack.locate(key))
+            yield pack.locate(Problem(key, name, tr("packs.a-level-of-pack"), suggest_name(name, level_ids)), key)
 
 
 def _misnamed_file_problems(paths: Sequence[Path]) -> Iterator[Problem]:

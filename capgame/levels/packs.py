@@ -65,12 +65,11 @@ class Pack:
         """The ids that the manifest names: the main line, then the side levels."""
         return *self.order, *(name for parent in self.order for name in self.side.get(parent, ()))
 
-    def locate(self, key: str) -> str:
-        """Return the `file:line:column` of a key in the manifest, or of its start if it lacks the key."""
-        for number, line in enumerate(self.source.split("\n"), start=1):
-            if match := re.match(rf"[ \t\[\"']*({re.escape(key)})[\"']?\s*[=.\]]", line):
-                return f"{self.manifest}:{number}:{match.start(1) + 1}"
-        return f"{self.manifest}:1:1"
+    def locate(self, problem: Problem, key: str, *, with_line: bool = False) -> Problem:
+        """Return the problem at a key of the manifest. Its `where` is the file, or `file:line`, as in `lint --json`."""
+        line, column = _find_key(self.source, key)
+        where = f"{self.manifest}:{line}" if with_line else str(self.manifest)
+        return replace(problem, where=where, position=f"{self.manifest}:{line}:{column}")
 
     def restricted_to(self, ids: Sequence[str]) -> Pack:
         """Return a pack that lists exactly these levels. A side level without its parent joins the main line."""
@@ -153,19 +152,27 @@ def _format_value(value: object) -> str:
 def _without_misplaced_sides(pack: Pack) -> Pack:
     """Report and drop the entries of `side` that start off the main line, or that end on it."""
     side = {}
-    problems = list(pack.problems)
-    where = pack.locate("side")
+    problems = []
     for parent, names in pack.side.items():
         if parent not in pack.order:
-            problems.append(Problem("side", parent, tr("packs.a-main-level"), tr("packs.add-to-order"), where))
+            problems.append(Problem("side", parent, tr("packs.a-main-level"), tr("packs.add-to-order")))
             continue
         side[parent] = [name for name in names if name not in pack.order]
         problems += (
-            Problem("side", name, tr("packs.a-side-level"), tr("packs.remove-from-order"), where)
+            Problem("side", name, tr("packs.a-side-level"), tr("packs.remove-from-order"))
             for name in names
             if name in pack.order
         )
-    return replace(pack, side=side, problems=tuple(problems))
+    located = [pack.locate(problem, "side") for problem in problems]
+    return replace(pack, side=side, problems=(*pack.problems, *located))
+
+
+def _find_key(source: str, key: str) -> tuple[int, int]:
+    """Return a key's line and column, or the start of a manifest that lacks it."""
+    for number, line in enumerate(source.split("\n"), start=1):
+        if match := re.match(rf"[ \t\[\"']*({re.escape(key)})[\"']?\s*[=.\]]", line):
+            return number, match.start(1) + 1
+    return 1, 1
 
 
 def _id_from_name(name: str) -> str:
@@ -182,12 +189,16 @@ def _read_manifest(path: Path) -> str:
 
 def _unreadable_problem(pack: Pack, error: Exception) -> Problem:
     # Before Python 3.14, tomllib has the position only in its message.
-    position = _ERROR_POSITION.search(error.args[0]) if isinstance(error, tomllib.TOMLDecodeError) else None
+    match = _ERROR_POSITION.search(error.args[0]) if isinstance(error, tomllib.TOMLDecodeError) else None
     why = describe_os_error(error) if isinstance(error, OSError) else str(error)
-    last_line = pack.source.rstrip().count("\n") + 1  # for "at end of document"
-    line, column = position.groups() if position else (last_line, 1)
-    where = f"{pack.manifest}:{line}:{column}"
-    return Problem("file", "", tr("packs.a-manifest", why=why), tr("packs.manifest-advice"), where)
+    if match:
+        where = f"{pack.manifest}:{match[1]}"
+        position = f"{where}:{match[2]}"
+    else:
+        last_line = pack.source.rstrip().count("\n") + 1  # for "at end of document"
+        where = f"{pack.manifest}:1"
+        position = f"{pack.manifest}:{last_line}:1"
+    return Problem("file", "", tr("packs.a-manifest", why=why), tr("packs.manifest-advice"), where, position=position)
 
 
 def _key_problems(values: dict[str, Any], valid: dict[str, Any], pack: Pack) -> Iterator[Problem]:
@@ -196,10 +207,12 @@ def _key_problems(values: dict[str, Any], valid: dict[str, Any], pack: Pack) -> 
             continue
         if key in MANIFEST_KEYS:
             advice = tr("packs.write", example=f"{key} = {MANIFEST_KEYS[key].example}")
-            yield Problem(key, str(value), MANIFEST_KEYS[key].expected, advice, pack.locate(key))
+            problem = Problem(key, str(value), MANIFEST_KEYS[key].expected, advice)
         else:
             advice = suggest_name(_LIKELY_MEANT.get(key, key), MANIFEST_KEYS)
-            yield Problem("key", key, tr("packs.a-key"), advice, pack.locate(key))
+            problem = Problem("key", key, tr("packs.a-key"), advice)
+        yield pack.locate(problem, key, with_line=True)
     if "title" not in values:
         advice = tr("packs.write", example=f"title = {MANIFEST_KEYS['title'].example}")
-        yield Problem("title", "", tr("packs.missing"), advice, pack.locate("title"), missing=True)
+        problem = Problem("title", "", tr("packs.missing"), advice, missing=True)
+        yield pack.locate(problem, "title", with_line=True)

@@ -31,13 +31,17 @@ class LintFinding:
     advice: str = ""  # overrides the rule's advice
     unwanted_win: RunResult | None = None  # a run that has to lose
     better_run: RunResult | None = None  # a run that beats the play that is called best
+    position: str = ""  # see `Problem.position`
 
 
 def schema_findings(error: BadInput) -> list[LintFinding]:
-    return [
-        LintFinding(SCHEMA_RULE, problem.where, str(problem.thing), with_advice(problem.complaint, problem.advice))
-        for problem in error.problems
-    ]
+    findings = []
+    for problem in error.problems:
+        happened = with_advice(problem.complaint, problem.advice)
+        findings.append(
+            LintFinding(SCHEMA_RULE, problem.where, str(problem.thing), happened, position=problem.position)
+        )
+    return findings
 
 
 def finding_for_run(

@@ -24,7 +24,7 @@ _KEY_OF_RULE = {
 
 def locate_finding(finding: LintFinding, report: LintReport) -> str:
     """Return `file:line:column`, or the file alone if it couldn't be read. A missing key is reported at the start."""
-    where = finding.where or report.path
+    where = finding.position or finding.where or report.path
     level = report.level
     if level is None or where != level.path:
         return where

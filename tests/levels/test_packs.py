@@ -181,17 +181,21 @@ def test_wrong_manifest_key_gets_a_suggestion(tmp_path, key, meant):
 
 
 @pytest.mark.parametrize(
-    ("text", "position"),
+    ("text", "position", "released_suffix"),
     [
-        ('title = "Mine"\n\n  colour = 1', "3:3"),
-        ('title = "Mine"\n "order" = ["gone"]', "2:3"),
-        ('title = "Mine"\n[side]\ngone = ["one"]', "2:2"),
-        ("\ntitle = Mine", "2:9"),
-        ('title = "Mine"\norder = ["one"\n', "2:1"),
-        ('\norder = ["one"]', "1:1"),
+        ('title = "Mine"\n\n  colour = 1', "3:3", ":3"),
+        ('title = "Mine"\n "order" = ["gone"]', "2:3", ""),
+        ('title = "Mine"\n[side]\ngone = ["one"]', "2:2", ""),
+        ("\ntitle = Mine", "2:9", ":2"),
+        ('title = "Mine"\norder = ["one"\n', "2:1", ":1"),
+        ('\norder = ["one"]', "1:1", ":1"),
     ],
 )
-def test_an_error_in_a_manifest_has_a_line_and_a_column(tmp_path, text, position):
+def test_an_error_in_a_manifest_has_a_line_and_a_column_and_keeps_its_json(tmp_path, text, position, released_suffix):
     manifest = write_pack(tmp_path / "mine", "one") / "pack.toml"
     manifest.write_text(text, encoding="utf-8")
     assert capgame("lint", str(manifest.parent), "--fast").stdout.startswith(f"{manifest}:{position}: ")
+    reports = json.loads(capgame("lint", str(manifest.parent), "--fast", "--json").stdout)["levels"]
+    assert [finding["where"] for report in reports for finding in report["findings"]] == [
+        f"{manifest}{released_suffix}"
+    ]
