@@ -29,12 +29,14 @@ from capgame.values.units import SECOND_US
 SINGLES_PART = 0.7  # of the budget, for step 1
 NEAR_US = 3 * SECOND_US
 SMALL_PART = 0.03  # of a meter's harms; less is not worth steps 2 and 4
+POOLED_PART = 0.05  # less is not worth an item
 LARGE_PART = 0.2  # less is not worth step 5
-# A part of a finding that needs one more cause becomes its own if it is this large, or if it spreads the harm to
-# another region. An election that takes a second longer is chance.
+# A part of a finding that needs one more cause becomes its own if it is this large, or if it has a whole outage.
+# An election that takes a second longer is chance.
 SPLIT_MIN_PART = 0.2
 SPLIT_MIN_COUNT = 8
 SPLIT_MIN_SECONDS = 4
+OUTAGE_GAP_US = 2 * SECOND_US
 
 Harms = Sequence[Harm]
 
@@ -160,7 +162,7 @@ def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Itera
         is_needed = len(gone) >= NEARLY_ALL * len(harms)
         if is_needed and all(suspect.at_us <= harm.decided_us for harm in harms if harm not in single.gone):
             needed.append(suspect)
-        elif is_needed or _is_worth_splitting(gone, harms) or _spreads_harm(suspect, gone, harms):
+        elif is_needed or _is_worth_splitting(gone, harms) or _adds_outage(suspect, single.gone, harms):
             yield from _split_by_causes(gone, singles)
             yield from _split_by_causes([harm for harm in harms if harm not in single.gone], singles)
             return
@@ -171,24 +173,33 @@ def _is_worth_splitting(part: Harms, whole: Harms) -> bool:
     return len(part) >= max(SPLIT_MIN_COUNT, SPLIT_MIN_PART * len(whole)) and _is_lasting(part)
 
 
-def _spreads_harm(suspect: Cause, gone: Harms, whole: Harms) -> bool:
-    """Return whether a suspect brought the harm to a region that was otherwise free of it at that time.
+def _adds_outage(suspect: Cause, gone: Container[Harm], harms: Harms) -> bool:
+    """Return whether one of the outages among these harms is wholly gone without a suspect.
 
-    A brief spread counts only if it began with the suspect. Later, it may be an election that chance brought about.
+    A brief one counts only if it began with the suspect. Later, it may be an election that chance brought about.
     """
-    if whole[0].key.family in NIGHTLY_FAMILIES:
+    if harms[0].key.family in NIGHTLY_FAMILIES:
         return False
-    for region in dict.fromkeys(harm.key.region for harm in gone):
-        part = [harm for harm in gone if harm.key.region == region]
-        if len(part) <= CHANCE_COUNT or len(part) < SMALL_PART * len(whole):
+    for outage in _outages(harms):
+        if len(outage) <= CHANCE_COUNT or len(outage) < POOLED_PART * len(harms):
             continue
-        times = [harm.key.sent_us for harm in part]
-        period = range(min(times) - SECOND_US, max(times) + 1)
-        meanwhile = [harm for harm in whole if harm.key.region == region and harm.key.sent_us in period]
-        is_prompt = min(times) <= suspect.at_us + NEAR_US
-        if len(part) == len(meanwhile) and (is_prompt or _is_lasting(part)):
+        is_prompt = outage[0].key.sent_us <= suspect.at_us + NEAR_US
+        if all(harm in gone for harm in outage) and (is_prompt or _is_lasting(outage)):
             return True
     return False
+
+
+def _outages(harms: Harms) -> list[list[Harm]]:
+    """Split harms by region, and wherever a region had none for longer than `OUTAGE_GAP_US`."""
+    outages = []
+    latest: dict[str, list[Harm]] = {}
+    for harm in sorted(harms, key=lambda harm: harm.key.sent_us):
+        region = harm.key.region
+        if region not in latest or harm.key.sent_us - latest[region][-1].key.sent_us > OUTAGE_GAP_US:
+            latest[region] = []
+            outages.append(latest[region])
+        latest[region].append(harm)
+    return outages
 
 
 def _is_lasting(harms: Harms) -> bool:

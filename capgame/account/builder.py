@@ -7,7 +7,7 @@ from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import replace
 
 from capgame.account import reasons
-from capgame.account.attribution import Finding
+from capgame.account.attribution import POOLED_PART, Finding
 from capgame.account.causes import FaultCause, MoveCause
 from capgame.account.comparison import CHANCE_COUNT
 from capgame.account.evidence import RunEvidence
@@ -23,7 +23,6 @@ from capgame.history.operation import OK
 from capgame.moves import MoveKind
 from capgame.strategies.mechanisms import FAILED_WRITES
 
-SMALL_PART = 0.05  # of what its meter shows
 PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEERS)
 
 
@@ -133,7 +132,7 @@ def _is_small(finding: Finding, of_meter: Sequence[Finding]) -> bool:
         return False
     share = total_share(finding.harms)
     shares = [total_share(other.harms) for other in of_meter]
-    return not share or share < min(SMALL_PART * sum(shares), max(shares))
+    return not share or share < min(POOLED_PART * sum(shares), max(shares))
 
 
 def _may_be_chance(finding: Finding, of_meter: Sequence[Finding]) -> bool:

@@ -12,6 +12,7 @@ from capgame.account.causes import FaultCause, MoveCause, Omission
 from capgame.account.comparison import HarmGroups, Rerun
 from capgame.account.harms import FAILED, Harm, HarmKey
 from capgame.account.items import Basis
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.moves import Move
 from capgame.nemesis.faults import Fault
 
@@ -29,13 +30,13 @@ FREEZE = MoveCause(40 * TICK_US, END * TICK_US, Move("freeze", ("n1",)), 0)
 NO_THAW = Omission(300 * TICK_US, END * TICK_US, Move("thaw", ("n1",)), FREEZE)
 
 
-def harms_at(ticks):
+def harms_at(ticks, family=FAILED):
     """A request is in Europe, unless its tick is paired with another region."""
     harms = []
     for entry in ticks:
         tick, region = entry if isinstance(entry, tuple) else (entry, "eu")
         at = tick * TICK_US
-        harms.append(Harm(HarmKey("", FAILED, region, False, at), None, Decimal(1), 0.01, at))
+        harms.append(Harm(HarmKey("", family, region, False, at), None, Decimal(1), 0.01, at))
     return harms
 
 
@@ -43,17 +44,17 @@ def events_by(at):
     return min(at // TICK_US, END) * EVENTS_PER_TICK
 
 
-def findings(failing, suspects=(A, B, C), omissions=(), events=EVENT_BUDGET):
+def findings(failing, suspects=(A, B, C), omissions=(), events=EVENT_BUDGET, family=FAILED):
     """`failing(present)` returns the ticks of the failed requests, or None for a crash."""
     everything = {*suspects, *omissions}
-    harms = harms_at(failing(everything))
+    harms = harms_at(failing(everything), family)
     groups = HarmGroups(harms, [suspect.at_us for suspect in suspects])
 
     def measure(without, until_us):
         ticks = failing(everything - set(without))
         if ticks is None:
             return None
-        return groups.compare(Rerun.of(harms_at(ticks), until_us, events_by(until_us)), until_us, range(0))
+        return groups.compare(Rerun.of(harms_at(ticks, family), until_us, events_by(until_us)), until_us, range(0))
 
     found = attribute(groups.split(harms), suspects, omissions, RerunBudget(measure, events_by, events))
     assert sum(len(finding.harms) for finding in found) == len(harms)
@@ -134,11 +135,14 @@ def test_a_second_cause_gets_its_own_item_only_if_it_lasts_into_a_fourth_second(
         pytest.param(range(180, 187), (), True, id="three seconds later"),
         pytest.param(range(181, 188), (), False, id="brief and later still"),
         pytest.param(range(185, 220, 5), (), True, id="later but lasting"),
-        pytest.param(range(150, 157), (140,), False, id="an outage only goes on"),
-        pytest.param(range(150, 157), (139,), True, id="an earlier outage was over"),
+        pytest.param(range(150, 157), (130,), False, id="an outage only goes on"),
+        pytest.param(range(150, 157), (129,), True, id="an earlier outage was over"),
+        pytest.param(range(150, 157), (157,), False, id="an outage only begins sooner"),
+        pytest.param((151, *range(380, 386)), (), False, id="a stray failure and a late burst"),
+        pytest.param((*range(150, 160), 390), (250,), True, id="stray failures afterwards"),
     ],
 )
-def test_a_second_cause_is_named_if_it_spreads_the_harm_to_another_region(added, anyway, is_named):
+def test_a_second_cause_is_named_if_it_adds_a_whole_outage(added, anyway, is_named):
     second = fault("second", 150)
 
     def failing(present):
@@ -149,6 +153,18 @@ def test_a_second_cause_is_named_if_it_spreads_the_harm_to_another_region(added,
 
     found = findings(failing, (A, second))
     assert found.get((Basis.NEEDED, ((A, second),))) == (len(added) if is_named else None)
+
+
+@pytest.mark.parametrize(
+    ("family", "others", "expected"),
+    [(FAILED, 133, 133), (FAILED, 134, 141), (AnomalyKind.OVERSOLD, 133, 140)],
+)
+def test_an_outage_is_not_split_off_if_it_would_be_pooled_or_only_the_total_counts(family, others, expected):
+    def failing(present):
+        american = when({A, C} <= present, 30, 37)
+        return [(tick, "us") for tick in american] + when(A in present, 100, 100 + others)
+
+    assert findings(failing, family=family)[Basis.NEEDED, ((A,),)] == expected
 
 
 def test_a_later_fault_is_never_named_for_earlier_harm():
