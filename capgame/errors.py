@@ -73,14 +73,14 @@ class Problem:
         return tr("errors.is-not", value=repr(shorten(sanitize(self.value))), expected=expected)
 
     def __str__(self) -> str:
-        position = f"{sanitize(self.location)}: " if self.location else ""
+        prefix = f"{sanitize(self.location)}: " if self.location else ""
         message = tr("errors.of-thing", thing=sanitize(str(self.thing)), problem=self.complaint)
-        return position + with_advice(message, self.advice)
+        return prefix + with_advice(message, self.advice)
 
     def beside(self, name: str) -> str:
         """Return the message without `name`, for a context that already shows it."""
         if self.where:
-            return str(replace(self, where="") if self.where == name else self)
+            return str(replace(self, where="", position="") if self.where == name else self)
         return with_advice(self.complaint, self.advice) if self.thing == name else str(self)
 
 

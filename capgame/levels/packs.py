@@ -214,5 +214,5 @@ def _key_problems(values: dict[str, Any], valid: dict[str, Any], pack: Pack) -> 
         yield pack.locate(problem, key, with_line=True)
     if "title" not in values:
         advice = tr("packs.write", example=f"title = {MANIFEST_KEYS['title'].example}")
-        problem = Problem("title", "", tr("packs.missing"), advice, missing=True)
-        yield pack.locate(problem, "title", with_line=True)
+        where = f"{pack.manifest}:1"
+        yield Problem("title", "", tr("packs.missing"), advice, where, missing=True, position=f"{where}:1")
