@@ -182,12 +182,28 @@ class RequestSender:
         return request.client or self.residents[self._group_for(request).group]
 
     def listen(self, listener: MessageListener) -> None:
-        """Pass on the messages of the requests that are still traced, and every message from now on."""
+        """Pass on the messages of the requests that are still traced, those in flight, and all from now on."""
         self._listener = listener
         self._trace(self._cluster.timeline.now + 1)
+        passed_on = set()
         for path in self._open_paths:
             for message in filter(path.is_advanced_by, path.messages):
                 listener(message, [path])
+                passed_on.add(message)
+        for message in self.in_flight:
+            if message not in passed_on:
+                listener(message, [])
+
+    def trace_all(self) -> None:
+        """Log every message from now on, for a listener that comes later."""
+        if self._listener is None:
+            self.listen(lambda _message, _paths: None)
+
+    @property
+    def in_flight(self) -> list[SentMessage]:
+        """The traced messages that have yet to arrive, in the order of sending."""
+        now = self._cluster.timeline.now
+        return [message for message in self._log if message.arrives_us > now]
 
     def messages_since(self, at: int) -> list[SentMessage]:
         """Return all messages that were sent from `at` on, or none if some are not known."""
