@@ -7,8 +7,10 @@ from typing import TypeVar
 
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
+from capgame.sim.cluster import Cluster
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import MessageKind
+from capgame.values.rejection import Rejection
 
 T = TypeVar("T")
 
@@ -26,3 +28,15 @@ def message_kind(inspector: ReplicaInspector, body: object) -> MessageKind:
     """A message that the inspector fails to classify is `OTHER`."""
     kind = ask(inspector.message_kind, body)
     return kind if isinstance(kind, MessageKind) else MessageKind.OTHER
+
+
+def explain_rejection(
+    inspector_class: type[ReplicaInspector], cluster: Cluster, name: str, source: str, body: object
+) -> Rejection | None:
+    """Return why a node is about to turn a message down, or None if it isn't or its inspector doesn't say."""
+    if name not in cluster.machines:  # a monitor site
+        return None
+    rejection = ask(inspector_class(cluster).rejection, name, source, body)
+    if not isinstance(rejection, Rejection):
+        return None
+    return Rejection(str(rejection.label), str(rejection.why))

@@ -26,6 +26,7 @@ from capgame.sim.stream import StreamAck
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import MessageKind
 from capgame.strategies.strategy import Strategy
+from capgame.values.rejection import Rejection
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 from capgame.values.wire import wire_name
@@ -50,6 +51,7 @@ class RequestHop:
     class_name: str = field(default="", compare=False)  # the type as the strategy's source names it: "AppendEntries"
     kind: MessageKind = field(default=MessageKind.OTHER, compare=False)
     held: bool = field(default=False, compare=False)  # by a fault, which has not let it go yet
+    rejection: Rejection | None = field(default=None, compare=False)  # why it turns down the message that it answers
 
 
 class RequestPath:
@@ -208,7 +210,9 @@ class RequestPath:
         kind = message_kind(self._inspector or ReplicaInspector(self._cluster), message.payload)
         ends, times = (hop_end(message.source), hop_end(message.target)), (message.sent_us, message.arrives_us)
         is_lost, carries = self._is_lost(message), self.messages[message]
-        return RequestHop(*ends, *times, wire_name(cls), is_lost, carries, cls.__name__, kind, message.is_held)
+        return RequestHop(
+            *ends, *times, wire_name(cls), is_lost, carries, cls.__name__, kind, message.is_held, message.rejection
+        )
 
 
 def find_operation(attempt: SentMessage, operations: Sequence[Operation]) -> Operation | None:

@@ -20,6 +20,7 @@ from capgame.game.config import RunConfig, build_client_config, build_geography,
 from capgame.game.events import EventLog
 from capgame.game.final_check import check_final_state
 from capgame.game.forks import ForkLog
+from capgame.game.inspection import explain_rejection
 from capgame.game.ledger.entries import LiveLedger
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.log_growth import LOG_GROWTH_WINDOW_S, LogGrowthMeter
@@ -109,6 +110,7 @@ class Service:
         self.arrivals = {region.name: self._draw_arrivals(region.name, region.clients) for region in regions}
         self.judge = self._create_judge(log.of(self.name) if self.name else log, partial(explain, self))
         self.clients = self._create_clients()
+        self.cluster.explain_rejection = partial(explain_rejection, config.strategy.inspector_class, self.cluster)
         self.requests = RequestSender(self.level, self.cluster, self.judge, self.clients)
 
     def _draw_arrivals(self, group: str, rates: Sequence[RateStep]) -> list[Arrival]:

@@ -38,4 +38,4 @@ def _hop(message: ShownMessage, is_lost: bool) -> RequestHop:
     sent = message.sent
     route = hop_end(sent.source), hop_end(sent.target), sent.sent_us, sent.arrives_us
     name = wire_name(type(sent.payload))
-    return RequestHop(*route, name, is_lost, False, message.class_name, message.kind, sent.is_held)
+    return RequestHop(*route, name, is_lost, False, message.class_name, message.kind, sent.is_held, sent.rejection)

@@ -15,10 +15,12 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from capgame.sim.cluster import Cluster
+from capgame.sim.evidence import RejectedMessage
 from capgame.sim.network import MessageInFlight, MessageObserver
 from capgame.sim.requests import Read, Write
-from capgame.sim.stream import StreamSegment
+from capgame.sim.stream import StreamAck, StreamSegment
 from capgame.sim.timeline import EventAction, Task, Timeline
+from capgame.values.rejection import Rejection
 from capgame.values.units import SECOND_US
 
 MEMORY_US = 30 * SECOND_US  # how long after its arrival a message can still be matched with its handling and its reply
@@ -43,6 +45,7 @@ class SentMessage:
     target_was_down: bool = False  # when it was sent
     is_discarded: bool = False  # by a fault on this message, as it arrived
     is_held: bool = False  # by such a fault; its release sets a new `arrives_us`
+    rejection: Rejection | None = None  # why its sender turned down the message that this one answers
 
     @property
     def payload(self) -> Any:
@@ -53,6 +56,7 @@ class SentMessage:
 class Cause(NamedTuple):
     request: SentMessage | None = None
     trigger: SentMessage | None = None
+    rejected: RejectedMessage | None = None  # if the node is turning the trigger down
 
 
 class CausalContext:
@@ -69,6 +73,10 @@ class CausalContext:
 
     def enter(self, request: SentMessage | None, trigger: SentMessage | None) -> None:
         self._event, self._cause = self._timeline.events, Cause(request, trigger)
+
+    def note_rejection(self, rejected: RejectedMessage) -> None:
+        self._cause = self.cause._replace(rejected=rejected)
+        self._event = self._timeline.events
 
     def wrap_timer(self, action: EventAction) -> EventAction:
         request = self.cause.request
@@ -149,10 +157,18 @@ class MessageTracer:
             message.is_late = message.is_late or (is_late and not message.received)
             message.received += (now,)
             self._context.enter(message.request, message)
+        if rejection := self._cluster.explain_rejection(node, source, body):
+            rejected = RejectedMessage(now, node, source, body, rejection)
+            self._cluster.evidence.rejections.append(rejected)
+            self._context.note_rejection(rejected)
 
     def on_local_call(self, node: str, body: Any, reply: Any) -> None:
         now, cause = self._timeline.now, self._context.cause
-        self._on_message(SentMessage(node, node, now, now, False, body, *cause, received=(now,), local_reply=reply))
+        self._on_message(
+            SentMessage(
+                node, node, now, now, False, body, cause.request, cause.trigger, received=(now,), local_reply=reply
+            )
+        )
 
     def on_hold(self, source: str, target: str, body: Any) -> None:
         self._held_between(source, target).append((body, self._context.cause))
@@ -166,7 +182,9 @@ class MessageTracer:
         machines, held = self._cluster.machines, self._held_between(source, target)
         index = next((index for index, (waiting, _) in enumerate(held) if waiting is body), None)
         cause = self._context.cause if index is None else held.pop(index)[1]
-        message = SentMessage(source, target, sent_us, arrives_us, dropped, body, *cause)
+        message = SentMessage(source, target, sent_us, arrives_us, dropped, body, cause.request, cause.trigger)
+        if cause.rejected and cause.rejected.source == target and type(body) is not StreamAck:
+            message.rejection = cause.rejected.rejection
         message.target_was_down = target in machines and machines[target].node is None
         if type(body) in (Read, Write) and source not in machines:
             message.request, message.trigger = message, None

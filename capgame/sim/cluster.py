@@ -17,6 +17,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.network import Endpoint, Link, Network
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.sim.timeline import Timeline
+from capgame.values.rejection import Rejection
 from capgame.values.sequential import Register, SequentialSpec
 
 T = TypeVar("T")
@@ -87,6 +88,8 @@ class Cluster:
         self.evidence = Evidence()  # for debriefs and the ledger
         self.recovery = RecoveryRecord(set(), set())
         self.observer: NodeObserver | None = None
+        # A tracer calls it with the node, the sender and the message, just before the node handles that message.
+        self.explain_rejection: Callable[[str, str, Any], Rejection | None] = lambda *_: None
         self.reigns: list[Leadership] = []  # every time that a node began to lead
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
         self.scripted = False  # true while a script, rather than the operator, makes a move

@@ -6,11 +6,16 @@ No protocol may act on any of this. It can therefore use knowledge that no singl
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 from capgame.values.declined_failover import DeclinedFailover
+from capgame.values.rejection import Rejection
+from capgame.values.vector import Dot, VersionVector
+
+MAX_REJECTIONS = 500
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +30,28 @@ class Sighting:
     details: Mapping[str, object] = field(default_factory=dict)  # parameters for the mechanism's sentence
 
 
+@dataclass(frozen=True, slots=True)
+class RejectedMessage:
+    """`node` turned down a message from `source`."""
+
+    at: int
+    node: str
+    source: str
+    body: Any
+    rejection: Rejection
+
+
+@dataclass(frozen=True, slots=True)
+class CastVote:
+    """`voter` gave its one vote of a term to `candidate`."""
+
+    at: int
+    term: int
+    voter: str
+    candidate: str
+    voters: tuple[str, ...]  # all that may vote, as far as this voter knew
+
+
 @dataclass(slots=True)
 class Evidence:
     """One cluster's sightings, and what its strategy remembers in order to notice them."""
@@ -37,6 +64,12 @@ class Evidence:
     attempts: dict[int, int] = field(default_factory=dict)  # identity -> operation id, if attempts share no identity
     # (key, version) -> the version that it was made from, and the identity of the update, or 0 for a mere copy
     lineage: dict[tuple[str, Any], tuple[Hashable, int]] = field(default_factory=dict)
+    votes: list[CastVote] = field(default_factory=list)
+    # (key, dot) -> what the writer had seen, where concurrent versions are kept; replicas keep one context per key
+    write_contexts: dict[tuple[str, Dot], VersionVector] = field(default_factory=dict)
+    # Only while messages are traced:
+    rejections: deque[RejectedMessage] = field(default_factory=lambda: deque(maxlen=MAX_REJECTIONS))
+    read_states: dict[int, Any] = field(default_factory=dict)  # by a read's identity: what its answer was chosen from
 
     def operation_id(self, identity: int) -> int:
         return self.attempts.get(identity, identity)

@@ -158,6 +158,8 @@ class Crdt(GossipStrategy):
     @on(Read)
     def read(self, source: str, read: Read) -> Reply:
         keys = self.sequential.keys(read.f, read.key, None)
+        if self.cluster.observer is not None and self.states.may_split:
+            self.cluster.evidence.read_states[read.identity] = self.states.get(read.key)
         value, no = self.sequential.step(read.f, None, *map(self.states.shown, keys))[1]
         return Ok(value, self.name, no)
 
@@ -180,6 +182,9 @@ class Crdt(GossipStrategy):
             for key, before, new_state in zip(keys, states, new_states, strict=True):
                 change = KeyUpdate(self.log.author, self.stamp(), write.f, write.value, before, new_state)
                 delta = self.states.shape.delta(self.states.get(key), change)
+                if self.states.may_split:
+                    dot, _ = delta.store.entries[0]
+                    self.cluster.evidence.write_contexts[key, dot] = self.states.get(key).store.context.vector
                 self.log.publish(Delta(key, delta))
                 if type(delta) is PNCounter and new_state != before:
                     note_increment(self.cluster, key, delta.totals()[0], new_state - before, write.identity)

@@ -38,6 +38,14 @@ class Exchange:
                     batches.setdefault((term, index), message)
         return (batches[max(batches)], max(batches)[1]) if batches else None
 
+    @property
+    def served_identity(self) -> int:
+        """The identity of the first attempt that was answered with `Ok`, or 0."""
+        for answer in self.sent(Ok):
+            if answer.call is not None and answer.call in self._attempts:
+                return int(answer.call.body.identity)
+        return 0
+
     def has_succeeded(self, ask: SentMessage) -> bool:
         answer = self._answer(ask)
         return answer is not None and type(answer.body) is Ok

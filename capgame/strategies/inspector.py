@@ -18,8 +18,9 @@ from capgame.sim.stream import StreamAck, StreamSegment
 from capgame.strategies.latency import round_trip_us
 from capgame.strategies.progress import MessageKind, MessageKinds, Tally, Timer
 from capgame.strategies.state_machine import StateMachine
-from capgame.strategies.stored import Stored
+from capgame.strategies.stored import ReadVersions, Stored
 from capgame.values.log import LogEntry
+from capgame.values.rejection import Rejection
 from capgame.values.sequential import Bank, Counter
 
 T = TypeVar("T")
@@ -91,6 +92,30 @@ class ReplicaInspector:
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
         """Return what to draw under a running node's value. `keys` are the few whose versions are of interest."""
         return ()
+
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Like `stored`, for a node that is down: return what it will find on its disk when it restarts."""
+        return ()
+
+    def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        """Return why the node will turn down this message, which it is just about to handle, or None if it won't."""
+        return None
+
+    def voted_for(self, name: str) -> str | None:
+        """Return the candidate that a running node has voted for in its current term, if there was an election."""
+        return None
+
+    def why_uncommitted(self) -> str:
+        """Return a sentence on why an entry that has enough copies is not committed, or "" if there is none."""
+        return ""
+
+    def change_since_refusal(self, op: Operation) -> str:
+        """Return a sentence if what is drawn now contradicts the reason for which `op` was refused, else ""."""
+        return ""
+
+    def read_versions(self, op: Operation, messages: Sequence[SentMessage]) -> ReadVersions | None:
+        """Return what a successful read chose its answer from, or None if unknown. `messages` are the read's own."""
+        return None
 
     def timer(self, name: str) -> Timer | None:
         """Return a running node's election or failover timer, if it has one."""

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from capgame.sim.disk import Disk
 from capgame.values.log import LogEntry, TermLog
+from capgame.values.vector import Dot, VersionVector
 
 
 class Log(NamedTuple):
@@ -16,10 +18,14 @@ class Log(NamedTuple):
     first: int = 1  # the index of `entries[0]`
     discarded: Sequence[tuple[int, LogEntry]] = ()  # what the latest truncation removed, with the indexes
     confirmer: str = ""  # whom uncommitted entries wait for: "the tail"
+    term: int | None = None  # the term or epoch that is stored with it; a running node has that in its status
 
     @property
     def last(self) -> int:
         return self.first + len(self.entries) - 1
+
+    def entry_at(self, index: int) -> LogEntry | None:
+        return self.entries[index - self.first] if self.first <= index <= self.last else None
 
 
 class Stamped(NamedTuple):
@@ -30,6 +36,8 @@ class Stamped(NamedTuple):
     writer: str
     at_us: int | None = None  # on the writer's clock
     number: int | None = None  # a logical version, which breaks ties if there is a time as well
+    dot: Dot | None = None  # with `seen`, its dotted version vector
+    seen: VersionVector | None = None  # the writes that it replaces
 
 
 class Hint(NamedTuple):
@@ -58,8 +66,21 @@ class Amounts(NamedTuple):
 Stored = Log | Stamped | Hint | Waiting | Amounts
 
 
+class ReadVersions(NamedTuple):
+    """The distinct versions that a read chose its answer from."""
+
+    versions: Sequence[Stamped]
+    are_siblings: bool = False  # none of them replaces another
+
+
 def stored_log(log: TermLog, committed: int | None, confirmer: str = "") -> Log:
     return Log(log.after(log.start, log.last), committed, log.start + 1, log.discarded, confirmer)
+
+
+def log_on_disk(disk: Disk, *, term: int | None, committed: int | None = None) -> Log:
+    """Return the disk's log "log", whose compacted prefix is recorded in the cell "start"."""
+    start, _ = disk.get("start", (0, 0))
+    return Log(tuple(disk.log("log")), committed, start + 1, term=term)
 
 
 def actor_node(actor: str) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from capgame.i18n import punctuate
+from capgame.i18n import punctuate, tr
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.progress import Tally, Timer
 from capgame.values.units import format_ms
@@ -48,13 +48,20 @@ class NodeActivity(NamedTuple):
     timer: Timer | None = None
     quorums: str = ""  # "W", "R" or "WR": it answered the last write, the read after that, or both
     takes_requests: bool = True
+    vote: str = ""  # "voted n5", or "no: log behind"
+    found: str = ""  # the values that a read chose from, if there were several: "1|2"
 
     @property
     def wordings(self) -> tuple[str, ...]:
         """The request with its answer, longest first."""
         if not self.answer.text:
             return (f"{self.request} …",)
-        return (*(f"{self.request} → {text}" for text in self.answer.wordings), *self.answer.wordings)
+        answers = self.answer.wordings
+        if self.found:
+            choice = tr("stores.found", values=self.found)
+            answers = tuple(punctuate("{} ({})", text, choice) for text in answers)
+        wordings = (*(f"{self.request} → {text}" for text in answers), *answers, *self.answer.wordings)
+        return tuple(dict.fromkeys(wordings))
 
 
 class LabelledMessage(NamedTuple):

@@ -18,6 +18,7 @@ class LogView(NamedTuple):
     last: int
     committed: int | None
     captions: tuple[str, ...]  # wordings of what the commit point means, longest first
+    term: int | None = None  # on the disk of a node that is down
 
 
 class StoreLine(NamedTuple):
@@ -28,3 +29,4 @@ class StoreLine(NamedTuple):
 class StorePicture(NamedTuple):
     log: LogView | None = None
     lines: tuple[StoreLine, ...] = ()  # the most important first
+    is_disk: bool = False  # the node is down, and this is what its disk holds

@@ -68,7 +68,9 @@ def draw_node_messages(canvas: Canvas, nodes: Sequence[str], hops: Sequence[Requ
     if any(None in (hop.source, hop.target) for hop in hops):
         names.insert(0, None)
     _draw_names(canvas, names, tr("experiment.client-lane"))
-    _draw_hops(canvas, 1, names, [(hop, message_label(hop.kind, hop.class_name)) for hop in hops], since_us)
+    _draw_hops(
+        canvas, 1, names, [(hop, message_label(hop.kind, hop.class_name, hop.rejection)) for hop in hops], since_us
+    )
 
 
 def _draw_names(canvas: Canvas, names: Sequence[str | None], client: str) -> None:
@@ -121,7 +123,7 @@ def _hop_label(report: RequestReport, hop: RequestHop) -> str:
         return describe_request(report.request)
     replies = [other for other in report.path if other.target is None]
     has_answer = not (hop.lost or hop.held) and hop in replies[-1:] and report.operation.completion is not None
-    return _answer(report).text if has_answer else message_label(hop.kind, hop.class_name)
+    return _answer(report).text if has_answer else message_label(hop.kind, hop.class_name, hop.rejection)
 
 
 def _answer(report: RequestReport) -> Answer:

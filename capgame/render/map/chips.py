@@ -1,7 +1,7 @@
 """Node chips: the box on the map with a replica's role, name and status, and below them its data (`chip_data`).
 
-A leader is teal, a leader whose log will be discarded magenta, and a candidate amber. A crashed node is an empty
-outline.
+A leader is teal, a leader whose log will be discarded magenta, and a candidate amber. A crashed node is an outline,
+with at most what its disk holds.
 """
 
 from __future__ import annotations
@@ -152,9 +152,12 @@ def _term_span(canvas: Canvas, node: NodeView, view: ShiftView, room: int, *, ha
     store = view.stores.get(node.name)
     if not (store and store.log and node.epoch_letter and view.is_experiment) or view.shows(ScreenDetail.TERMS):
         return Span("")
+    epoch = store.log.term if store.is_disk else node.epoch
+    if epoch is None:
+        return Span("")
     word = tr_term("term" if node.epoch_letter == "t" else "epoch")
     room -= _ROLE_WIDTH + has_value * _VALUE_WIDTH
-    text = first_that_fits(room, f" {word} {node.epoch}") or f" {node.epoch_letter}{node.epoch}"
+    text = first_that_fits(room, f" {word} {epoch}") or f" {node.epoch_letter}{epoch}"
     return Span(text, canvas.palette.muted)
 
 

@@ -31,7 +31,7 @@ def draw_request_rows(canvas: Canvas, rect: Rect, name: str, requests: RequestsV
     """With fewer than three rows, the wait and then the buttons share the answer's."""
     node = requests.nodes[name]
     wait = _wait_spans(canvas, node, rect.width)
-    is_waiting = bool(node.tally or node.quorums or (node.timer and node.timer.is_overdue))
+    is_waiting = bool(node.tally or node.vote or node.quorums or (node.timer and node.timer.is_overdue))
     has_news = node.is_recent and bool(node.answer.text)
     answer = [_answer_span(canvas, node, rect.width)] if node.request else []
     status = wait if (is_waiting and not has_news) or not answer else answer
@@ -86,9 +86,20 @@ def _wait_spans(canvas: Canvas, node: NodeActivity, width: int) -> list[Span]:
     room = width - spans_width(spans)
     if node.tally is not None:
         spans.append(_tally_span(canvas, node.tally, room))
+    elif node.vote:
+        spans += _vote_spans(canvas, node, room)
     elif node.timer is not None:
         spans += _timer_spans(canvas, node.timer, room)
     return spans if spans_width(spans) <= width else []
+
+
+def _vote_spans(canvas: Canvas, node: NodeActivity, width: int) -> list[Span]:
+    """Return the node's vote, and its timer if there is room."""
+    spans = [Span(clip(node.vote, width), canvas.palette.text)]
+    room = width - spans_width(spans) - 1
+    if node.timer is not None and room >= MIN_TIMER_CELLS:
+        spans += [Span(" "), *_timer_bar(canvas, node.timer, "", room)]
+    return spans
 
 
 def _tally_span(canvas: Canvas, tally: Tally, width: int) -> Span:
@@ -102,6 +113,10 @@ def _tally_span(canvas: Canvas, tally: Tally, width: int) -> Span:
 def _timer_spans(canvas: Canvas, timer: Timer, width: int) -> list[Span]:
     name = tr_term(timer.name)
     label = first_that_fits(width - MIN_TIMER_CELLS, tr("experiment.timer", name=name) + " ", name + " ")
+    return _timer_bar(canvas, timer, label, width)
+
+
+def _timer_bar(canvas: Canvas, timer: Timer, label: str, width: int) -> list[Span]:
     cells = min(MAX_TIMER_CELLS, width - text_width(label))
     left = max(0, min(cells, -(-cells * timer.left_us // timer.total_us)))
     colour = canvas.palette.unanswered if timer.is_overdue else canvas.palette.muted

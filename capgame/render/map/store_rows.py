@@ -8,7 +8,7 @@ An index has the same column on every chip. The raised number is the entry's ter
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from capgame.i18n import tr
@@ -46,13 +46,15 @@ def wanted_rows(store: StorePicture) -> int:
     return log_rows + len(store.lines)
 
 
-def lay_out_logs(stores: Iterable[StorePicture], width: int, mode: RenderMode) -> LogLayout:
+def lay_out_logs(stores: Collection[StorePicture], width: int, mode: RenderMode) -> LogLayout:
     """Give columns to as many of the most important indexes as fit."""
     logs = [store.log for store in stores if store.log]
     if not logs:
         return LogLayout("", {})
     label = tr("stores.log") if width >= _MIN_LABELLED_WIDTH else ""
     left = text_width(label) + 1
+    if label and any(store.is_disk for store in stores):
+        left = max(left, text_width(tr("stores.disk")) + 1)
     widest = max(1, min(_MAX_ENTRY_WIDTH, width - left - len(_OMISSION) - 2))
     widths: dict[int, int] = {}
     fitting: dict[int, LogColumn] = {}
@@ -68,7 +70,7 @@ def lay_out_logs(stores: Iterable[StorePicture], width: int, mode: RenderMode) -
 def draw_store_rows(canvas: Canvas, rect: Rect, store: StorePicture, layout: LogLayout) -> None:
     palette, log, y = canvas.palette, store.log, rect.y
     if log is not None:
-        end = _draw_entries(canvas, rect, log, layout)
+        end = _draw_entries(canvas, rect, log, layout, is_disk=store.is_disk)
         y += 1
         if log.discarded and y < rect.bottom and not log.discarded.keys().isdisjoint(layout.columns):
             _draw_discarded(canvas, rect._replace(y=y), log, layout)
@@ -102,10 +104,12 @@ def _entry_text(entry: EntryView, mode: RenderMode) -> str:
     return str(entry.term).translate(_RAISED_DIGITS) + entry.text
 
 
-def _draw_entries(canvas: Canvas, rect: Rect, log: LogView, layout: LogLayout) -> int:
+def _draw_entries(canvas: Canvas, rect: Rect, log: LogView, layout: LogLayout, *, is_disk: bool) -> int:
     """Return the column after the row."""
     palette, y = canvas.palette, rect.y
-    end = bar_x = canvas.put(rect.x, y, layout.label, palette.muted)
+    label = tr("stores.disk") if is_disk and layout.label else layout.label
+    colour = palette.muted if is_disk else palette.data
+    end = bar_x = canvas.put(rect.x, y, label, palette.muted)
     if not log.last:
         return canvas.put(end + 1, y, first_that_fits(rect.right - end - 1, tr("screens.log-empty")), palette.muted)
     committed = log.last if log.committed is None else log.committed
@@ -119,7 +123,7 @@ def _draw_entries(canvas: Canvas, rect: Rect, log: LogView, layout: LogLayout) -
                 canvas.put(end, y, "." * (end - bar_x), palette.muted)
         if index <= log.last:
             text = _entry_text(log.entries[index], canvas.mode) if index in log.entries else "."  # compacted
-            canvas.put(x, y, clip(text, column.width), palette.data if index <= committed else palette.unanswered)
+            canvas.put(x, y, clip(text, column.width), colour if index <= committed else palette.unanswered)
             end = x + column.width
             bar_x = end if index <= committed else bar_x
         previous = index

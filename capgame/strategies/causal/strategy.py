@@ -13,9 +13,17 @@ from capgame.sim.node import MessageWeights
 from capgame.sim.requests import Read, Write
 from capgame.strategies.causal.clocks import ClockSkewGuard
 from capgame.strategies.causal.dependencies import DependencyChecker
-from capgame.strategies.causal.knobs import DEPENDENCY_WAIT, GET_TRANSACTIONS, KNOBS, REPLICATION, TRANSACTION_COST
+from capgame.strategies.causal.knobs import (
+    CLOCK_BOUND,
+    DEPENDENCY_WAIT,
+    GET_TRANSACTIONS,
+    KNOBS,
+    REPLICATION,
+    TRANSACTION_COST,
+)
 from capgame.strategies.causal.messages import (
     MESSAGE_KINDS,
+    UNWRITTEN,
     DependencyCheck,
     DependencyCheckReply,
     OwnerPut,
@@ -30,7 +38,8 @@ from capgame.strategies.gossip import GossipStrategy
 from capgame.strategies.gossip.gossiper import GOSSIP_PROBES
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.strategies.gossip.log import DeltaLog
-from capgame.strategies.gossip.messages import GossipAck
+from capgame.strategies.gossip.messages import DeltaBatch, GossipAck
+from capgame.strategies.gossip.states import stored_state
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.latency import BaselineLatency, round_trip_us
 from capgame.strategies.mechanisms import LOST_DISK, OVERWRITTEN, OWN_COPY, REPEATED_RETRY, SKEWED_TIMESTAMPS
@@ -38,6 +47,7 @@ from capgame.strategies.progress import MessageKinds
 from capgame.strategies.stored import Stamped, Stored, Waiting
 from capgame.strategies.strategy import FuzzScenario, NodeStatus
 from capgame.values.move_kind import MoveKind
+from capgame.values.rejection import Rejection
 from capgame.values.sequential import Feed, Lock, Register, SequentialSpec, State
 from capgame.values.version import HybridTimestamp
 
@@ -51,10 +61,32 @@ class CausalInspector(GossipInspector):
         for key, update in node.gossip.pending:
             missing = (cause for cause, version in update.needs if not self._is_visible(node, cause, version))
             yield Waiting(key, update.value, next(missing, update.needs[-1][0]))  # or else the check is under way
+        yield from self._stamps(name, keys)
+
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        for key, update in self.cluster.machines[name].disk.get("pending", ()):
+            cause, _ = update.needs[0]  # a restart checks them all again
+            yield Waiting(key, update.value, cause)
+        yield from self._stamps(name, keys)
+
+    def _stamps(self, name: str, keys: Sequence[str]) -> Iterable[Stamped]:
         for key in keys:
-            version, value, _ = node.store.stored(key)
+            version, value, _ = stored_state(self.cluster.machines[name].disk, key, UNWRITTEN)
             if version.node:
                 yield Stamped(key, value, version.node, version.at, version.tie)
+
+    def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        if (clocks := self.component(name, ClockSkewGuard)) is None:
+            return None
+        if isinstance(body, OwnerPut):
+            is_retry = ("done", body.key, body.identity) in clocks.node.disk
+            if clocks.own_is_wrong and not is_retry:
+                return Rejection(tr("rejections.label-clock"), tr("rejections.own-clock", node=name))
+        if isinstance(body, DeltaBatch):
+            limit_us = clocks.time_of_day() + clocks.node.knob(CLOCK_BOUND)
+            if any(delta.state.version.at > limit_us for delta in body.deltas):
+                return Rejection(tr("rejections.label-clock"), tr("rejections.future-stamp"))
+        return super().rejection(name, source, body)
 
     def _is_visible(self, node: Causal, key: str, version: HybridTimestamp) -> bool:
         owner = self.component(node.placement.here(key), Causal)

@@ -36,6 +36,7 @@ from capgame.strategies.chain.messages import (
 )
 from capgame.strategies.chain.propagation import UpdatePropagation
 from capgame.strategies.chain.register import ConfigurationRegister
+from capgame.strategies.chain.rejections import check_message
 from capgame.strategies.chain.roles import ChainForwarding, ChainMember, Head, Middle, NonMember, SoleMember, Tail
 from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import LogInspector, normal_silence_us
@@ -50,10 +51,11 @@ from capgame.strategies.mechanisms import (
 )
 from capgame.strategies.progress import Tally, Timer
 from capgame.strategies.state_machine import StateMachine
-from capgame.strategies.stored import Stored, stored_log
+from capgame.strategies.stored import Stored, log_on_disk, stored_log
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.log import LogEntry
 from capgame.values.move_kind import MoveKind
+from capgame.values.rejection import Rejection
 from capgame.values.sequential import SequentialSpec
 from capgame.values.sequential import State as KeyState
 
@@ -94,6 +96,15 @@ class ChainInspector(LogInspector):
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
         if (node := self.component(name, Chain)) is not None:
             yield stored_log(node.log.entries, node.log.commit, tr("stores.the-tail"))
+
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        disk = self.cluster.machines[name].disk
+        epoch = disk["decided"].configuration.epoch if "decided" in disk else None
+        yield log_on_disk(disk, term=epoch, committed=disk.get("commit", 0))
+
+    def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        propagation = self.component(name, UpdatePropagation)
+        return None if propagation is None else check_message(propagation, source, body)
 
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         if (node := self.component(name, Chain)) is None:

@@ -7,13 +7,18 @@ from collections.abc import Hashable, Iterable, Sequence
 from functools import reduce
 from typing import ClassVar
 
-from capgame.i18n import tr
+from capgame.history.operation import Operation
+from capgame.i18n import Reason, ReasonCode, reason_code, tr, tr_reason
+from capgame.sim.requests import Write
 from capgame.strategies.escrow.cancellations import CancelSale, CancelSaleReply
 from capgame.strategies.escrow.holdings import RightsGrant, RightsHolder, RightsRequest
+from capgame.strategies.escrow.stocks import Stock, divide_stock
 from capgame.strategies.gossip.inspector import GossipInspector
-from capgame.strategies.gossip.log import first_actor
+from capgame.strategies.gossip.log import first_actor, stored_actor
+from capgame.strategies.gossip.states import stored_state
 from capgame.strategies.progress import MessageKind, MessageKinds
 from capgame.strategies.stored import Amounts, Stored, actor_node
+from capgame.values.rejection import Rejection
 
 
 class EscrowInspector(GossipInspector):
@@ -29,15 +34,41 @@ class EscrowInspector(GossipInspector):
         holder = self.component(name, RightsHolder)
         return None if holder is None else holder.stocks.stock(key).rights.totals()
 
-    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
-        if (holder := self.component(name, RightsHolder)) is None or not self.cluster.stocks:
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        disk = self.cluster.machines[name].disk
+        actor = stored_actor(disk)
+        if actor is None or not self.cluster.stocks:
             return
+        initial_shares = divide_stock(self.cluster)
         for key in keys:
-            rights, shares = holder.stocks.stock(key).rights, {}
-            for node, initial in holder.stocks.began.items():
+            rights = stored_state(disk, key, Stock()).rights
+            shares = {}
+            for node, initial in initial_shares.items():
                 actors = (to for (_, to), _ in rights.granted if actor_node(to) == node)
                 shares[node] = initial + sum(rights.held(own, 0) for own in dict.fromkeys((first_actor(node), *actors)))
-            yield Amounts(tr("stores.shares", key=key), shares | {name: holder.held(key)})
+            shares[name] = rights.held(actor, initial_shares[name] if actor == first_actor(name) else 0)
+            yield Amounts(tr("stores.shares", key=key), shares)
+
+    def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        holder = self.component(name, RightsHolder)
+        if holder is None or not isinstance(body, RightsRequest):
+            return super().rejection(name, source, body)
+        if holder.node.disk.full:
+            return Rejection(tr("rejections.label-disk-full"), tr_reason(Reason(ReasonCode.DISK_FULL, node=name)))
+        if holder.held(body.key) <= 0:
+            return Rejection(tr("rejections.label-no-share"), tr("rejections.no-share", key=body.key))
+        return None
+
+    def change_since_refusal(self, op: Operation) -> str:
+        """Say so if the share would now be enough. A grant whose reply was lost still arrives by gossip."""
+        if op.node is None or reason_code(op.why) is not ReasonCode.NO_SHARE:
+            return ""
+        if (holder := self.component(op.node, RightsHolder)) is None:
+            return ""
+        _, change = holder.stocks.changes(Write(op.key, op.value, op.id, op.f))[0]
+        if not 0 < -change <= holder.held(op.key):
+            return ""
+        return tr("rejections.share-came-later", node=op.node, number=holder.held(op.key))
 
     def shares(self, name: str) -> list[int] | None:
         holder = self.component(name, RightsHolder)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left, insort
 from typing import NamedTuple
 
+from capgame.sim.cluster import Cluster
 from capgame.sim.requests import Write
 from capgame.strategies.escrow.knobs import SHARES
 from capgame.strategies.gossip.messages import Delta
@@ -143,10 +144,15 @@ class StockStates(KeyStates):
 
 def initial_shares(node: Strategy) -> dict[str, int]:
     """Return each node's initial share of every key's stock."""
-    spec = node.sequential
-    weights = node.knob(SHARES)
+    return divide_stock(node.cluster)
+
+
+def divide_stock(cluster: Cluster) -> dict[str, int]:
+    """Like `initial_shares`, without the need for a running node."""
+    spec = cluster.sequential
+    weights = SHARES.of(cluster.knobs)
     stock = spec.seats if isinstance(spec, Tickets) else spec.initial
-    nodes, regions = node.copies, node.cluster.geography.nodes
+    nodes, regions = cluster.copies, cluster.geography.nodes
     if not weights:
         return apportion(stock, dict.fromkeys(nodes, 1))
     shares = dict.fromkeys(nodes, 0)

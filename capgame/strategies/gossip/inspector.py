@@ -5,13 +5,20 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence
 
+from capgame.history.operation import Operation
 from capgame.i18n import tr
+from capgame.sim.causality import SentMessage
+from capgame.sim.evidence import Evidence
+from capgame.strategies.exchange import Exchange
 from capgame.strategies.gossip.gossiper import Gossiper
 from capgame.strategies.gossip.log import first_actor, stored_actor
-from capgame.strategies.gossip.messages import MESSAGE_KINDS
+from capgame.strategies.gossip.messages import MESSAGE_KINDS, DeltaBatch
+from capgame.strategies.gossip.states import stored_state
 from capgame.strategies.inspector import ReplicaInspector
-from capgame.strategies.stored import Amounts, Stamped, Stored, actor_node
+from capgame.strategies.rejections import missing_entry, wiped_disk
+from capgame.strategies.stored import Amounts, ReadVersions, Stamped, Stored, actor_node
 from capgame.values.crdt import LWWRegister, MVRegister, ORSet, PNCounter
+from capgame.values.rejection import Rejection
 
 
 class GossipInspector(ReplicaInspector):
@@ -23,9 +30,28 @@ class GossipInspector(ReplicaInspector):
         return False
 
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
-        if (gossiper := self.component(name, Gossiper)) is not None:
-            for key in keys:
-                yield from _crdt_contents(key, gossiper.states.get(key))
+        return self.on_disk(name, keys)
+
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        disk = self.cluster.machines[name].disk
+        for key in keys:
+            yield from _crdt_contents(key, stored_state(disk, key), self.cluster.evidence)
+
+    def read_versions(self, op: Operation, messages: Sequence[SentMessage]) -> ReadVersions | None:
+        evidence = self.cluster.evidence
+        register = evidence.read_states.get(Exchange(op, messages).served_identity)
+        if register is None:
+            return None
+        return ReadVersions(_siblings(op.key, register, evidence), are_siblings=True)
+
+    def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        gossiper = self.component(name, Gossiper)
+        if gossiper is None or not isinstance(body, DeltaBatch) or not body.deltas:
+            return None
+        if gossiper.log.is_blank:
+            return wiped_disk()
+        position = gossiper.log.heard(body.actor)
+        return missing_entry(position + 1) if body.since > position else None
 
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         gossiper = self.component(name, Gossiper)
@@ -50,16 +76,23 @@ class GossipInspector(ReplicaInspector):
         return stored_actor(self.cluster.machines[name].disk) == actor
 
 
-def _crdt_contents(key: str, state: object) -> Iterable[Stored]:
+def _crdt_contents(key: str, state: object, evidence: Evidence) -> Iterable[Stored]:
     match state:
         case LWWRegister(at_us, actor, value) if actor:
             yield Stamped(key, value, actor_node(actor), at_us)
-        case MVRegister(store):
-            yield from (Stamped(key, value, actor_node(dot.actor)) for dot, value in store.entries)
+        case MVRegister():
+            yield from _siblings(key, state, evidence)
         case ORSet(store) if store.entries:
             yield _by_node(tr("stores.added", key=key), Counter(dot.actor for dot, _ in store.entries).items())
         case PNCounter(plus, minus) if plus or minus:
             yield _by_node(tr("stores.totals", key=key), (*plus, *((actor, -total) for actor, total in minus)))
+
+
+def _siblings(key: str, register: MVRegister, evidence: Evidence) -> list[Stamped]:
+    return [
+        Stamped(key, value, actor_node(dot.actor), dot=dot, seen=evidence.write_contexts.get((key, dot)))
+        for dot, value in register.store.entries
+    ]
 
 
 def _by_node(label: str, by_actor: Iterable[tuple[str, int]]) -> Amounts:

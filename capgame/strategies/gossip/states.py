@@ -9,6 +9,11 @@ from capgame.strategies.gossip.messages import Delta
 from capgame.values.sequential import StepResult
 
 
+def stored_state(disk: Disk, key: str, empty: Any = None) -> Any:
+    """Return a key's state on the disk of a node that need not be running."""
+    return disk.get(("state", key), empty)
+
+
 class KeyStates:
     """The state of each key, on disk. Each strategy subclasses this to define how deltas merge."""
 

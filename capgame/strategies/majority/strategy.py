@@ -41,9 +41,11 @@ from capgame.strategies.mechanisms import (
     sight,
 )
 from capgame.strategies.progress import Tally
-from capgame.strategies.stored import Stamped, Stored, actor_node
+from capgame.strategies.rejections import wiped_disk
+from capgame.strategies.stored import ReadVersions, Stamped, Stored, actor_node
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
+from capgame.values.rejection import Rejection
 from capgame.values.sequential import CAS, READ_OPERATIONS, Lock, Register, SequentialSpec, State
 from capgame.values.vector import actor_count
 from capgame.values.version import ZERO_VERSION, Version
@@ -87,12 +89,35 @@ class MajorityInspector(ReplicaInspector):
         return exchange.tally(ask, name, nodes, repliers, len(nodes) // 2 + 1)
 
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
-        if (node := self.component(name, Majority)) is None:
-            return
-        for key in keys:
-            version, value = node.registers.stored(key)
-            if version.number:
-                yield Stamped(key, value, actor_node(version.node), number=version.number)
+        return self.on_disk(name, keys)
+
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        disk = self.cluster.machines[name].disk
+        return [self._stamped(key, disk[key]) for key in keys if key in disk]
+
+    def read_versions(self, op: Operation, messages: Sequence[SentMessage]) -> ReadVersions | None:
+        exchange = Exchange(op, messages)
+        asks = [ask for ask in exchange.caused(QueryRegister) if ask.body.key == op.key]
+        collected = self.acknowledgements(op, messages)
+        if not asks or collected is None:
+            return None
+        phase = [ask for ask in asks if ask.body is asks[-1].body]
+        replies = {reply.source: reply.body for reply in exchange.sent(VersionedValue) if reply.call in phase}
+        replies |= {ask.source: ask.local_reply for ask in phase if ask.local_reply}
+        _, tally = collected
+        counted = {reply.version: reply for name, reply in replies.items() if name in tally.replied}
+        return ReadVersions([self._stamped(op.key, counted[version]) for version in sorted(counted)])
+
+    def _stamped(self, key: str, versioned: VersionedValue) -> Stamped:
+        version = versioned.version
+        value = versioned.value if version.number else self.cluster.sequential.initial
+        return Stamped(key, value, actor_node(version.node), number=version.number)
+
+    def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        node = self.component(name, Majority)
+        if node is None or node.recovery.remembers:
+            return None
+        return wiped_disk() if isinstance(body, QueryRegister | StoreRegister) else None
 
     def sum_versions(self, name: str, key: str) -> list[Version] | None:
         node = self.component(name, Majority)

@@ -12,7 +12,7 @@ from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import DiscardedUpdate, LogInspector, normal_silence_us
 from capgame.strategies.primary_backup.admin import ALL_KEYS, serving_primary, writes_to_replay
 from capgame.strategies.primary_backup.failover import FailoverController
-from capgame.strategies.primary_backup.knobs import OLD_PRIMARY, required_acks
+from capgame.strategies.primary_backup.knobs import OLD_PRIMARY, PERSISTENCE, required_acks
 from capgame.strategies.primary_backup.messages import (
     MESSAGE_KINDS,
     ConfirmEpoch,
@@ -21,11 +21,14 @@ from capgame.strategies.primary_backup.messages import (
     ShipAck,
     ShipEntries,
 )
+from capgame.strategies.primary_backup.rejections import check_at_replica, check_at_witness
 from capgame.strategies.primary_backup.replica import ReplicaState
+from capgame.strategies.primary_backup.witness import WitnessNode
 from capgame.strategies.progress import Tally, Timer
 from capgame.strategies.state_machine import StateMachine
-from capgame.strategies.stored import Stored, stored_log
+from capgame.strategies.stored import Stored, log_on_disk, stored_log
 from capgame.values.log import LogEntry
+from capgame.values.rejection import Rejection
 
 
 class PrimaryBackupInspector(LogInspector):
@@ -47,6 +50,19 @@ class PrimaryBackupInspector(LogInspector):
         if (replica := self.component(name, ReplicaState)) is not None:
             waits = replica.primary == name and required_acks(self.cluster.knobs, len(replica.others)) > 0
             yield stored_log(replica.log.entries, replica.log.applied if waits else None, tr("stores.backups"))
+
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        disk = self.cluster.machines[name].disk
+        log = log_on_disk(disk, term=disk.get("epoch"))
+        if PERSISTENCE.of(self.cluster.knobs) == "snapshot":  # see `LogPersistence`
+            log = log._replace(entries=log.entries[: disk.get("saved", 0)])
+        yield log
+
+    def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        if (replica := self.component(name, ReplicaState)) is not None:
+            return check_at_replica(replica, source, body)
+        witness = self.component(name, WitnessNode)
+        return None if witness is None else check_at_witness(witness, source, body)
 
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         replica = self.component(name, ReplicaState)

@@ -77,11 +77,11 @@ class ReplicaState(NodeComponent):
     def observe(self, epoch: int, primary: str | None) -> None:
         """Become a backup if the epoch, or its primary, is new to this replica and another node leads it."""
         is_new = epoch > self.epoch or (epoch == self.epoch and self.primary is None and primary is not None)
-        if is_new and primary != self.node.name and not self._refuses_to_step_down():
+        if is_new and primary != self.node.name and not self.refuses_to_step_down():
             self.enter(epoch, primary)
             self.play(False)
 
-    def _refuses_to_step_down(self) -> bool:
+    def refuses_to_step_down(self) -> bool:
         return self.primary == self.node.name and self.node.knob(OLD_PRIMARY) == "stays"
 
     def leave_lost_epoch(self) -> None:

@@ -51,6 +51,15 @@ class WitnessNode(Node):
         alone: FallbackRequest | None = self.disk.get("alone")
         return alone
 
+    @property
+    def hears_primary(self) -> bool:
+        """Whether the primary has been silent for less than `detect`."""
+        return bool(self.now - self._heard_at < self.cluster.knobs["detect"])
+
+    def has_ended(self, ask: FallbackRequest) -> bool:
+        """Return whether the primary has already reported the end of this fallback."""
+        return bool(ask.turn <= self.disk.get(("over", ask.epoch), (0, 0)))
+
     @on(WitnessHeartbeat)
     def beat(self, source: str, beat: WitnessHeartbeat) -> None:
         if beat.epoch < self.epoch:
@@ -67,7 +76,7 @@ class WitnessNode(Node):
             return WitnessVote(False, f"it has promised epoch {self.epoch}")
         if self.alone is not None:
             return WitnessVote(False, "the primary acknowledges alone")
-        if self.now - self._heard_at < self.cluster.knobs["detect"]:
+        if self.hears_primary:
             return WitnessVote(False, "it hears the primary")
         self.disk["epoch"], self._primary = ask.epoch, None
         self.disk.sync()
@@ -78,7 +87,7 @@ class WitnessNode(Node):
     def let_alone(self, source: str, ask: FallbackRequest) -> WitnessVote:
         if ask.epoch < self.epoch:
             return WitnessVote(False, f"it has promised epoch {self.epoch}")
-        if ask.turn <= self.disk.get(("over", ask.epoch), (0, 0)):
+        if self.has_ended(ask):
             return WitnessVote(False, "that is over")  # a delayed request
         self.disk["epoch"], self.disk["alone"] = ask.epoch, ask
         self.disk.sync()

@@ -44,6 +44,7 @@ class Coordinator(NodeComponent):
         node, spec = self.node, self.node.sequential
         touched, self.repaired = spec.keys(read.f, read.key, None), ()
         if node.machine.reads == "stale":
+            polls = {}
             cells = {key: self.replica.shown(key) for key in touched}  # the operator allows local reads
         else:
             repair = self.repair_replicas if node.knob(READ_REPAIR) else None
@@ -54,6 +55,9 @@ class Coordinator(NodeComponent):
             cells = {key: self.store.merge(poll.got.values()) for key, poll in polls.items()}
             for key, poll in polls.items():
                 self.observer.read_answered(read.identity, prior[key], poll, cells[key])
+        if node.cluster.observer is not None and read.key in cells:
+            replies = tuple(polls[read.key].got.values()) if polls else ()
+            node.cluster.evidence.read_states[read.identity] = cells[read.key], replies
         value, no = spec.step(read.f, None, *[visible_state(cell, spec) for cell in cells.values()])[1]
         return Ok(value, node.name, no)
 
@@ -140,9 +144,17 @@ class Coordinator(NodeComponent):
         skipped them would wrongly cover them.
         """
         base = self.store.merge((self.written.get(key, EMPTY_VERSION_SET), seen))
-        cell = write_version(base, seen.context, self.actor, self.node.wall, state, self.store.by_clock)
+        by_clock = self.store.by_clock
+        cell = write_version(base, seen.context, self.actor, self.node.wall, state, by_clock)
         self.written[key] = cell
+        if not by_clock:
+            self._note_context(key, cell, seen)
         return cell
+
+    def _note_context(self, key: str, written: VersionSet, seen: VersionSet) -> None:
+        """Record what this node's latest write replaces, so that screens can show its version vector."""
+        dot = Dot(actor_count(written.context, self.actor), self.actor)
+        self.node.cluster.evidence.write_contexts[key, dot] = seen.context
 
     def is_settled(self, cell: VersionSet) -> bool:
         """Return whether there is at most one version and the next write would replace it.
@@ -165,6 +177,7 @@ class Coordinator(NodeComponent):
             return
         value = sibling_union(cell) if way == MERGE else last_written(cell.versions).value
         self.written[key] = collapsed = collapse_versions(cell, self.actor, self.node.wall, value)
+        self._note_context(key, collapsed, cell)
         note_version(self.node.cluster, key, visible_dot(collapsed), last_written(cell.versions).dot)
         await self.polls.enough_answer(self.polls.put(key, collapsed))
         self.node.note(f"settles {key} as {value}")

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from capgame.sim.disk import Disk
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.quorum.detector import QuorumFailureDetector
 from capgame.strategies.quorum.messages import HintedPut, HintRequest
@@ -20,6 +21,11 @@ HINTS_PER_HEARTBEAT = 50  # avoids flooding a home that has just recovered
 HintKey = tuple[str, str]  # (home, key)
 
 
+def stored_hints(disk: Disk) -> dict[HintKey, VersionSet]:
+    """Return the undelivered hints on a disk."""
+    return {name: disk[name] for name in disk if type(name) is tuple and disk[name]}
+
+
 class HintedHandoff(NodeComponent):
     """Stores and delivers hints. `numbers` is shared with the polls, because both are answered by `ReplicaAck`."""
 
@@ -27,10 +33,7 @@ class HintedHandoff(NodeComponent):
         self, node: Strategy, store: VersionStore, detector: QuorumFailureDetector, numbers: Iterator[int]
     ) -> None:
         self.node, self.store, self.detector, self.numbers = node, store, detector, numbers
-        disk = node.disk
-        self.hints: dict[HintKey, VersionSet] = {
-            name: disk[name] for name in disk if type(name) is tuple and disk[name]
-        }
+        self.hints = stored_hints(node.disk)
         self.waiting: list[HintKey] = []  # hints queued for delivery
         self.under_way: dict[int, tuple[HintKey, VersionSet]] = {}  # unacknowledged deliveries, by number
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence, Set
+from collections.abc import Iterable, Mapping, Sequence, Set
 from functools import cached_property
 
 from capgame.history.operation import OK, Operation
@@ -10,10 +10,10 @@ from capgame.sim.causality import SentMessage
 from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import Tally
-from capgame.strategies.quorum.conflict import visible_dot, visible_state
+from capgame.strategies.quorum.conflict import LWW, visible_dot, visible_state
 from capgame.strategies.quorum.coordinator import Coordinator
-from capgame.strategies.quorum.handoff import HintedHandoff
-from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, READ_REPAIR, N, R, W
+from capgame.strategies.quorum.handoff import HintedHandoff, HintKey, stored_hints
+from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, CONFLICT, READ_REPAIR, N, R, W
 from capgame.strategies.quorum.messages import (
     MESSAGE_KINDS,
     HintedPut,
@@ -24,8 +24,9 @@ from capgame.strategies.quorum.messages import (
 )
 from capgame.strategies.quorum.placement import RingPlacement
 from capgame.strategies.quorum.store import VersionStore
-from capgame.strategies.stored import Hint, Stamped, Stored, actor_node
+from capgame.strategies.stored import Hint, ReadVersions, Stamped, Stored, actor_node
 from capgame.values.sequential import READ_OPERATIONS, Feed, Register
+from capgame.values.siblings import Sibling, VersionSet
 from capgame.values.vector import Dot, covers_dot
 
 
@@ -72,12 +73,39 @@ class QuorumInspector(ReplicaInspector):
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
         store, handoff = self.component(name, VersionStore), self.component(name, HintedHandoff)
         if store is None or handoff is None:
-            return
-        for (home, key), cell in handoff.hints.items():
+            return ()
+        return self._contents(handoff.hints, {key: store.cell(key) for key in keys})
+
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        disk = self.cluster.machines[name].disk
+        return self._contents(stored_hints(disk), {key: disk[key] for key in keys if key in disk})
+
+    def _contents(self, hints: Mapping[HintKey, VersionSet], cells: Mapping[str, VersionSet]) -> Iterable[Stored]:
+        for (home, key), cell in hints.items():
             yield Hint(key, visible_state(cell, self.cluster.sequential), home)
-        for key in keys:
-            for at_us, dot, value in store.cell(key).versions:
-                yield Stamped(key, value, actor_node(dot.actor), at_us if store.by_clock else None)
+        for key, cell in cells.items():
+            for version in cell.versions:
+                yield self._stamped(key, version)
+
+    def _stamped(self, key: str, version: Sibling) -> Stamped:
+        at_us, dot, value = version
+        if CONFLICT.of(self.cluster.knobs) == LWW:
+            return Stamped(key, value, actor_node(dot.actor), at_us)
+        seen = self.cluster.evidence.write_contexts.get((key, dot))
+        return Stamped(key, value, actor_node(dot.actor), dot=dot, seen=seen)
+
+    def read_versions(self, op: Operation, messages: Sequence[SentMessage]) -> ReadVersions | None:
+        state = self.cluster.evidence.read_states.get(Exchange(op, messages).served_identity)
+        if state is None:
+            return None
+        merged, replies = state
+        if len(merged.versions) > 1:
+            return ReadVersions([self._stamped(op.key, version) for version in merged.versions], are_siblings=True)
+        distinct = sorted({version for reply in replies for version in reply.versions})
+        versions = [self._stamped(op.key, version) for version in distinct]
+        if not all(reply.versions for reply in replies):
+            versions.insert(0, Stamped(op.key, self.cluster.sequential.initial, ""))
+        return ReadVersions(versions)
 
     def sibling_count(self, name: str) -> int:
         store = self.component(name, VersionStore)

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 
 from capgame.compat.members import aliased
 from capgame.sim.alarm import Alarm
+from capgame.sim.evidence import CastVote
 from capgame.sim.handlers import NodeComponent, Role, on
 from capgame.strategies.raft.knobs import CHECK_QUORUM, ELECTION_TIMEOUT, LEADER, READS
 from capgame.strategies.raft.log import ReplicatedLog
@@ -67,6 +68,7 @@ class RaftServer(NodeComponent):
         base = Membership(node.cluster.members) if self.remembers else Membership((), (), UNKNOWN_ORIGIN)
         self.log = ReplicatedLog(node, base, self._voters_changed)
         self.leader: str | None = None
+        self.started_at = node.now
         # When a leader was last heard. A restarted voter assumes just now, since it may have granted a lease.
         self.leader_heard_at = node.now if node.boot > 1 else -self.timeout
         self.election_timer = Alarm(node)
@@ -113,6 +115,9 @@ class RaftServer(NodeComponent):
         self.term, self.voted = term, voted
         disk["term"], disk["voted"] = term, voted
         disk.sync()
+        if voted is not None:
+            cluster = self.node.cluster
+            cluster.evidence.votes.append(CastVote(cluster.timeline.now, term, self.node.name, voted, self.log.members))
 
     def observe(self, term: int) -> None:
         """Become a follower in `term` if it is newer than the current term."""

@@ -42,13 +42,15 @@ from capgame.strategies.raft.messages import (
     TimeoutNow,
     WipedReply,
 )
+from capgame.strategies.raft.rejections import check_message
 from capgame.strategies.raft.server import RaftServer, RoleFactories
 from capgame.strategies.state_machine import StateMachine
-from capgame.strategies.stored import Stored, stored_log
+from capgame.strategies.stored import Stored, log_on_disk, stored_log
 from capgame.strategies.strategy import FuzzScenario, NodeStatus, Strategy
 from capgame.values.log import LogEntry
 from capgame.values.move_kind import MoveKind
 from capgame.values.quorum import majority
+from capgame.values.rejection import Rejection
 from capgame.values.sequential import READ_OPERATIONS, SequentialSpec, State
 
 
@@ -100,6 +102,42 @@ class RaftInspector(LogInspector):
         if (node := self.component(name, Raft)) is not None:
             confirmer = tr("stores.a-majority") if isinstance(node.role, Leader) else ""
             yield stored_log(node.log.entries, node.log.commit, confirmer)
+
+    def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        disk = self.cluster.machines[name].disk
+        yield log_on_disk(disk, term=disk.get("term"))  # the commit index is not stored
+
+    def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        server = self.component(name, RaftServer)
+        return None if server is None else check_message(server, source, body)
+
+    def voted_for(self, name: str) -> str | None:
+        server = self.component(name, RaftServer)
+        if server is None or (server.term == 1 and LEADER.of(self.cluster.knobs)):
+            return None
+        return server.voted
+
+    def why_uncommitted(self) -> str:
+        """Explain an entry of an earlier term that is on a majority, as in figure 8 (c) of the paper."""
+        leaders = [node for node in self.components(Raft).values() if isinstance(node.role, Leader)]
+        if not leaders:
+            return ""
+        leader = max(leaders, key=lambda node: node.server.term)
+        index = self._last_on_majority(leader)
+        if index is None or leader.log.entries.term(index) == leader.server.term:
+            return ""
+        if any(node.log.commit >= index for node in self.components(Raft).values()):
+            return ""  # an earlier leader committed it
+        return tr("rejections.old-term-entry", index=index, old=leader.log.entries.term(index), term=leader.server.term)
+
+    def _last_on_majority(self, leader: Raft) -> int | None:
+        """Return the index of the leader's last uncommitted entry that is on a majority of the disks, if any."""
+        logs = [log_on_disk(self.cluster.machines[name].disk, term=None) for name in leader.members]
+        for index in range(leader.log.entries.last, leader.log.commit, -1):
+            copies = sum(log.entry_at(index) == leader.log.entries.entry(index) for log in logs)
+            if copies >= majority(len(logs)):
+                return index
+        return None
 
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         if (node := self.component(name, Raft)) is None:

@@ -96,6 +96,16 @@ class Activity:
         return move if move and (step is None or move.at >= step.at) else None
 
     @property
+    def action_began_us(self) -> int:
+        """When the last move or step took place, or the first of the steps that raced with it."""
+        if move := self.last_move:
+            return move.at
+        times = [step.at for step in self.steps[: self.steps_taken]]
+        while len(times) > 1 and times[-1] - times[-2] <= TENTH_US:
+            times.pop()
+        return times[-1] if times else 0
+
+    @property
     def follows_change(self) -> bool:
         """Whether a fault's start or end, or a move, came after the last request."""
         step = self.last_step

@@ -7,13 +7,15 @@ from dataclasses import replace
 from capgame.game.inspection import ask
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.strategies.progress import MessageKind
 from capgame.values.sequential import READ_OPERATIONS, WITHDRAW
 from capgame.values.units import SECOND_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.answers import current_answer
 from capgame.views.experiment.headline import experiment_headline
 from capgame.views.experiment.messages import label_messages, message_caption
-from capgame.views.experiment.quorums import acknowledgements, last_quorums
+from capgame.views.experiment.quorums import acknowledgements, is_outdated, last_quorums, values_found
+from capgame.views.experiment.rejections import refused_votes
 from capgame.views.experiment.steps import describe_request
 from capgame.views.experiment.strip import StepStrip
 from capgame.views.requests import (
@@ -25,6 +27,7 @@ from capgame.views.requests import (
     RequestsView,
 )
 from capgame.views.shift.view import ReplicaStatus, ShiftView
+from capgame.views.wording.messages import message_label
 from capgame.views.wording.operation_labels import operation_verb
 from capgame.workloads.base import ArgumentKind, Workload
 
@@ -46,7 +49,7 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
         if activity is not None and not (is_recent or answer.verdict):  # the strip has it
             continue
         label = describe_request(own.request) + ("" if has_one_key else f" ({own.request.key})")
-        nodes[name] = NodeActivity(label, answer, is_recent)
+        nodes[name] = NodeActivity(label, answer, is_recent, found=values_found(service, own))
     requests = RequestsView(list_buttons(service.workload), target if target in members else members[0], nodes)
     if activity is None:
         if sent and nodes[name := sent[-1].request.node].is_recent:  # its chip may be too small for the answer
@@ -106,13 +109,36 @@ def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[
     for sent in recent:
         is_current = sent.operation.completion is None or (sent is recent[-1] and not activity.follows_change)
         if is_current and (collected := acknowledgements(service, sent)):
-            tallies[collected[0]] = collected[1]
+            collector, tally = collected
+            if not is_outdated(service, sent.operation, tally):
+                tallies[collector] = tally
+    votes = _describe_votes(activity)
     write, read, *_ = last_quorums(service)
     return {
         name: node._replace(
             tally=tallies.get(name),
+            vote=votes.get(name, ""),
             timer=ask(inspector.timer, name),
             quorums="W" * (name in write) + "R" * (name in read),
         )
         for name, node in nodes.items()
     }
+
+
+def _describe_votes(activity: Activity) -> dict[str, str]:
+    """Return each voter's vote, or why it gave none. A vote from an earlier step goes once its candidate leads."""
+    service = activity.service
+    statuses = service.statuses()
+    since_us = activity.action_began_us
+    recent_voters = {vote.voter for vote in service.cluster.evidence.votes if vote.at >= since_us}
+    votes = {}
+    for rejected in refused_votes(activity):
+        votes[rejected.node] = message_label(MessageKind.NO, "", rejected.rejection)
+    for name in statuses:
+        if not (candidate := ask(service.inspector.voted_for, name)):
+            continue
+        leads = candidate in statuses and statuses[candidate].leads
+        is_open = not leads and name not in votes
+        if name in recent_voters or is_open:
+            votes[name] = tr("rejections.label-voted", node=candidate)
+    return {name: vote for name, vote in votes.items() if name in statuses}

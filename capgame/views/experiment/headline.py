@@ -12,7 +12,13 @@ from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose, tr
 from capgame.strategies.knob import FailureMode
 from capgame.values.units import TENTH_US
 from capgame.views.experiment.activity import Activity
-from capgame.views.experiment.quorums import last_quorums
+from capgame.views.experiment.quorums import describe_siblings, last_quorums
+from capgame.views.experiment.rejections import (
+    describe_rejections,
+    describe_split_vote,
+    recent_rejections,
+    refused_votes,
+)
 from capgame.views.experiment.remarks import remark_on
 from capgame.views.requests import TRY_KEY, NodeActivity, RequestsView
 from capgame.views.shift.view import Headline, KeySuggestion, PagerKind, ShiftView
@@ -35,11 +41,51 @@ def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsV
     keys = _button_keys(requests) if len(requests.buttons) > BUTTONS_WITH_KEYS_MAX else ()
     if harms:
         keys = (KeySuggestion("V", tr("experiment.others")), *keys)
-    text = _lines(lesson, join_sentences(outcome, _describe_takeover(activity)))
+    takeover = _describe_takeover(activity)
+    reason = _explain(activity)
+    has_ended = lesson and activity.next_step is None and activity.session.level.teaches
     if caption := _caption(activity):
-        has_ended = lesson and activity.next_step is None and activity.session.level.teaches
-        text, keys = _lines(caption, lesson if has_ended else _describe_takeover(activity) or outcome), ()
-    return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, () if lesson else keys)
+        text = _lines(caption, lesson if has_ended else reason or takeover or outcome)
+    elif reason and has_ended:
+        text = _lines(lesson, join_sentences(reason, takeover))
+    elif reason and activity.follows_change and not takeover:  # a long list of faults would push the reason out
+        text = _lines(reason, outcome)
+    elif reason:
+        text = _lines(takeover or outcome, reason)
+    else:
+        text = _lines(lesson, join_sentences(outcome, takeover))
+    if caption or reason or lesson:
+        keys = ()
+    return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, keys)
+
+
+def _explain(activity: Activity) -> str:
+    """Return the sentence that says most about why the last step turned out as it did, or ""."""
+    service = activity.service
+    step = activity.last_step
+    if activity.follows_change or step is None:
+        return _explain_change(activity)
+    if (sent := service.requests.sent.get(step.position)) is None:
+        return ""
+    if sent.operation.completion is OK:
+        return ""
+    if change := ask(service.inspector.change_since_refusal, sent.operation):
+        return str(change)
+    bodies = [message.payload for message in sent.path.messages]
+    return describe_rejections(rejected for rejected in recent_rejections(activity) if rejected.body in bodies)
+
+
+def _explain_change(activity: Activity) -> str:
+    if split := describe_split_vote(activity):
+        return split
+    if uncommitted := ask(activity.service.inspector.why_uncommitted):
+        return str(uncommitted)
+    leader = activity.new_leader
+    votes = refused_votes(activity)
+    to_losers = [rejected for rejected in votes if rejected.source != leader]
+    if to_losers or _question(activity):  # the rest decided nothing, so it doesn't displace the level's own words
+        return describe_rejections(to_losers)
+    return describe_rejections(votes or recent_rejections(activity))
 
 
 def _invitation(activity: Activity, requests: RequestsView) -> Headline:
@@ -125,6 +171,8 @@ def _describe_request(activity: Activity, nodes: Mapping[str, NodeActivity]) -> 
     outcome = tr("experiment.step-request", node=request.node, request=nodes[request.node].wordings[0])
     if op.completion is None:
         return outcome
+    if siblings := describe_siblings(activity.service, sent):
+        return siblings
     write, read, update, _ = last_quorums(activity.service)
     if write and read:
         both = [name for name in read if name in write]

@@ -11,7 +11,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.experiment.activity import Activity, ShownMessage
 from capgame.views.requests import LabelledMessage
 from capgame.views.sequence.fields import describe_body
-from capgame.views.wording.messages import describe_sending, message_label
+from capgame.views.wording.messages import describe_rejection, describe_sending, message_label
 
 HELD_AT = 0.5  # of the way
 UNMET_AFTER_US = 3 * SECOND_US // 2  # until then, a round of gossip may still send the message
@@ -25,6 +25,8 @@ def message_caption(activity: Activity) -> str:
     """Describe the newest message in flight or, when all is quiet, the last step that has met none."""
     if shown := activity.in_flight:
         last = shown[-1]
+        if last.sent.rejection:
+            return describe_rejection([last.sent.source], last.sent.target, last.sent.rejection)
         alike = (own for own in shown if (own.sent.source, own.kind) == (last.sent.source, last.kind))
         return _describe_sending(last, sorted({own.sent.target for own in alike}))
     session = activity.session
@@ -38,7 +40,9 @@ def message_title(activity: Activity, message: ShownMessage) -> str:
 
 
 def describe_message(message: ShownMessage) -> str:
-    """Return `n1 copies data to n2: copy x=7 (term 2)`."""
+    """Return `n1 copies data to n2: copy x=7 (term 2)`, or the reason if it is a refusal."""
+    if message.sent.rejection:
+        return describe_rejection([message.sent.source], message.sent.target, message.sent.rejection)
     body = describe_body(message.sent.payload, message.kind, is_forwarded=message.kind is MessageKind.FORWARD)
     return punctuate("{}: {}", _describe_sending(message, [message.sent.target]), body)
 
@@ -49,7 +53,7 @@ def _label(activity: Activity, message: ShownMessage) -> LabelledMessage:
     return LabelledMessage(
         sent.source,
         sent.target,
-        _with_fate(activity, message, message_label(message.kind, message.class_name)),
+        _with_fate(activity, message, message_label(message.kind, message.class_name, sent.rejection)),
         min(progress, HELD_AT) if is_held else progress,
         not is_held and activity.will_be_lost(message),
         is_held,

@@ -104,6 +104,8 @@ class LogBuilder:
             yield tr("messages.retry")
         if self._hides_losses:
             return
+        if message.rejection:
+            yield message.rejection.why
         if self._is_lost(message):
             yield tr("messages.lost")
         if message.is_late:

@@ -8,9 +8,9 @@ from capgame.i18n import tr
 from capgame.strategies.stored import Amounts, Hint, Stamped, Stored, Waiting
 from capgame.values.units import SECOND_US
 from capgame.views.store_picture import StoreLine
+from capgame.views.wording.versions import format_sibling, format_stored_value, format_vector, list_actors
 
 LISTED_UPDATES = 2  # of a node's hints, and of its waiting updates; the rest are counted
-LISTED_ELEMENTS = 4
 
 
 def store_lines(items: Sequence[Stored], named_key: str) -> Iterator[StoreLine]:
@@ -32,8 +32,17 @@ def store_lines(items: Sequence[Stored], named_key: str) -> Iterator[StoreLine]:
         yield _siblings_line(own, key == named_key) if len(own) > 1 else _stamp_line(own[0], key == named_key)
 
 
+def disk_lines(items: Sequence[Stored]) -> Iterator[StoreLine]:
+    """Like `store_lines`, for a node that is down. Its chip has no value, so each line has its own."""
+    for line in store_lines(items, ""):
+        texts = []
+        for text in line.texts:
+            texts += [f"{tr('stores.disk')} {text}", text]
+        yield line._replace(texts=tuple(texts))
+
+
 def _describe_held(item: Hint | Waiting) -> tuple[str, ...]:
-    update = f"{item.key}={_format_value(item.value)}"
+    update = f"{item.key}={format_stored_value(item.value)}"
     if isinstance(item, Hint):
         return tr("stores.hint", node=item.home, update=update), f"{update} → {item.home}", f"→ {item.home}"
     return tuple(tr("stores.waits", update=text, cause=item.cause).strip() for text in (update, item.key, ""))
@@ -51,25 +60,25 @@ def _stamp_line(version: Stamped, is_named: bool) -> StoreLine:
         full, brief = tr("stores.stamped", time=stamp, node=version.writer), f"@{stamp}"
     elif version.number is not None:
         full, brief = tr("stores.version", number=version.number, node=version.writer), f"v{version.number}"
+    elif vector := format_vector(version):
+        full = f"{tr('stores.written', node=version.writer)} {vector}"
+        brief = vector
     else:
         full = brief = tr("stores.written", node=version.writer)
     if is_named:
         return StoreLine((full, brief))
-    update = f"{version.key}={_format_value(version.value)}"
+    update = f"{version.key}={format_stored_value(version.value)}"
     return StoreLine((f"{update} {full}", f"{update} {brief}", f"{version.key} {brief}"))
 
 
 def _siblings_line(versions: Sequence[Stamped], is_named: bool) -> StoreLine:
     key = "" if is_named else f"{versions[0].key} "
     versions = sorted(versions, key=lambda own: own.writer)
-    signed = " | ".join(f"{_format_value(own.value)} ({own.writer})" for own in versions)
-    bare = " | ".join(_format_value(own.value) for own in versions)
-    texts = (key + tr("stores.siblings", values=values) for values in (signed, bare, f"×{len(versions)}"))
-    return StoreLine(tuple(texts), is_unsettled=True)
-
-
-def _format_value(value: object) -> str:
-    if not isinstance(value, tuple):
-        return str(value)
-    rest = "…" if len(value) > LISTED_ELEMENTS else ""
-    return f"[{rest}{' '.join(map(str, value[-LISTED_ELEMENTS:]))}]"
+    signed = " | ".join(map(format_sibling, versions))
+    texts = [tr("stores.siblings", values=signed)]
+    if actors := list_actors(versions):  # the vectors say more than the word
+        compact = [format_stored_value(version.value) + format_vector(version, actors) for version in versions]
+        texts += [signed, " | ".join(compact), "|".join(compact)]
+    bare = " | ".join(format_stored_value(version.value) for version in versions)
+    texts += [tr("stores.siblings", values=values) for values in (bare, f"×{len(versions)}")]
+    return StoreLine(tuple(key + text for text in texts), is_unsettled=True)

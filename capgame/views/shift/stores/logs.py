@@ -26,11 +26,12 @@ def log_views(logs: Mapping[str, Log], *, is_busy: bool) -> dict[str, LogView]:
     return {
         name: LogView(
             indexes,
-            {index: _entry_view(entry, is_busy) for index in indexes if (entry := _entry_at(log, index))},
+            {index: _entry_view(entry, is_busy) for index in indexes if (entry := log.entry_at(index))},
             {index: _entry_view(entry, is_busy) for index, entry in _recently_discarded(log).items()},
             log.last,
             log.committed,
             () if is_busy else _captions(log),
+            log.term,
         )
         for name, log in logs.items()
     }
@@ -57,15 +58,11 @@ def _fork_index(log: Log, other: Log) -> int:
     return common[position] if position < len(common) else 0
 
 
-def _entry_at(log: Log, index: int) -> LogEntry | None:
-    return log.entries[index - log.first] if log.first <= index <= log.last else None
-
-
 def _recently_discarded(log: Log) -> dict[int, LogEntry]:
     """An entry that has since come back is left out."""
     if not log.discarded or log.last > log.discarded[-1][0] + DISCARDED_ENTRIES:
         return {}
-    return {index: entry for index, entry in log.discarded[:DISCARDED_ENTRIES] if entry != _entry_at(log, index)}
+    return {index: entry for index, entry in log.discarded[:DISCARDED_ENTRIES] if entry != log.entry_at(index)}
 
 
 def _entry_view(entry: LogEntry, is_busy: bool) -> EntryView:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from capgame.game.session import Session
@@ -14,7 +14,7 @@ from capgame.strategies.stored import Hint, Log, Stamped, Stored
 from capgame.values.log import LogEntry
 from capgame.views.copy_picture import CopyPicture
 from capgame.views.shift.replica_data import watched_key
-from capgame.views.shift.stores.lines import store_lines
+from capgame.views.shift.stores.lines import disk_lines, store_lines
 from capgame.views.shift.stores.logs import UNNAMED_ENTRY, log_views
 from capgame.views.shift.view import NodeState, NodeView, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -31,15 +31,14 @@ def with_stores(view: ShiftView, session: Session) -> ShiftView:
         return view
     inspector, keys = session.service.inspector, _followed_keys(session)
     hides_times = any(active.fault.spec.shifts_clock for active in visibility.unseen_faults)
-    nodes = [
-        node
-        for node in view.nodes
-        if node.name in session.cluster.copies and node.state != NodeState.DOWN and not node.seen_us_ago
-    ]
+    nodes = [node for node in view.nodes if node.name in session.cluster.copies and not node.seen_us_ago]
+    down = [node.name for node in nodes if node.state == NodeState.DOWN]
+    if not (view.is_playground or view.shows_everything):  # an operator can't read a dead machine
+        nodes = [node for node in nodes if node.name not in down]
     named_key = next((copy.name for copy in view.copies if copy.name), "")
     try:
         stored = {node.name: _read_node(inspector, node, keys, hides_times=hides_times) for node in nodes}
-        stores = _pictures(stored, named_key, is_busy=has_traffic(session.level))
+        stores = _pictures(stored, named_key, down, is_busy=has_traffic(session.level))
     except Exception as error:
         print_notice(tr("stores.failed", name=type(inspector).__name__, why=repr(error)))
         return view
@@ -57,11 +56,12 @@ def _followed_keys(session: Session) -> list[str]:
 
 
 def _read_node(inspector: ReplicaInspector, node: NodeView, keys: Sequence[str], *, hides_times: bool) -> list[Stored]:
-    items = list(inspector.stored(node.name, keys))
+    read = inspector.on_disk if node.state == NodeState.DOWN else inspector.stored
+    items = list(read(node.name, keys))
     for item in items:
         if not isinstance(item, Stored):
             raise TypeError(tr("stores.not-a-shape", item=repr(item)))
-    if not items and node.tail:  # its `NodeStatus` has the terms, at least
+    if not items and node.tail and node.state != NodeState.DOWN:  # its `NodeStatus` has the terms, at least
         entries = {term: LogEntry(term, UNNAMED_ENTRY) for term in dict.fromkeys(node.tail)}
         return [Log([entries[term] for term in node.tail], node.committed or None, node.tail_from + 1)]
     if hides_times:
@@ -69,15 +69,18 @@ def _read_node(inspector: ReplicaInspector, node: NodeView, keys: Sequence[str],
     return items
 
 
-def _pictures(stored: Mapping[str, Sequence[Stored]], named_key: str, *, is_busy: bool) -> dict[str, StorePicture]:
+def _pictures(
+    stored: Mapping[str, Sequence[Stored]], named_key: str, down: Collection[str], *, is_busy: bool
+) -> dict[str, StorePicture]:
     logs = log_views(
         {name: item for name, items in stored.items() for item in items if isinstance(item, Log)}, is_busy=is_busy
     )
-    return {
-        name: StorePicture(logs.get(name), tuple(store_lines(items, named_key)))
-        for name, items in stored.items()
-        if items
-    }
+    pictures = {}
+    for name, items in stored.items():
+        if items:
+            lines = disk_lines(items) if name in down else store_lines(items, named_key)
+            pictures[name] = StorePicture(logs.get(name), tuple(lines), is_disk=name in down)
+    return pictures
 
 
 def _with_hint(copy: CopyPicture, items: Sequence[Stored]) -> CopyPicture:

@@ -1,0 +1,73 @@
+"""Who has refused whom since an experiment's last step, and why; and whether a vote was split."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+
+from capgame.game.inspection import message_kind
+from capgame.i18n import tr
+from capgame.sim.evidence import CastVote, RejectedMessage
+from capgame.strategies.progress import MessageKind
+from capgame.values.quorum import majority
+from capgame.values.rejection import Rejection
+from capgame.views.experiment.activity import Activity
+from capgame.views.wording.messages import describe_rejection
+
+VOTE_REQUESTS = MessageKind.VOTE_REQUEST, MessageKind.PRE_VOTE_REQUEST
+
+
+def recent_rejections(activity: Activity) -> list[RejectedMessage]:
+    since_us = activity.action_began_us
+    return [rejected for rejected in activity.service.cluster.evidence.rejections if rejected.at >= since_us]
+
+
+def refused_votes(activity: Activity) -> list[RejectedMessage]:
+    inspector = activity.service.inspector
+    return [
+        rejected for rejected in recent_rejections(activity) if message_kind(inspector, rejected.body) in VOTE_REQUESTS
+    ]
+
+
+def describe_rejections(rejections: Iterable[RejectedMessage]) -> str:
+    """Return a sentence on the reason that the most nodes gave to one sender, or "". A tie goes to the earliest."""
+    refusers: dict[tuple[str, Rejection], set[str]] = {}
+    for rejected in rejections:
+        refusers.setdefault((rejected.source, rejected.rejection), set()).add(rejected.node)
+    if not refusers:
+        return ""
+    source, rejection = max(refusers, key=lambda reason: len(refusers[reason]))
+    return describe_rejection(sorted(refusers[source, rejection]), source, rejection)
+
+
+def describe_split_vote(activity: Activity) -> str:
+    """Return a sentence on the latest split vote since the last step, or ""."""
+    terms: dict[tuple[int, tuple[str, ...]], list[CastVote]] = {}
+    for vote in activity.service.cluster.evidence.votes:
+        terms.setdefault((vote.term, vote.voters), []).append(vote)
+    since_us = activity.action_began_us
+    for (term, voters), votes in reversed(terms.items()):
+        if votes[-1].at < since_us:
+            continue
+        counts = Counter({vote.voter: vote.candidate for vote in votes}.values())
+        undecided = len(voters) - counts.total() if _may_get_votes(activity, votes) else 0
+        needed = majority(len(voters))
+        if is_split(list(counts.values()), undecided, needed):
+            parts = [tr("rejections.vote-count", node=name, number=counts[name]) for name in sorted(counts)]
+            return tr("rejections.split-vote", term=term, counts=tr("words.pause").join(parts), needed=needed)
+    return ""
+
+
+def is_split(counts: Sequence[int], undecided: int, needed: int) -> bool:
+    """Return whether the votes together would have elected a leader, but no candidate can get enough."""
+    return sum(counts) >= needed and max(counts) + undecided < needed
+
+
+def _may_get_votes(activity: Activity, votes: Sequence[CastVote]) -> bool:
+    """Return whether a request for a vote in the term of `votes` has yet to leave or to arrive."""
+    for vote in votes:
+        disk = activity.service.cluster.machines[vote.voter].disk
+        if disk.busy_until > activity.session.now and disk.get("term") == vote.term:
+            return True
+    requests = (message.sent.payload for message in activity.on_map if message.kind is MessageKind.VOTE_REQUEST)
+    return any(getattr(request, "term", None) == votes[0].term for request in requests)
