@@ -71,3 +71,15 @@ class Experiment:
         if verb in ("cut", "crash", "pause", "time-out"):
             return StartFault(verb, target)
         return button_request(self.session.service, target, verb)
+
+
+def raft_logs(session):
+    """Return the terms of each node's entries, as in `124`, or `down`."""
+    logs = []
+    for machine in session.cluster.machines.values():
+        if machine.node is None:
+            logs.append("down")
+            continue
+        entries = machine.node.server.log.entries
+        logs.append("".join(str(entries.term(index)) for index in range(1, entries.last + 1)))
+    return logs

@@ -15,7 +15,7 @@ TOPICS = {
     "answers": ("stale-read", "own-write", "cost-of-consistency"),
     "conflicts": ("two-writes", "wrong-clock", "counted-twice"),
     "quorums": ("quorum-overlap", "hint-and-repair"),
-    "leaders": ("election", "log-overwritten", "lost-write", "broken-chain"),
+    "leaders": ("election", "log-overwritten", "lost-write", "broken-chain", "figure-8"),
 }
 
 

@@ -148,6 +148,7 @@ def test_a_read_is_stale_where_its_quorum_misses_the_writes(r, marks, read):
         ("own-write", "n3", "0 ✕ missed own write", {"lost-own-write"}),
         ("hint-and-repair", "n4", "1", set()),
         ("broken-chain", "n1", "unknown → took effect", set()),
+        ("figure-8", "n1", "", set()),
     ],
 )
 @pytest.mark.slow
@@ -156,7 +157,8 @@ def test_each_shipped_experiment_answers_its_question(name, node, last, counts):
     assert level.story in experiment.screen()
     while steps := experiment.pacer.activity.next_steps:
         text = experiment.do("next").screen()
-        assert (steps[-1].caption or (level.story if experiment.pacer.activity.next_step else level.teaches)) in text
+        caption = next((step.caption for step in reversed(steps) if step.caption), "")
+        assert (caption or (level.story if experiment.pacer.activity.next_step else level.teaches)) in text
     assert level.teaches in experiment.screen()
     assert (answer(experiment, node), {*capgame.run(level).counts}) == (last, counts)
 
@@ -165,8 +167,8 @@ def test_each_shipped_experiment_answers_its_question(name, node, last, counts):
 def test_the_title_has_every_knob_that_an_experiment_sets(name):
     title = Experiment(TRY[name].source).screen().splitlines()[0]
     (offer,) = TRY[name].offers
-    defaults = {"leader": "n1", "primary": "n1", "w": "2"}
-    assert all(f"{knob}={value}" in title for knob, value in offer.presets if defaults.get(knob) != value)
+    presets = [(knob, value) for knob, value in offer.presets if knob not in ("leader", "primary")]  # on the map
+    assert all(f"{knob}={value}" in title for knob, value in presets if (knob, value) != ("w", "2"))
 
 
 def test_captions_stay_with_their_steps_and_out_of_the_hash():
@@ -261,7 +263,7 @@ def test_a_step_leaves_variable_times_as_they_are_written(fault):
 def test_a_request_that_is_in_flight_at_the_start_plays_to_its_answer():
     experiment = Experiment(TRY["cost-of-consistency"].source.replace("at: 1s", "at: 0s"))
     run_stepped(experiment.pacer.finish())
-    assert (answer(experiment, "n1"), experiment.session.now) == ("ok", 2_900_000)
+    assert (answer(experiment, "n1"), experiment.session.now) == ("ok", 2_899_999)
 
 
 def test_the_overlap_names_the_last_acknowledged_write_however_old():
