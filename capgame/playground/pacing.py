@@ -2,11 +2,14 @@
 
 After each step the clock runs on for a fixed time, most of which passes unseen. The next step is then late enough for
 any strategy to have answered or recovered, so the same times are fair to all of them in the comparison.
+
+A new step takes place in the next microsecond, so it acts on the state that is on screen. Its time is round only
+because the clock rests one microsecond before a round time.
 """
 
 from __future__ import annotations
 
-from math import inf
+from math import ceil, inf
 
 from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
@@ -37,8 +40,7 @@ class Pacer:
         step = self.activity.last_step
         if step is not None and (self._is_busy or step.at == session.now):  # a replay has ended in the middle of it
             self._play_until(step.at + time_after(step), self.activity.steps[self.activity.steps_taken :])
-        at = self.last_action_us
-        self._held_at = session.now if at is not None and session.now == max(1, at) else None
+        self._held_at = session.now if session.now == self.just_after_us else None
         if self.is_held and not self.is_playing:
             self.begin_move()
 
@@ -48,6 +50,12 @@ class Pacer:
         if move := self.activity.last_move:
             return move.due
         return step.at if (step := self.activity.last_step) else None
+
+    @property
+    def just_after_us(self) -> int | None:
+        """Where the clock must stand for a new step to come an instant after the last action, if there is one."""
+        at = self.last_action_us
+        return None if at is None else at + INSTANT_US - 1
 
     @property
     def is_held(self) -> bool:
@@ -63,11 +71,9 @@ class Pacer:
         return bool(self.activity.in_flight or self.activity.unanswered)
 
     def time_for_action(self) -> int:
-        """Return when a step that is added now takes place: at once in a race, and otherwise at a round time."""
+        """Return when a step that is added now takes place: at once, unless the cluster has yet to start."""
         now, step = self._session.now, self.activity.next_step
-        at = now + 1 if self._is_busy else max(FIRST_STEP_US, (now // TENTH_US + 1) * TENTH_US)
-        if self.is_held:
-            at = now + INSTANT_US
+        at = now + 1 if now or self._is_busy else FIRST_STEP_US
         return at if step is None or at < step.at else (now + step.at + 1) // 2
 
     async def begin_step(self) -> None:
@@ -98,8 +104,6 @@ class Pacer:
 
     async def skip_quiet(self) -> None:
         """Skip as much of the action as has nothing to show."""
-        if self.is_held:
-            return
         while self.is_playing and not self._stop_if_ended() and self._speed() == QUIET_SPEED:
             await self._advance_one_event(inf)
 
@@ -128,9 +132,14 @@ class Pacer:
 
     def _play_until(self, at: int, later: list[Step]) -> None:
         """The clock rests just before a whole second, or before the level's next step."""
-        at = later[0].at if later else -(-max(at, self._rest_at or 0) // SECOND_US) * SECOND_US
-        self._rest_at, self._watched_us = at - TENTH_US, 0
-        self._limit = at - 2 if later else at + MAX_OVERRUN_US  # leave an instant for a step of the player's
+        if later:
+            round_us = later[0].at - TENTH_US
+            self._limit = later[0].at - 2  # leave an instant for a step of the player's
+        else:
+            round_us = ceil(max(at, self._rest_at or 0) / SECOND_US) * SECOND_US
+            self._limit = round_us + MAX_OVERRUN_US
+        self._rest_at = round_us - 1
+        self._watched_us = 0
 
     def _has_ended(self) -> bool:
         now = self._session.now

@@ -14,6 +14,7 @@ from dataclasses import dataclass
 
 from capgame.game.config import RunConfig
 from capgame.game.session import Session
+from capgame.levels.level import has_traffic
 from capgame.rewind.past import Moment
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
@@ -58,8 +59,7 @@ class CatchUpRun:
         with gc.gc_paused():
             while True:
                 if session.now >= target.at - MESSAGE_HISTORY_US:
-                    for service in session.services:
-                        service.watch()
+                    self._record_messages()
                 submitted = len(session.operator.records)
                 due = [
                     move
@@ -74,6 +74,12 @@ class CatchUpRun:
                     return False
                 else:
                     run_stepped(session.advance(min(session.now + REPLAY_SLICE_US, target.at, *(at for at, _ in due))))
+
+    def _record_messages(self) -> None:
+        for service in self.session.services:
+            service.watch()
+            if not has_traffic(self.session.level):  # an experiment labels the messages that are in flight
+                service.requests.trace_all()
 
 
 class RewindHistory:

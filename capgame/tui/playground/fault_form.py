@@ -139,16 +139,23 @@ class FaultForm:
         return replace_fault(self._text, self._fault_index, {**fault, **kept})
 
 
-def next_fault_time(live: LiveRun) -> int:
-    """Return the instant just after the current time, or one early in the night if that is over."""
+def next_fault_time(live: LiveRun, *, was_paused: bool = False) -> int:
+    """Return the instant just after the current time, or one early in the night if that is over.
+
+    With traffic it is a round time, unless the player had paused the night and means the state on screen.
+    """
     if live.over:
         return min(DEFAULT_START_US, live.session.duration // 2)
     if live.pacer is not None:
         return live.pacer.time_for_action()
+    if was_paused and live.session.now:
+        return live.session.now + 1
     return (live.session.now // TENTH_US + 1) * TENTH_US
 
 
-def fault_form(shift: ShiftScreen, text: str, focus: str, index: int | None = None) -> FaultForm:
+def fault_form(
+    shift: ShiftScreen, text: str, focus: str, index: int | None = None, *, was_paused: bool = False
+) -> FaultForm:
     session = shift.live.session
     strategy = session.service.config.strategy
     leader_role = ""
@@ -158,7 +165,7 @@ def fault_form(shift: ShiftScreen, text: str, focus: str, index: int | None = No
     return FaultForm(
         text,
         session.config.topology,
-        format_duration(next_fault_time(shift.live)),
+        format_duration(next_fault_time(shift.live, was_paused=was_paused)),
         leader_role=leader_role,
         focus=focus,
         locks=locks,

@@ -197,6 +197,7 @@ class MapActions:
 
     def open_menu(self, title: str, entries: Sequence[MenuEntry], *, focus: str = "") -> None:
         self._state.tip = ""
+        self._shift.repaint()  # while the clock runs, the nodes are a few frames behind the messages
         self._shift.app.push_screen(MenuScreen(title, entries, replace(self._backdrop, focus=focus)))
 
     def _apply(self, change: NewStep) -> None:

@@ -18,6 +18,7 @@ from capgame.tui.playground.step_adder import StepAdder
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.input_state import InputMode
 from capgame.views.experiment.activity import Activity, ShownMessage
+from capgame.views.experiment.background import background_messages
 from capgame.views.experiment.messages import describe_message, message_title
 from capgame.views.requests import MESSAGE_KEY
 
@@ -55,9 +56,10 @@ class MessageActions:
             return
         await live.wait_idle()
         activity = live.pacer.activity
-        known = list(dict.fromkeys((*activity.on_map, *activity.since_last_step)))
+        on_map = [*activity.on_map, *background_messages(activity, heartbeats=bool(name))]
+        known = list(dict.fromkeys((*on_map, *activity.since_last_step)))
         named = [message for message in known if message.name == name][:1]
-        messages = named or (activity.on_map if activity.in_flight else known)
+        messages = named or (on_map if activity.in_flight else known)
         if not messages:
             self._workshop.set_note(tr("experiment.nothing-to-take"), refused=True)
         elif len(messages) == 1:

@@ -58,6 +58,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.values.units import SECOND_US
+from capgame.views.experiment.background import with_background
 from capgame.views.requests import MESSAGE_KEY, TRY_KEY
 from capgame.views.shift.view import ShiftView
 
@@ -178,6 +179,8 @@ class PlaygroundScreen(ShiftScreen):
         if pacer := self._clock.attach():
             pacer.activity.shows_captions = self.config.level.offers[0] == self.workshop.first_offer
         view = self._map.decorate(view, is_new, pacer.activity if pacer else None)
+        if pacer and not self.live.running:
+            view = with_background(view, pacer.activity, heartbeats=pacer.is_playing)  # at rest they bring no news
         if is_new:
             view = self._steps.decorate(view, pacer)
         self._state.actions = self._map.common_actions(*own_actions(view))
@@ -226,6 +229,10 @@ class PlaygroundScreen(ShiftScreen):
     def run_config(self) -> None:
         """The help of a form or a menu lists no moves, because their keys and prices are those of a level."""
         return None
+
+    @property
+    def studied_strategy(self) -> str:
+        return self.live.session.service.config.strategy.id
 
     async def on_mount(self) -> None:
         await super().on_mount()

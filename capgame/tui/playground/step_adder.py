@@ -30,7 +30,7 @@ class StepAdder:
         """Take the step now. At the end of the night, that makes the night longer."""
         workshop, live = self._workshop, self._screen.live
         was_running = await workshop.pause()
-        if live.pacer is not None:
+        if live.pacer is not None and was_running:
             await live.run(live.pacer.skip_quiet)
         if isinstance(step, ManualRequest):
             step = replace(step, client=following_client(live.session.service, workshop.state.request_client))

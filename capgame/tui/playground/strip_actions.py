@@ -88,12 +88,12 @@ class StripActions:
         await live.wait_idle()
         if live.pacer is None:
             workshop.set_note(tr("experiment.just-after-traffic"), refused=True)
-        elif (at := live.pacer.last_action_us) is None:
+        elif (at := live.pacer.just_after_us) is None:
             workshop.set_note(tr("experiment.no-steps"), refused=True)
         elif not live.pacer.is_held:
             await workshop.pause()
             self.deselect()
-            await workshop.go_to(workshop.stage._replace(at=max(1, at)))
+            await workshop.go_to(workshop.stage._replace(at=at))
 
     async def clear(self) -> None:
         workshop = self._workshop

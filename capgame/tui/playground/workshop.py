@@ -173,7 +173,9 @@ class Workshop:
     @property
     def time_for_step(self) -> int:
         live = self._screen.live
-        return live.session.duration + TENTH_US if live.over else next_fault_time(live)
+        if live.over:
+            return live.session.duration + TENTH_US
+        return next_fault_time(live, was_paused=not self._was_running)
 
     def check_text(self, text: str) -> bool:
         """Return whether an edited text is a valid level, and tell the player if it isn't."""
@@ -398,7 +400,7 @@ class Workshop:
         screen = self._screen
         match command:
             case "fault":
-                fault = fault_form(screen, self._text, self.state.chosen_node)
+                fault = fault_form(screen, self._text, self.state.chosen_node, was_paused=not self._was_running)
                 self._show_form(fault, preset, lambda answers: self._add_by_form(fault.updated_text(answers)))
             case "request":
                 request = RequestForm(

@@ -1,0 +1,143 @@
+"""A step on a paused picture acts on that state, so the manual's Raft scenarios can be staged by hand."""
+
+import pytest
+from experiments import raft_logs
+
+from capgame.views.experiment.steps import list_steps
+from tests.screens.test_experiment_screen import act, playground
+
+pytestmark = pytest.mark.slow
+
+
+def messages(player):
+    return [(message.label, message.source, message.target) for message in player.shift.view.requests.messages]
+
+
+def step_times(player):
+    return [step.at for step in list_steps(player.shift.workshop.stage.level)]
+
+
+def logs(player):
+    return raft_logs(player.shift.live.session)
+
+
+async def take_steps(player, *steps):
+    """Press each step's keys, and stop just after it."""
+    for keys in steps:
+        await player.press(*keys, "comma")
+
+
+async def step_to(player, kind, source):
+    """Step until such a message is in flight."""
+    activity = player.shift.live.pacer.activity
+    while not any((message.kind, message.sent.source) == (kind, source) for message in activity.in_flight):
+        assert player.shift.live.pacer.is_playing
+        await player.press("right")
+
+
+async def lose(player, kind, source, *targets):
+    await step_to(player, kind, source)
+    for target in targets:
+        await player.press("m")
+        entries = player.app.screen.entries
+        entry = [entry for entry in entries if entry.label.endswith(f"{source}→{target}")][-1]
+        await player.press(entry.key, "l")
+
+
+@pytest.mark.parametrize("keys", ["1 X", "1 P", "3 T", "c", "h", "w", "R enter", "F enter"])
+async def test_every_kind_of_step_follows_the_paused_picture_at_once(tmp_path, keys):
+    async with playground(tmp_path) as player:
+        await act(player, *"3X" if keys == "h" else "")
+        await player.press("1", "w")
+        activity = player.shift.live.pacer.activity
+        while activity.unanswered:
+            await player.frames(1, 100_000)
+        while activity.in_flight:
+            await player.frames(1, 20_000)  # a longer frame could reach the end of the step
+        await player.press("space")
+        paused_at = player.shift.view.now
+        assert player.shift.live.pacer.is_playing
+        await player.press(*keys.split())
+        assert paused_at + 1 in step_times(player)
+
+
+@pytest.mark.parametrize("keys", ["w", "w comma", "e 1 enter"], ids=["at rest", "just after", "between steps"])
+async def test_no_time_passes_between_a_stopped_clock_and_a_step(tmp_path, keys):
+    async with playground(tmp_path) as player:
+        await act(player, *keys.split())
+        stopped_at = player.shift.view.now
+        await player.press("1", "X")
+        assert stopped_at + 1 in step_times(player)
+
+
+async def test_steps_follow_a_pause_at_once_with_customers_too(tmp_path):
+    async with playground(tmp_path) as player:
+        await player.press("G")
+        await player.frames(2)
+        await player.press("space")
+        paused_at = player.shift.view.now
+        await player.press("c", "h", "F", "enter")
+        assert step_times(player)[:3] == [paused_at + 1, paused_at + 2, paused_at + 3]
+
+
+async def test_a_follower_that_lacks_an_entry_does_not_get_it_from_a_crashed_leader(tmp_path):
+    async with playground(tmp_path) as player:
+        await player.press("e", "d", "0", "2", "w")
+        await lose(player, "copy", "n2", "n5")
+        while player.shift.live.pacer.activity.unanswered:
+            await player.press("right")
+        assert logs(player)[4] == "1"
+        await act(player, "2", "X")
+        assert logs(player) == ["11", "down", "11", "11", "1"]
+
+
+async def test_a_paused_picture_shows_heartbeats(tmp_path):
+    async with playground(tmp_path) as player:
+        await take_steps(player, "3r")
+        assert ("heartbeat", "n1", "n3") in messages(player)
+
+
+async def test_votes_in_flight_are_still_shown_after_an_undo(tmp_path):
+    async with playground(tmp_path) as player:
+        await player.press("e", "d", "0", "1", "T", "right")
+        before = messages(player)
+        assert ("vote?", "n1", "n3") in before
+        await player.press("1", "X", "ctrl+z")
+        assert sorted(messages(player)) == sorted(before)
+
+
+async def test_figure_8_by_hand(tmp_path):
+    async with playground(tmp_path) as player:
+        await player.press("e", "d", "0")
+        await take_steps(player, "1T")
+        await lose(player, "takeover", "n1", "n3", "n4", "n5")
+        await take_steps(player, "1X", "5T")
+        await lose(player, "takeover", "n5", "n2", "n3", "n4")
+        assert logs(player) == ["down", "12", "1", "1", "13"]
+        await take_steps(player, "5X", "1H", "1T", "1T")
+        await lose(player, "takeover", "n1", "n2", "n4")
+        while logs(player)[2] == "1":
+            await player.press("right")
+        assert logs(player) == ["124", "12", "124", "1", "down"]
+        await take_steps(player, "1X", "5H", "5T")
+        await act(player, *"5T")
+        assert logs(player) == ["down", "135", "135", "135", "135"]
+
+
+async def test_a_split_vote_by_hand(tmp_path):
+    async with playground(tmp_path) as player:
+        await player.press("e", "d", "0")
+        await take_steps(player, "2X", "1T", "3T")
+        await lose(player, "vote-request", "n1", "n4")
+        await player.press(*["right"] * 5)
+        nodes = player.shift.view.requests.nodes
+        assert [nodes[name].tally.replied for name in ("n1", "n3")] == [("n1", "n5"), ("n3", "n4")]
+
+
+async def test_the_election_restriction_by_hand(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, *"ed05C2w")
+        await take_steps(player, "2X", "5H", "5T")
+        await step_to(player, "no", "n1")
+        assert logs(player) == ["11", "down", "11", "11", "1"]
+        assert [message.kind for message in player.shift.live.pacer.activity.in_flight] == ["no"] * 3
