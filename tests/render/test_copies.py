@@ -36,9 +36,9 @@ def views(level, seconds, **choices):
     return found
 
 
-def drawn(picture, width, before=None, progress=1.0):
+def drawn(picture, width, before=None, progress=1.0, names=0):
     canvas = RenderState().canvas(width, 1)
-    draw_picture(canvas, Rect(0, 0, width, 1), picture, 0, before, progress)
+    draw_picture(canvas, Rect(0, 0, width, 1), picture, names, before, progress)
     return canvas.text()
 
 
@@ -66,6 +66,15 @@ def test_one_sides_gaps_are_the_other_sides_work():
 def test_gaps_fill_one_after_another():
     before, after = hall((Mark.SHARED, 7), (Mark.MISSING, 4)), hall((Mark.SHARED, 11))
     assert [drawn(after, 15, before, share).count("○") for share in (0, 0.25, 0.75, 1)] == [4, 3, 1, 0]
+
+
+def test_named_items_change_together():
+    def cart(*names):
+        return hall()._replace(parts=(Part(Mark.SHARED, len(names), names=names),), beyond=None)
+
+    before, after = cart("milk", "jam"), cart("eggs", "milk", "jam")
+    frames = {drawn(after, 60, before, tenths / 10, names=4) for tenths in range(11)}
+    assert frames == {drawn(before, 60, names=4), drawn(after, 60, names=4)}
 
 
 @pytest.mark.parametrize("convert", [str, to_ascii, to_narrow])

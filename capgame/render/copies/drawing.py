@@ -45,7 +45,7 @@ def draw_picture(
     before: CopyPicture | None = None,
     progress: float = 1.0,
 ) -> None:
-    """During a merge, only the first `progress` of the cells that have changed since `before` are new."""
+    """During a merge, only the first `progress` of a bar's cells that have changed since `before` are new."""
     if rect.width < MIN_PICTURE_WIDTH or rect.height < 1 or not (picture.parts or picture.beyond):
         return
     if picture.large and draw_large(canvas, rect, before if before and before.large and progress < 0.5 else picture):
@@ -169,7 +169,9 @@ def _draw_seats(canvas: Canvas, x: int, y: int, cells: Sequence[Cell], cell_widt
 
 
 def _blend(old: Grid, new: Grid, progress: float) -> Grid:
-    if (old.rows, old.cell_width) != (new.rows, new.cell_width):
+    """Sweep one bar into another. Cells that stand for an item each change together: a mixture never existed."""
+    are_bars = old.cell_width == new.cell_width == 1
+    if not are_bars or old.rows != new.rows:
         return old if progress < 0.5 else new
     if old.limit_column is not None and new.limit_column is not None:  # keep each cell on its side of the limit
         was, now = old.limit_column * old.rows, new.limit_column * new.rows

@@ -39,6 +39,8 @@ class MergeAnimation:
 
     def frame(self, view: ShiftView, real_s: float) -> MergeFrame | None:
         """Call this with every view that is drawn."""
+        if view.is_experiment:  # it is already in slow motion, and the player acts on what it shows
+            return None
         previous, self._previous, self._now_s = self._previous, view, real_s
         if not self.is_active:
             self.skip()
