@@ -73,6 +73,21 @@ async def test_a_double_click_on_the_timeline_looks_back_once(tmp_path):
         assert stack(player) == ["Shift", "LookBack"]
 
 
+@pytest.mark.parametrize(
+    ("count", "gap_s", "is_held"), [(8, 0.3, False), (29, 0.03, False), (40, 0.2, False), (40, 0.03, True)]
+)
+async def test_a_busy_game_drops_only_the_repeats_of_a_held_key(tmp_path, count, gap_s, is_held):
+    async with playing(tmp_path, first_screen=open_new_playground) as player:
+        await player.press("N")
+        moves = []
+        player.app.screen.action_move_cursor = lambda delta: moves.append(delta)
+        keys = [key_event("down") for _ in range(count)]
+        for index, key in enumerate(keys):
+            key.time = keys[0].time + index * gap_s
+        await write(player, *keys)
+        assert (len(moves) < count) == is_held
+
+
 async def test_keys_are_ignored_for_a_moment_as_the_debrief_opens(tmp_path):
     async with playing(tmp_path) as player:
         player.clock.reaction_time_s = 1_000

@@ -22,8 +22,31 @@ from capgame.tui.widgets.game_screen import BLOCKS_INPUT
 
 BEHIND_S = 0.5  # when input has waited this long, ctrl+c goes first and a held key repeats only as text
 MAX_REPEATS = 4
+# A terminal doesn't report that a key is held. Fewer or slower presses than these may have been counted out.
+MIN_HELD_PRESSES = 30
+MAX_HELD_GAP_S = 0.12
 MAX_ROUNDS = 8  # of messages that cause more messages; an animation never runs out of them
 WORKER_POLL_S = 0.005
+
+
+class HeldKeyDetector:
+    """Tells the keyboard's auto-repeat from separate presses of one key."""
+
+    def __init__(self) -> None:
+        self._key = ""
+        self._time_s = -math.inf
+        self._presses = 0
+
+    @property
+    def is_held(self) -> bool:
+        return self._presses >= MIN_HELD_PRESSES
+
+    def record(self, key: str, time_s: float) -> None:
+        if key != self._key or time_s - self._time_s > MAX_HELD_GAP_S:
+            self._presses = 0
+        self._key = key
+        self._time_s = time_s
+        self._presses += 1
 
 
 class InputQueue:
@@ -36,6 +59,7 @@ class InputQueue:
         self._keys_ignored_until_s = 0.0
         self._quiet_s = 0.0
         self._last_enter_s = -math.inf
+        self._held_key = HeldKeyDetector()
 
     @property
     def is_busy(self) -> bool:
@@ -44,6 +68,7 @@ class InputQueue:
     async def put(self, event: events.Event) -> None:
         seen = type(self._app.screen)
         key = event.key if isinstance(event, events.Key) else ""
+        self._held_key.record(key, event.time)
         is_behind = bool(self._waiting) and event.time - self._waiting[0][0].time > BEHIND_S
         if not (self.is_busy or self._is_blocked) or (is_behind and key == "ctrl+c"):
             await self._deliver_unless_late(event, seen)
@@ -74,6 +99,8 @@ class InputQueue:
         return any(worker.group == BLOCKS_INPUT and not worker.is_finished for worker in self._app.workers)
 
     def _is_repeating(self, key: str) -> bool:
+        if not self._held_key.is_held:
+            return False
         latest = list(self._waiting)[-MAX_REPEATS:]
         return [event.key for event, _ in latest if isinstance(event, events.Key)] == [key] * MAX_REPEATS
 
