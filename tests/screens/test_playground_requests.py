@@ -59,7 +59,7 @@ async def test_a_request_runs_a_paused_clock_until_its_answer(tmp_path, size):
         await open_playground(player, level_text_from_form({"customers": "1/s", "length": "6s"}))
         await player.frames(1, real_us=SECOND_US)
         await player.press("space")
-        screen = await form(player, "R", "left")
+        screen = await form(player, "R", "left", "down", "w")
         await player.frames(8)
         assert not screen.live.running
         assert screen.live.session.request_report(0).operation.completion is OK
@@ -113,7 +113,7 @@ async def test_manual_write_value_is_unique_and_traffic_can_be_toggled(tmp_path)
     async with playing(tmp_path) as player:
         await open_playground(player, level_text_from_form({"length": "6s"}))
         await player.frames(2, real_us=SECOND_US)
-        screen = await form(player, "R", "down", "down", "down", "2")
+        screen = await form(player, "R", "down", "w", "down", "down", "2")
         await player.frames(1, real_us=SECOND_US)
         operations = screen.live.session.judge.history.operations
         assert [op.key for op in operations if op.f == "write" and op.value == 2] == ["x"]

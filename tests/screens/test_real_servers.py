@@ -318,7 +318,7 @@ async def test_every_offered_move_has_a_preview(tmp_path, clock, backend):
 async def test_the_playground_adds_requests_and_faults_while_it_runs(tmp_path, servers, clock):
     async with opened(tmp_path, playground()) as player:
         session = player.shift.session
-        await player.press("R")
+        await player.press("R", "down", "w")
         await clock.sleep(2)  # the traffic and the clock go on behind the form
         await player.press("enter")
         await wait(player, clock, 1)
@@ -466,7 +466,7 @@ async def test_a_request_by_hand_reaches_a_real_server(tmp_path, servers, backen
         pytest.skip(str(error))
     async with opened(tmp_path, playground(backend, customers="0/s", apart="10ms", length="5m")) as player:
         screen = player.shift
-        await player.press("R", "enter")
+        await player.press("R", "down", "w", "enter")
         await player.until(lambda: (report := screen.session.request_report(0)) and report.operation.completion)
         await player.frames(3)
         assert screen.session.server in player.text

@@ -115,6 +115,8 @@ async def test_every_prefix_in_a_forms_fields(tmp_path, monkeypatch, key):
     async with playing(tmp_path, size=(80, 24), won=True, projected=True) as player:
         await open_paused(player)
         await player.press(key)
+        if key == "R":
+            await player.press("down", "w")  # only a write has a value
         form, refusals = player.app.screen, 0
         for row in [row for row in form.form_state.rows if not row.choices_only]:
             before = form.form_state.text(row)

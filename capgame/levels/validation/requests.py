@@ -12,6 +12,7 @@ from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.sections.requests import ManualRequest, format_request_value
 from capgame.levels.sections.workload import WorkloadSpec
 from capgame.levels.yaml.tree import YamlMapping
+from capgame.values.sequential import CART_ADD
 from capgame.values.units import format_duration
 from capgame.workloads import WORKLOADS
 from capgame.workloads.base import ArgumentKind, Workload, WorkloadConfig
@@ -108,7 +109,9 @@ def _conflict_problems(
     number = workload.number_in(request.operation, request.value)
     if number is not None and (earlier := writers(number, before)):
         at = format_duration(earlier[0].at)
-        yield Problem("value", str(number), tr("requests.an-unused-number", at=at), tr("requests.unique-advice"))
+        is_add = request.operation == CART_ADD
+        advice = tr("requests.tag-advice", number=number) if is_add else tr("requests.unique-advice")
+        yield Problem("value", str(number), tr("requests.an-unused-number", at=at), advice)
     if workload.arguments.get(request.operation) is ArgumentKind.EXISTING and not any(
         other.key == request.key and other.at < request.at for other in writers(request.value, requests)
     ):

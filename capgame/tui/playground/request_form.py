@@ -26,7 +26,7 @@ DEPENDENT_ROWS = {"product": ("op", "key", "value"), "op": ("value",), "to": ("f
 
 
 class RequestForm:
-    """Its defaults continue the last request: the same key, and a read after an update. `focus` is a node, or empty."""
+    """By default it reads the last request's key. `focus` is a node, or empty."""
 
     title, submit_label = tr_lazy("requests.form-title"), tr_lazy("requests.form-send")
 
@@ -50,10 +50,8 @@ class RequestForm:
         region = service.cluster.geography.nodes[answers.get("to", default_node)]
 
         operations = tuple(service.workload.operations)
-        wants_read = bool(earlier) and earlier[-1].operation not in READ_OPERATIONS
-        default_operation = next(
-            (name for name in operations if (name in READ_OPERATIONS) == wants_read), operations[0]
-        )
+        reads = (name for name in operations if name in READ_OPERATIONS)
+        default_operation = next(reads, operations[0])  # a lock has no read
         operation = answers.get("op", default_operation)
         keys = _key_choices(service.workload)
         key = earlier[-1].key if earlier else keys[0]
