@@ -218,6 +218,11 @@ class GameScreen(Screen[None], inherit_bindings=False):
         """The configuration being played or planned, for the help screen."""
         return None
 
+    @property
+    def studied_strategy(self) -> str:
+        """The strategy whose simplifications the help screen lists, if any."""
+        return ""
+
     def retranslate(self) -> None:
         """Rebuild any cached text after the language has changed."""
         self.repaint()

@@ -12,6 +12,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.pages.help import GLOSSARY, LEGEND, HelpEntry, HelpSection
+from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.tui.preferences.keys import key_label
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.tui.widgets.group import Group
@@ -34,6 +35,7 @@ class HelpScreen(WidgetScreen):
         super().__init__(HELP_SCREEN_NAME)
         self._keys = [binding for binding in subject.listed_bindings() if binding.key != "question_mark"]
         self._mouse_help = subject.MOUSE_HELP
+        self._strategy = subject.studied_strategy
         self._reworded = {"scroll_lines": "", "scroll_pages": "", **subject.REWORDED}
         self._config, self._legend = config, legend
 
@@ -43,6 +45,9 @@ class HelpScreen(WidgetScreen):
     def compose_body(self) -> ComposeResult:
         if self._config is not None and (level := _sections_text(self._level_sections(self._config))):
             yield Text(level, id="level")
+        if self._strategy in BUILTIN_STRATEGIES:
+            title = heading(tr("help.simplified", strategy=self._strategy))
+            yield Text([title, "\n", Span(tr(f"help.simplified-{self._strategy}"), "data")], id="simplified")
         with Group(id="columns"):
             yield Text(_sections_text(self._key_sections()), id="bindings")
             yield Text(
