@@ -91,3 +91,6 @@ class Evidence:
 
     def note_epoch(self, epoch: int) -> None:
         self.latest_epoch = max(self.latest_epoch, epoch)
+
+    def note_vote(self, at: int, term: int, voter: str, candidate: str, voters: tuple[str, ...]) -> None:
+        self.votes.append(CastVote(at, term, voter, candidate, voters))

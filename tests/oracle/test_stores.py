@@ -16,9 +16,11 @@ from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import RenderState
 from capgame.strategies.raft.strategy import RaftInspector
 from capgame.strategies.stored import Amounts, Hint, Log, Stamped
+from capgame.values.vector import Dot
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.stores.lines import store_lines
 from capgame.views.shift.stores.pictures import with_stores
+from capgame.views.wording.versions import format_vector
 
 CUT = "cut eu | us"
 SMALL, LARGE = (80, 24), (200, 60)
@@ -113,8 +115,8 @@ def test_the_end_of_a_short_log_stays_in_sight_beside_a_long_one():
     ("strategy", "workload", "actions", "node", "pattern"),
     [
         ("majority: {}", "register", ["write n1", "write n3"], "n2", "version 2 by n3 "),
-        ("crdt: {register: mv}", "register", [*FORK, "heal"], "n5", r"siblings 2 \(n1\) \| 3 \(n3\)"),
-        ("quorum: {n: 5, conflict: siblings}", "register", [*FORK, "heal"], "n5", r"siblings 2 \(n1\) \| 3 \(n3\)"),
+        ("crdt: {register: mv}", "register", [*FORK, "heal"], "n5", r"2 \[n1:2] \| 3 \[n3:1]"),
+        ("quorum: {n: 5, conflict: siblings}", "register", [*FORK, "heal"], "n5", r"2 \[n1:2] \| 3 \[n3:1]"),
         ("quorum: {sloppy: on}", "register", [CUT, "write n1"], "n2", r"hint for n\d: x=1"),
         ("crdt: {}", "counter, add: 100%", ["add n1", CUT, "add n3"], "n2", r"totals  n1:1 *\n"),
         ("escrow: {}", "tickets, seats: 10, reserve: 100%", [CUT, "reserve n3"], "n4", "shares 2/2/1/2/2"),
@@ -178,3 +180,66 @@ def test_a_node_stands_in_only_with_a_hint_for_the_shown_key(monkeypatch, key, s
     experiment = Experiment(level_text("quorum: {n: 3, sloppy: on}"))
     monkeypatch.setattr(type(experiment.session.service.inspector), "stored", lambda *_: [Hint(key, 1, "n3")])
     assert experiment.do("write n1").screen(LARGE).count("stands in") == stand_ins
+
+
+@pytest.mark.parametrize("fate", ["keep", "lose", "wipe"])
+@pytest.mark.parametrize(
+    ("strategy", "workload", "update"),
+    [
+        (STUBBORN_RAFT, "register", "write"),
+        ("chain: {}", "register", "write"),
+        ("primary-backup: {}", "register", "write"),
+        ("primary-backup: {persistence: snapshot}", "register", "write"),
+        ("majority: {}", "register", "write"),
+        ("quorum: {sloppy: on}", "register", "write"),
+        ("quorum: {n: 5, conflict: siblings}", "register", "write"),
+        ("crdt: {register: mv}", "register", "write"),
+        ("causal: {}", "register", "write"),
+        ("escrow: {}", "tickets, seats: 10, reserve: 100%", "reserve"),
+    ],
+)
+def test_a_crashed_node_shows_what_it_restarts_with(strategy, workload, update, fate):
+    def contents(items):
+        return [(item.first, tuple(item.entries)) if isinstance(item, Log) else item for item in items]
+
+    experiment = Experiment(level_text(strategy, workload)).do(f"{update} n1", CUT)
+    service = experiment.session.service
+    machines = service.cluster.machines
+    for machine in machines.values():
+        machine.set_disk_lies(True)
+    experiment.do(f"{update} n1", f"{update} n3")
+    keys = [service.requests.recent[-1].request.key]
+    for machine in machines.values():
+        machine.crash(fate)
+    if fate == "keep":
+        assert "disk" in "".join(chips(experiment, LARGE).values())
+    for name, machine in machines.items():
+        on_disk = contents(service.inspector.on_disk(name, keys))
+        machine.boot()
+        if fate == "wipe":
+            assert on_disk in ([], [(1, ())])
+        else:
+            assert on_disk == contents(service.inspector.stored(name, keys))
+
+
+@pytest.mark.parametrize("strategy", ["crdt: {register: mv}", "quorum: {n: 5, r: 1, w: 1, conflict: siblings}"])
+def test_a_read_shows_the_siblings_that_it_found_and_the_one_that_it_returned(strategy):
+    experiment = Experiment(level_text(strategy)).do("write n2", *FORK, "heal", "read n4")
+    returned = experiment.session.judge.history.operations[-1].value
+    assert f"n4 found siblings 3 [n1:2 n2:1] and 4 [n2:1 n3:1], and returned {returned}." in experiment.screen()
+    assert "3[2,1,0] | 4[0,1,1]" in chips(experiment)["n5"]
+    assert "[n1:2 n2:1 n3:1 n4:1]" in chips(experiment.do("write n4"))["n5"]
+
+
+@pytest.mark.parametrize("strategy", ["majority: {}", "quorum: {n: 5, r: 3, w: 3, sloppy: off}"])
+def test_a_read_shows_the_older_value_that_it_found_and_then_repaired(strategy):
+    more = """faults: [{at: 1s, for: 2s, cut: us | eu}]
+requests: [{at: 2s, to: n3, op: write, key: x, value: 7}, {at: 3001ms, to: n1, op: read, key: x}]"""
+    experiment = Experiment(level_text(strategy, more=more)).do("next", "next", "next")
+    assert "7 (found 0|7)" in chips(experiment)["n1"]
+    assert "found" not in experiment.do("read n1").screen()
+
+
+@pytest.mark.parametrize(("number", "text"), [(2, "[n1:2 n2.2:4]"), (3, "[n1:1 n2.2:4]+n1:3")])
+def test_a_vector_does_not_cover_a_write_that_was_missed(number, text):
+    assert format_vector(Stamped("x", 1, "n1", dot=Dot(number, "n1.1"), seen=(("n1.1", 1), ("n2.2", 4)))) == text

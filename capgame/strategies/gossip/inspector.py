@@ -8,7 +8,7 @@ from collections.abc import Hashable, Iterable, Sequence
 from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.sim.causality import SentMessage
-from capgame.sim.evidence import Evidence
+from capgame.sim.cluster import Cluster
 from capgame.strategies.exchange import Exchange
 from capgame.strategies.gossip.gossiper import Gossiper
 from capgame.strategies.gossip.log import first_actor, stored_actor
@@ -35,14 +35,13 @@ class GossipInspector(ReplicaInspector):
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
         disk = self.cluster.machines[name].disk
         for key in keys:
-            yield from _crdt_contents(key, stored_state(disk, key), self.cluster.evidence)
+            yield from _crdt_contents(key, stored_state(disk, key), self.cluster)
 
     def read_versions(self, op: Operation, messages: Sequence[SentMessage]) -> ReadVersions | None:
-        evidence = self.cluster.evidence
-        register = evidence.read_states.get(Exchange(op, messages).served_identity)
+        register = self.cluster.evidence.read_states.get(Exchange(op, messages).served_identity)
         if register is None:
             return None
-        return ReadVersions(_siblings(op.key, register, evidence), are_siblings=True)
+        return ReadVersions(_siblings(op.key, register, self.cluster), are_siblings=True)
 
     def rejection(self, name: str, source: str, body: object) -> Rejection | None:
         gossiper = self.component(name, Gossiper)
@@ -76,21 +75,21 @@ class GossipInspector(ReplicaInspector):
         return stored_actor(self.cluster.machines[name].disk) == actor
 
 
-def _crdt_contents(key: str, state: object, evidence: Evidence) -> Iterable[Stored]:
+def _crdt_contents(key: str, state: object, cluster: Cluster) -> Iterable[Stored]:
     match state:
         case LWWRegister(at_us, actor, value) if actor:
             yield Stamped(key, value, actor_node(actor), at_us)
         case MVRegister():
-            yield from _siblings(key, state, evidence)
+            yield from _siblings(key, state, cluster)
         case ORSet(store) if store.entries:
             yield _by_node(tr("stores.added", key=key), Counter(dot.actor for dot, _ in store.entries).items())
         case PNCounter(plus, minus) if plus or minus:
             yield _by_node(tr("stores.totals", key=key), (*plus, *((actor, -total) for actor, total in minus)))
 
 
-def _siblings(key: str, register: MVRegister, evidence: Evidence) -> list[Stamped]:
+def _siblings(key: str, register: MVRegister, cluster: Cluster) -> list[Stamped]:
     return [
-        Stamped(key, value, actor_node(dot.actor), dot=dot, seen=evidence.write_contexts.get((key, dot)))
+        Stamped(key, value, actor_node(dot.actor), dot=dot, seen=cluster.evidence.write_contexts.get((key, dot)))
         for dot, value in register.store.entries
     ]
 

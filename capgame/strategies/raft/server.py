@@ -10,7 +10,6 @@ from dataclasses import dataclass
 
 from capgame.compat.members import aliased
 from capgame.sim.alarm import Alarm
-from capgame.sim.evidence import CastVote
 from capgame.sim.handlers import NodeComponent, Role, on
 from capgame.strategies.raft.knobs import CHECK_QUORUM, ELECTION_TIMEOUT, LEADER, READS
 from capgame.strategies.raft.log import ReplicatedLog
@@ -117,7 +116,7 @@ class RaftServer(NodeComponent):
         disk.sync()
         if voted is not None:
             cluster = self.node.cluster
-            cluster.evidence.votes.append(CastVote(cluster.timeline.now, term, self.node.name, voted, self.log.members))
+            cluster.evidence.note_vote(cluster.timeline.now, term, self.node.name, voted, self.log.members)
 
     def observe(self, term: int) -> None:
         """Become a follower in `term` if it is newer than the current term."""

@@ -126,19 +126,19 @@ def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[
 
 
 def _describe_votes(activity: Activity) -> dict[str, str]:
-    """Return each voter's vote, or why it gave none. A vote from an earlier step goes once its candidate leads."""
+    """Return each voter's vote, or why it gave none. A vote from an earlier step goes once its term has a leader."""
     service = activity.service
     statuses = service.statuses()
     since_us = activity.action_began_us
     recent_voters = {vote.voter for vote in service.cluster.evidence.votes if vote.at >= since_us}
+    led_terms = {status.epoch for status in statuses.values() if status.leads}
     votes = {}
     for rejected in refused_votes(activity):
         votes[rejected.node] = message_label(MessageKind.NO, "", rejected.rejection)
     for name in statuses:
         if not (candidate := ask(service.inspector.voted_for, name)):
             continue
-        leads = candidate in statuses and statuses[candidate].leads
-        is_open = not leads and name not in votes
+        is_open = statuses[name].epoch not in led_terms and name not in votes
         if name in recent_voters or is_open:
             votes[name] = tr("rejections.label-voted", node=candidate)
     return {name: vote for name, vote in votes.items() if name in statuses}
