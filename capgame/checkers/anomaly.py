@@ -6,7 +6,7 @@ penalty: the level decides what each kind costs.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
@@ -111,6 +111,24 @@ class Anomaly:
     because: str = ""  # the sentence's closing clause about the node, if any: "n3 had been cut off ..."
     # if the sentence only says that no order explains a response: the part that describes the response
     answer: str = ""
+    # the blamed operation's other harms, of which a level charges the dearest
+    also: tuple[Anomaly, ...] = field(default=(), compare=False, repr=False)
+
+    @property
+    def harms(self) -> tuple[Anomaly, ...]:
+        """This anomaly, and then those in `also`."""
+        return self, *self.also
+
+
+def combine_anomalies(*anomalies: Anomaly | None) -> Anomaly | None:
+    """Return the first anomaly, with the others that blame the same operation in its `also`; None if there is none."""
+    first = None
+    for anomaly in anomalies:
+        if first is None:
+            first = anomaly
+        elif anomaly is not None and anomaly.operations[0] == first.operations[0]:
+            first = replace(first, also=first.also + anomaly.harms)
+    return first
 
 
 @aliased

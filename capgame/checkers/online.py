@@ -11,11 +11,11 @@ Running the same checker during and after a run guarantees that both agree. Ever
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Protocol
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.events import iter_events
 from capgame.checkers.verdict import CheckResult, Verdict
@@ -53,30 +53,25 @@ class CombinedChecker:
 
     def complete(self, op: Operation) -> Anomaly | None:
         anomaly, extra = self._main.complete(op), self._extra.complete(op)
-        return extra if extra is not None and extra.kind is self._kind else anomaly
+        if extra is None:
+            return anomaly
+        wanted = [replace(harm, also=()) for harm in extra.harms if harm.kind is self._kind]
+        return combine_anomalies(*wanted, anomaly)
 
 
 class FallbackChecker:
-    """Runs the checkers of a model and of a weaker one, and reports an anomaly if either does.
+    """Runs the checkers of a model and of a weaker one, and reports what either finds. `main` takes precedence."""
 
-    Where both do, it reports that of `main`, unless it `prefers` the other, which is its second argument.
-    """
-
-    def __init__(
-        self,
-        main: OnlineChecker,
-        weaker: OnlineChecker,
-        prefers: Callable[[Anomaly, Anomaly], bool] = lambda _main, _weaker: False,
-    ) -> None:
-        self._main, self._weaker, self._prefers = main, weaker, prefers
+    def __init__(self, main: OnlineChecker, weaker: OnlineChecker) -> None:
+        self._main = main
+        self._weaker = weaker
 
     def invoke(self, op: Operation) -> None:
         self._main.invoke(op)
         self._weaker.invoke(op)
 
     def complete(self, op: Operation) -> Anomaly | None:
-        anomaly, other = self._main.complete(op), self._weaker.complete(op)
-        return other if anomaly is None or (other is not None and self._prefers(anomaly, other)) else anomaly
+        return combine_anomalies(self._main.complete(op), self._weaker.complete(op))
 
 
 def replay_anomalies(referee: OnlineChecker, operations: Iterable[Operation], budget: CheckBudget) -> Iterator[Anomaly]:
@@ -87,7 +82,7 @@ def replay_anomalies(referee: OnlineChecker, operations: Iterable[Operation], bu
             referee.invoke(op)
         elif anomaly := referee.complete(op):
             # keep only the plain string, to save memory: there may be a million anomalies
-            yield replace(anomaly, sentence=str(anomaly.sentence))
+            yield replace(anomaly, sentence=str(anomaly.sentence), also=())
 
 
 def run_online_checker(referee: PartialOnlineChecker, recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:

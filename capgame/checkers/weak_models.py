@@ -6,7 +6,7 @@ object's invariant (an oversold seat, an overdraft) stays wrong under every mode
 
 Session guarantees (Terry et al., PDIS 1994) then forbid some of the older states again: a session sees its own
 acknowledged updates, and does not lose what it has seen. Only what the history proves is reported. A sum that can both
-rise and fall may return to an earlier value, so on accounts only read-your-writes is checked.
+rise and fall may return to an earlier value, so it went back only if all updates together can't explain the change.
 
 The real-time models check the sessions too. Their own checkers judge each read by the updates alone, so they accept a
 session that sees an update of unknown outcome, and then no longer sees it.
@@ -19,8 +19,8 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
-from capgame.checkers.events import took_effect
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
+from capgame.checkers.events import precedes, took_effect
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import OnlineChecker
 from capgame.history.operation import Operation
@@ -28,13 +28,15 @@ from capgame.values.sequential import READ_OPERATIONS
 
 # returns the (key, signed amount) pairs of an update
 PostingsFunction = Callable[[Operation], Iterable[tuple[str, int]]]
+# each guarantee that an answer violates, with the session's earlier operation that it contradicts
+Violations = dict[AnomalyKind, Operation]
 
 
 class SessionGuaranteeChecker(Protocol):
     def invoke(self, op: Operation) -> None: ...
 
-    def complete(self, op: Operation) -> tuple[AnomalyKind, Operation] | None:
-        """Return the violated guarantee, and the session's earlier operation that this answer contradicts."""
+    def complete(self, op: Operation) -> Violations:
+        """Record an acknowledged update or an answered read, and return what the read violates."""
 
 
 class ObjectModelChecker:
@@ -69,17 +71,22 @@ class ObjectModelChecker:
         if op.no:
             self._declined.add(op.id)
         is_wrong = anomaly is not None and anomaly.kind is not AnomalyKind.STALE_READ
-        violation = None
+        violations: Violations = {}
         # A session must see its own update even if that oversold, but learns nothing from an impossible read.
-        if self._sessions and took_effect(op) and op.value is not None and not (is_wrong and op.f in READ_OPERATIONS):
-            violation = self._sessions.complete(op)
-        if is_wrong or (anomaly is not None and not self._allows_stale):
+        is_impossible = is_wrong and op.f in READ_OPERATIONS and not _is_oversold(anomaly)
+        if self._sessions and took_effect(op) and op.value is not None and not is_impossible:
+            violations = self._sessions.complete(op)
+        if anomaly is not None and not self._allows_stale:
             return anomaly
-        if anomaly is not None and anomaly.operations[0] in self._declined:
-            self.stale_declines.append(anomaly)
-        if violation is None:
-            return None
-        kind, earlier = violation
+        if anomaly is not None and not is_wrong:
+            if anomaly.operations[0] in self._declined:
+                self.stale_declines.append(anomaly)
+            anomaly = None
+        for kind, earlier in violations.items():
+            anomaly = combine_anomalies(anomaly, self._session_anomaly(kind, op, earlier))
+        return anomaly
+
+    def _session_anomaly(self, kind: AnomalyKind, op: Operation, earlier: Operation) -> Anomaly:
         answer = timed_text.tr(
             "judge.session-read",
             who=phrases.session_name(op),
@@ -99,6 +106,11 @@ class ObjectModelChecker:
         )
 
 
+def _is_oversold(anomaly: Anomaly | None) -> bool:
+    """Return whether the anomaly is about too many tickets, which a replica may really hold."""
+    return anomaly is not None and anomaly.kind is AnomalyKind.OVERSOLD
+
+
 @dataclass(slots=True)
 class _SumKnowledge:
     """The credits and debits (without sign) that one session knows to be in one key."""
@@ -108,11 +120,12 @@ class _SumKnowledge:
     last_credit: Operation | None = None
     last_debit: Operation | None = None
     seen_credits: int = 0  # `credits` and what the session has read of other sessions' credits
-    last_read: Operation | None = None
+    highest_read: Operation | None = None
+    lowest_read: Operation | None = None
 
 
 class SumSessionChecker:
-    """Session guarantees for counters and accounts. With `grow_only`, reads must also be monotonic."""
+    """Session guarantees for counters and accounts. With `grow_only`, a session's add counts on top of its reads."""
 
     def __init__(self, postings: PostingsFunction, opening: int = 0, *, grow_only: bool = False) -> None:
         self._postings = postings
@@ -127,7 +140,7 @@ class SumSessionChecker:
             for key, amount in self._postings(op):
                 (self._invoked_credits if amount > 0 else self._invoked_debits)[key] += abs(amount)
 
-    def complete(self, op: Operation) -> tuple[AnomalyKind, Operation] | None:
+    def complete(self, op: Operation) -> Violations:
         if op.f in READ_OPERATIONS:
             return self._check(op)
         for key, amount in self._postings(op):
@@ -139,21 +152,42 @@ class SumSessionChecker:
             else:
                 known.debits -= amount
                 known.last_debit = op
+        return {}
+
+    def _check(self, read: Operation) -> Violations:
+        known = self._sessions[read.process, read.key]
+        violations: Violations = {}
+        if update := self._missed_update(read, known):
+            violations[AnomalyKind.LOST_OWN_WRITE] = update
+        if earlier := self._contradicted_read(read, known):
+            violations[AnomalyKind.WENT_BACK] = earlier
+        if violations:
+            return violations
+        change = read.value - self._opening
+        if self._grow_only and known.last_credit and change < known.seen_credits:
+            return {AnomalyKind.LOST_OWN_WRITE: known.last_credit}
+        known.seen_credits = change
+        if known.highest_read is None or read.value >= known.highest_read.value:
+            known.highest_read = read
+        if known.lowest_read is None or read.value <= known.lowest_read.value:
+            known.lowest_read = read
+        return {}
+
+    def _missed_update(self, read: Operation, known: _SumKnowledge) -> Operation | None:
+        """Return the session's last credit or debit, if the read can't include all of those."""
+        change = read.value - self._opening
+        if known.last_credit and change < known.credits - self._invoked_debits[read.key]:
+            return known.last_credit
+        if known.last_debit and change > self._invoked_credits[read.key] - known.debits:
+            return known.last_debit
         return None
 
-    def _check(self, read: Operation) -> tuple[AnomalyKind, Operation] | None:
-        known, change = self._sessions[read.process, read.key], read.value - self._opening
-        if known.last_credit and change < known.credits - self._invoked_debits[read.key]:
-            return AnomalyKind.LOST_OWN_WRITE, known.last_credit
-        if known.last_debit and change > self._invoked_credits[read.key] - known.debits:
-            return AnomalyKind.LOST_OWN_WRITE, known.last_debit
-        if not self._grow_only:
-            return None
-        if known.last_read and read.value < known.last_read.value:
-            return AnomalyKind.WENT_BACK, known.last_read
-        if known.last_credit and change < known.seen_credits:
-            return AnomalyKind.LOST_OWN_WRITE, known.last_credit
-        known.seen_credits, known.last_read = change, read
+    def _contradicted_read(self, read: Operation, known: _SumKnowledge) -> Operation | None:
+        """Return an earlier read of the session from which no updates lead to this one."""
+        if known.highest_read and read.value < known.highest_read.value - self._invoked_debits[read.key]:
+            return known.highest_read
+        if known.lowest_read and read.value > known.lowest_read.value + self._invoked_credits[read.key]:
+            return known.lowest_read
         return None
 
 
@@ -163,6 +197,7 @@ class _SetKnowledge:
 
     present: dict[Any, Operation] = field(default_factory=dict)
     gone: dict[Any, Operation] = field(default_factory=dict)
+    last_read: Operation | None = None  # the latest that violated nothing
 
 
 class SetSessionChecker:
@@ -178,7 +213,7 @@ class SetSessionChecker:
         if op.f == self._remove:
             self._removal_invoked.add((op.key, op.value))
 
-    def complete(self, op: Operation) -> tuple[AnomalyKind, Operation] | None:
+    def complete(self, op: Operation) -> Violations:
         known = self._sessions[op.process, op.key]
         if op.f == self._add:
             known.present[op.value] = op
@@ -186,20 +221,32 @@ class SetSessionChecker:
             return self._check(op, known)
         elif known.present.pop(op.value, None):
             known.gone[op.value] = op
-        return None
+        return {}
 
-    def _check(self, read: Operation, known: _SetKnowledge) -> tuple[AnomalyKind, Operation] | None:
+    def _check(self, read: Operation, known: _SetKnowledge) -> Violations:
         shown = dict.fromkeys(read.value, read)
         missing = known.present.keys() - shown.keys()
         vanished = {element for element in missing if (read.key, element) not in self._removal_invoked}
-        if vanished:
-            earlier = next(op for element, op in known.present.items() if element in vanished)
-        elif not known.gone.keys().isdisjoint(shown.keys()):
-            earlier = next(known.gone[element] for element in shown if element in known.gone)
-        else:
-            for element in missing:  # `gone` is used only for lookups, so its order doesn't matter
-                known.gone[element] = read
-                del known.present[element]
-            known.present = shown | known.present
-            return None
-        return AnomalyKind.WENT_BACK if earlier.f in READ_OPERATIONS else AnomalyKind.LOST_OWN_WRITE, earlier
+        if vanished or not known.gone.keys().isdisjoint(shown.keys()):
+            contradicted = [op for element, op in known.present.items() if element in vanished]
+            contradicted += [known.gone[element] for element in shown if element in known.gone]
+            return _set_violations(contradicted, known.last_read)
+        for element in missing:  # `gone` is used only for lookups, so its order doesn't matter
+            known.gone[element] = read
+            del known.present[element]
+        known.present = shown | known.present
+        known.last_read = read
+        return {}
+
+
+def _set_violations(contradicted: Iterable[Operation], last_read: Operation | None) -> Violations:
+    """Return the guarantees that a read violates by contradicting these earlier operations of its session."""
+    violations: Violations = {}
+    for earlier in contradicted:
+        if earlier.f in READ_OPERATIONS:
+            violations.setdefault(AnomalyKind.WENT_BACK, earlier)
+            continue
+        violations.setdefault(AnomalyKind.LOST_OWN_WRITE, earlier)
+        if last_read is not None and precedes(earlier, last_read):  # that read showed the update
+            violations.setdefault(AnomalyKind.WENT_BACK, last_read)
+    return violations

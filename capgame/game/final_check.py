@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.errors import SimulationError
+from capgame.game.ledger.earlier import EarlierHarms
 from capgame.game.ledger.records import Copies, build_records
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.i18n import tr
@@ -25,12 +26,12 @@ class KeyCopies(NamedTuple):
     unreadable: tuple[str, ...] = ()
 
 
-def check_final_state(service: ServiceState, forked: HeldUpdates) -> None:
+def check_final_state(service: ServiceState, forked: HeldUpdates, earlier: EarlierHarms) -> None:
     """Close the ledger, after the settle phase and while the fences are still lifted."""
     promotions = [(takeover.at, takeover.node) for takeover in service.cluster.takeovers]
     offer, probe = service.config.offer.name, ReplicaProbe(service)
     try:
-        copies = FinalCopies(service, probe).collect(forked)
+        copies = FinalCopies(service, probe).collect(forked, earlier)
         records = build_records(service.workload.reader, service.judge.history.operations, copies, promotions)
         service.judge.close(records, promotions, probe.recovery())
     except (TypeError, ValueError) as error:  # a user's strategy may answer with values of another data type
@@ -64,7 +65,7 @@ class FinalCopies:
         dispensable = set(self._names) if self._has_leaders else self._may_lag
         self._outside = dispensable - answering if answering else set()
 
-    def collect(self, forked: HeldUpdates) -> Copies:
+    def collect(self, forked: HeldUpdates, earlier: EarlierHarms) -> Copies:
         reader = self._service.workload.reader
         completed = {
             key: self._complete(key, answers)
@@ -73,7 +74,7 @@ class FinalCopies:
         }
         values = {**self._answers, **{key: copies.values for key, copies in completed.items()}}
         differ = any(len({*by_node.values()}) > 1 for by_node in values.values())
-        in_doubt = differ or forked or self._outside or reader.is_sum
+        in_doubt = differ or forked or earlier.unapplied_removals or self._outside or reader.is_sum
         return Copies(
             values,
             self._probe.reports(values, self._responders) if in_doubt else {},
@@ -83,6 +84,7 @@ class FinalCopies:
             may_lag={key: copies.may_lag for key, copies in completed.items() if copies.may_lag},
             unreadable={key: copies.unreadable for key, copies in completed.items() if copies.unreadable},
             forked=forked,
+            earlier=earlier,
         )
 
     def _complete(self, key: str, answers: Mapping[str, State]) -> KeyCopies:

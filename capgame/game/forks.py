@@ -8,7 +8,6 @@ only a node that a move resets is read.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Set
-from functools import partial
 from typing import TYPE_CHECKING
 
 from capgame.game.replica_reports import ReplicaProbe
@@ -27,8 +26,6 @@ class ForkLog:
         self._held: dict[str, Set[int] | None] = {}
         self._at_crash: dict[str, Set[int] | None] = {}  # a node that is down can't be asked
         self._reset: set[str] = set()
-        for name in service.cluster.copies:
-            service.cluster.machines[name].before_crash = partial(self._before_crash, name)
 
     def before_move(self, reset: Collection[str]) -> None:
         """`reset` has the nodes that the move wipes or forces into a new cluster. They are read even without a fork."""
@@ -45,7 +42,8 @@ class ForkLog:
         """A node without a report is listed only if it was reset, since it then makes the ledger inexact."""
         return {name: ids for name, ids in self._held.items() if ids or (ids is None and name in self._reset)}
 
-    def _before_crash(self, name: str, fate: str) -> None:
+    def before_crash(self, name: str, fate: str) -> None:
+        """Read a node that is about to stop. `fate` is what happens to its disk."""
         if not self._can_hide_updates():
             return
         self._at_crash |= self._read([name])

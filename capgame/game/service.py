@@ -20,6 +20,7 @@ from capgame.game.config import RunConfig, build_client_config, build_geography,
 from capgame.game.events import EventLog
 from capgame.game.final_check import check_final_state
 from capgame.game.forks import ForkLog
+from capgame.game.harm_log import HarmLog
 from capgame.game.inspection import explain_rejection
 from capgame.game.ledger.entries import LiveLedger
 from capgame.game.ledger.records import ClusterRecords
@@ -101,6 +102,10 @@ class Service:
         self._live_ledger: tuple[tuple[int, int], LiveLedger] | None = None  # the latest, after its instant
         self.shown_clauses: dict[str, str] = {}  # by `Anomaly.because`: what a screen says instead, if that differs
         self.forks = ForkLog(self)
+        self.harm_log = HarmLog(self)
+        self.cluster.before_takeover = self.harm_log.before_takeover
+        for name in self.cluster.copies:
+            self.cluster.machines[name].before_crash = partial(self._before_crash, name)
         self.move_tracker = MoveTracker(self)
         self._log_growth = LogGrowthMeter(self)
         timeline.onlookers.append(self.move_tracker.report_progress)
@@ -189,6 +194,10 @@ class Service:
                 link.watcher = self.recent_messages.append
         self.requests.tap_links()
 
+    def _before_crash(self, name: str, fate: str) -> None:
+        self.forks.before_crash(name, fate)
+        self.harm_log.before_crash(name, fate)
+
     def lift_fences(self) -> None:
         """Unfence every node until `settle`. Switching a replica off must not hide its data, or stop the others."""
         for machine in self.cluster.machines.values():
@@ -198,7 +207,8 @@ class Service:
 
     def settle(self) -> None:
         """Check the final state, after the settle phase has read every replica. Then put the fences back."""
-        check_final_state(self, self.forks.held_updates())
+        self.harm_log.before_final_check()
+        check_final_state(self, self.forks.held_updates(), self.harm_log.harms)
         for name in self.lifted_fences:
             self.cluster.machines[name].fenced = True
         for key, answers in self.final_values.items() if self.lifted_fences else ():

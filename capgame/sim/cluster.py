@@ -91,6 +91,7 @@ class Cluster:
         # A tracer calls it with the node, the sender and the message, just before the node handles that message.
         self.explain_rejection: Callable[[str, str, Any], Rejection | None] = lambda *_: None
         self.reigns: list[Leadership] = []  # every time that a node began to lead
+        self.before_takeover: Callable[[], None] | None = None  # must not affect the run
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
         self.scripted = False  # true while a script, rather than the operator, makes a move
         self.news: list[tuple[int, str]] = []  # (time, text) of moves that finished later
@@ -138,6 +139,8 @@ class Cluster:
         self.evidence.note_epoch(reign.epoch)
         last = self.takeovers[-1] if self.takeovers else None
         if last is None or reign.epoch > last.epoch or (reign.epoch == last.epoch and reign.node != last.node):
+            if self.before_takeover is not None:
+                self.before_takeover()
             self.takeovers.append(reign)
 
     def attach_clients(self, group: str, clients: Endpoint) -> None:

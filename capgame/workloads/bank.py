@@ -58,6 +58,7 @@ class BankWorkload(Workload):
             AnomalyKind.FALSE_DECLINE,
         )
     )
+    weaker_anomalies = frozenset((AnomalyKind.WENT_BACK,))
     words = WorkloadVocabulary(
         "account",
         "workloads.bank-past",
@@ -98,9 +99,12 @@ class BankWorkload(Workload):
         from capgame.checkers.numeric import bank, repeats  # imported late: a run needs only its own checker
 
         opening = self.sequential.initial
-        # The real-time bounds already include a session's own payments.
-        sessions = SumSessionChecker(bank.postings, opening) if model == "sessions" else None
+        sessions = SumSessionChecker(bank.postings, opening)
         checker = checker_for_model(model, bank.BankChecker(opening, context), sessions, context)
+        if model == "linearizable":
+            from capgame.checkers.numeric import answer_order
+
+            checker = answer_order.for_sums(checker, bank.postings, context, opening)
         return repeats.RepeatTolerantChecker(
             checker, bank.postings, (AnomalyKind.DOUBLE_CHARGE, AnomalyKind.MONEY_MADE)
         )

@@ -51,6 +51,10 @@ class CounterWorkload(Workload):
 
         sessions = SumSessionChecker(counter.add_postings, grow_only=True)
         checker = checker_for_model(model, counter.CounterChecker(context), sessions, context)
+        if model == "linearizable":
+            from capgame.checkers.numeric import answer_order
+
+            checker = answer_order.for_sums(checker, counter.add_postings, context)
         return repeats.RepeatTolerantChecker(checker, counter.add_postings)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:

@@ -111,7 +111,12 @@ class TicketsWorkload(Workload):
         from capgame.checkers.reservations import tickets
 
         strict = tickets.TicketsChecker(self.seats, context, stale_lists=model in ("sessions", "eventual"))
-        return checker_for_model(model, strict, SetSessionChecker(RESERVE, CANCEL), context)
+        checker = checker_for_model(model, strict, SetSessionChecker(RESERVE, CANCEL), context)
+        if model == "linearizable":
+            from capgame.checkers.numeric import answer_order
+
+            checker = answer_order.for_tickets(checker, self.seats, context)
+        return checker
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         from capgame.checkers.reservations import tickets_final_state

@@ -59,6 +59,25 @@ UNSUPPORTED = {
     "config": ("escrow",),
     **dict.fromkeys(("register", "feed", "counter", "cart"), ("escrow",)),
 }
+UPDATE_TRAFFIC = (
+    "register, keys: 3, reads: 20%",
+    "register, keys: fresh, reads: 0%",
+    "feed, users: 2, read: 20%, post: 40%, set-acl: 40%",
+    "counter, keys: 2, add: 90%, read: 10%",
+    "cart, carts: 1, add: 40%, remove: 30%, view: 30%",
+    "bank, accounts: 2, opening: 900, sums: 1..20, deposit: 40%, withdraw: 30%, transfer: 30%",
+    "tickets, seats: 14, reserve: 70%, cancel: 30%",
+)
+HARMFUL_OFFERS = (  # a strategy, its knobs, and the move in the partition
+    ("primary-backup", "old-primary: stays", "promote n2"),
+    ("primary-backup", "", "promote n2"),
+    ("raft", "leader: n2", "force n1"),
+    ("chain", "", "force n1"),
+    ("quorum", "r: 1, w: 1, conflict: siblings", ""),
+    ("quorum", "r: 1, w: 1", ""),
+    ("quorum", "r: 1, w: 1, sloppy: off, read-repair: off, anti-entropy-every: off", ""),
+    ("crdt", "", ""),
+)
 
 
 @dataclass(frozen=True)
@@ -98,6 +117,27 @@ def partition_case(number) -> PricedCase:
     script = f"duration: {END_S}s\nfaults: [{', '.join(faults)}]"
     moves = tuple(f"1.2s {move}" for move in moves if rng.random() < 0.8)
     return _case(rng, f"regions: {regions}, rtt: {{a~b: 20ms}}", strategy, knobs, traffic, script, moves, tuning)
+
+
+def lasting_harm_case(number) -> PricedCase:
+    """Like `partition_case`, with mostly updates. The cut comes late, so that both sides know items to remove."""
+    rng = random.Random(number)
+    traffic = UPDATE_TRAFFIC[number % len(UPDATE_TRAFFIC)]
+    strategy, knobs, move = HARMFUL_OFFERS[number % len(HARMFUL_OFFERS)]
+    length = rng.choice(("for: 6s, ", "for: 12s, ", ""))
+    if traffic.startswith("tickets") and "siblings" in knobs:
+        length = "for: 6s, "  # it is the merge that overbooks these, and a wipe before the heal prevents that
+    faults = [f"{{at: 3s, {length}cut: a | b}}"]
+    if rng.random() < 0.3:  # lost replies, so that updates are applied twice
+        traffic += ", retry: 1, identity: off"
+        faults.append('{at: 1s, for: 400ms, cut: "[n1 n2 n3] -/> c:b"}')
+    if rng.random() < 0.3:
+        faults.append(f"{{at: 9.5s, crash: {rng.choice(NODES)}}}")
+    regions = "a: {nodes: n1, clients: {0s: 3/s, 8s: 0/s}}, b: {nodes: n2 n3, clients: {0s: 5/s, 8s: 0/s}}"
+    script = f"duration: {END_S + 5}s\nfaults: [{', '.join(faults)}]"
+    moves = (f"3.2s {move}",) if move else ()
+    tuning = next(offer[3] for offer in OFFERS if offer[0] == strategy)
+    return _case(rng, f"regions: {{{regions}}}, rtt: {{a~b: 20ms}}", strategy, knobs, traffic, script, moves, tuning)
 
 
 def unconfirmed_case(number) -> PricedCase:

@@ -25,7 +25,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.messages import phrases, register_anomalies
 from capgame.checkers.messages.phrases import AnomalyMessage, format_key
@@ -70,7 +70,10 @@ class CausalChecker:
             conflict = causality.read(op) if self._is_checkable(op) else None
         else:
             conflict = causality.complete_write(op)
-        return None if conflict is None else conflict_anomaly(conflict, self._context)
+        if conflict is None:
+            return None
+        conflicts = [conflict, *causality.other_conflicts(conflict)]
+        return combine_anomalies(*(conflict_anomaly(conflict, self._context) for conflict in conflicts))
 
     def _order(self, _key: str) -> CausalOrder:
         """Return the causal order that the key belongs to. Here all keys share one."""

@@ -20,8 +20,9 @@ became visible.
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from itertools import islice
 from typing import Any
 
 from capgame.history.operation import Completion, Operation
@@ -154,6 +155,41 @@ class CausalOrder:
             lines = list(self._lines[op.key])
             return self._conflict(op, session, written, sorted(newer, key=lambda other: lines.index(other.line)))
         self._learn(session, op, written, clock)
+        return None
+
+    def other_conflicts(self, conflict: CausalConflict) -> list[CausalConflict]:
+        """Return further proofs that a read is too old: at most one read of its key, and one of another key.
+
+        Call it right after `read` has returned the conflict.
+        """
+        read = conflict.read
+        written = conflict.written
+        if written is None or conflict.newer is None:
+            return []
+        seen = self.sessions[read.process].seen
+        # The session's clock only grows, so its reads before this one can't have shown a newer write.
+        first = bisect_left(seen, True, key=lambda earlier: bool(self._successor(read.key, written, earlier.clock)))
+        same_key = [earlier for earlier in seen[first:] if earlier.read.key == read.key]
+        went_back = list(self._proofs(read, written, same_key))
+        # A feed read shows two keys in one answer. An effect that came together with its cause has not leaked.
+        with_cause = {proof.seen.read.id for proof in went_back if proof.seen}
+        other_keys = (earlier for earlier in seen[first:] if earlier.read.id not in with_cause)
+        leaks = list(islice(self._proofs(read, written, other_keys), 1))
+        if conflict.seen is None:
+            return went_back[-1:] + leaks
+        return leaks if conflict.seen.read.key == read.key else went_back[-1:]
+
+    def _proofs(self, read: Operation, written: CausalWrite, seen: Iterable[AcceptedRead]) -> Iterator[CausalConflict]:
+        """Yield a conflict for each earlier read that revealed a successor of the write which `read` returned."""
+        for earlier in seen:
+            if newer := self._successor(read.key, written, earlier.written.clock):
+                yield CausalConflict(read, written, newer, earlier)
+
+    def _successor(self, key: str, written: CausalWrite, clock: CausalClock) -> CausalWrite | None:
+        """Return a write of the key that follows `written` and that the clock covers, or None."""
+        for other in self._known_since(key, clock, written.visible_since):
+            if other is not written and clock_covers(other.clock, written):
+                return other
         return None
 
     def latest_known_writes(self, key: str, clock: CausalClock) -> Iterator[CausalWrite]:

@@ -27,7 +27,7 @@ from __future__ import annotations
 import sys
 from dataclasses import replace
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
 from capgame.checkers.events import had_no_effect, precedes, took_effect
 from capgame.checkers.messages import phrases
@@ -248,7 +248,11 @@ class TicketsChecker:
             message = tr(
                 "judge.too-many-listed", answer=_describe_listing(op), count=len(shown), seats=format_seats(self._limit)
             )
-            return self._anomaly(AnomalyKind.OVERSOLD, message, op)
+            oversold = self._anomaly(AnomalyKind.OVERSOLD, message, op)
+            outdated = None if self._stale_lists else event.shelf.find_outdated(op, shown)
+            if outdated is None:
+                return oversold
+            return combine_anomalies(oversold, self._violation_anomaly(outdated, op.ended))
         observe = event.shelf.observe_stale_view if self._stale_lists else event.shelf.observe_view
         violation = observe(op, shown)
         return self._violation_anomaly(violation, op.ended) if violation else None

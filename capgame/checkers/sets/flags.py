@@ -187,6 +187,11 @@ class SetFlags:
             self._mark_absent(self.flags[element], element, op)
         return None
 
+    def find_outdated(self, op: Operation, shown: set[SetElement]) -> ElementViolation | None:
+        """Return the violation for the smallest element that a view shows too late or misses, without accepting it."""
+        suspects = shown & (self.maybe_removed | self.removed)
+        return self._first_violation(op, suspects, self.present - shown)
+
     def observe_stale_view(self, op: Operation, shown: set[SetElement]) -> ElementViolation | None:
         """Like `observe_view` for a view that may be of any age, so that only a phantom is a violation."""
         unconfirmed = shown - self.present - self.removed

@@ -5,6 +5,7 @@
    was shut out or gave way. An update of unknown outcome has no entry.
 3. A report can add to what the history and the values prove, and can't take from it.
 4. A sale that ends without a seat is lost, if the level charges for that.
+5. A missing update keeps the harm that it had come to before a copy was wiped or discarded (`earlier.py`).
 """
 
 from __future__ import annotations
@@ -16,8 +17,10 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, is_disagreement
 from capgame.game.ledger.divergence import divergences, stranded_updates, unreadable_updates
+from capgame.game.ledger.earlier import as_earlier_divergence, hidden_surplus
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.records import ClusterRecords
+from capgame.game.ledger.removals import destroyed_removals
 from capgame.game.ledger.seats import find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
 from capgame.history.operation import Operation
@@ -54,9 +57,11 @@ def close_ledger(
     replays = [run.operations[op_id - 1] for op_id in report.discarded]
     declined = [op for op in _declined_replays(reader.spec, values, replays) if op.id in waiting]
     fates = enter_updates(reader.updates(run.operations), UpdateState.KEPT, states, report.replayed, refunds)
+    anomalies += unseated_anomalies(counted, run.at)
     return Ledger(
         fates=fates,
-        anomalies=(*anomalies, *unseated_anomalies(counted, run.at)),
+        anomalies=tuple(anomalies),
+        hidden=tuple(hidden_surplus(records.copies.earlier, anomalies, harmed.keys())),
         missing=tuple(harmed),
         replayable=waiting - {op.id for op in declined},
         refundable=no_seat | {op.id for op in declined if reader.limit and op.f == reader.limit.takes},
@@ -79,11 +84,11 @@ def _find_harm(
     }
     anomalies = reader.with_losses(ending, proven, lost, disputed, is_reported=bool(records.copies.reports))
     blamed = set(reader.blamed_losses(ending, anomalies))
-    for find in (unreadable_updates, stranded_updates, divergences):
+    for find in (unreadable_updates, stranded_updates, divergences, destroyed_removals):
         for anomaly in find(reader, ending, records, sides, blamed):
             blamed.add(anomaly.operations[0])
             anomalies.append(anomaly)
-    return anomalies
+    return [as_earlier_divergence(reader, ending, anomaly, records.copies.earlier) for anomaly in anomalies]
 
 
 def _declined_replays(spec: SequentialSpec, values: FinalValues, replays: Sequence[Operation]) -> Iterator[Operation]:

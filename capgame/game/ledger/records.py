@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, Promotions
+from capgame.game.ledger.earlier import EarlierHarms
 from capgame.history.operation import Operation
 from capgame.values.sequential import State
 from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, UpdateReport, UpdatesByKey
@@ -31,6 +32,7 @@ class Copies:
     may_lag: NodesByKey = field(default_factory=dict)  # values that prove no fork, unless there are reports
     unreadable: NodesByKey = field(default_factory=dict)  # nodes that owe a value and show none
     forked: Mapping[str, Set[int] | None] = field(default_factory=dict)  # what each held in a fork; None if unknown
+    earlier: EarlierHarms = field(default_factory=EarlierHarms)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +42,11 @@ class ReplicaRecord:
     held: Set[int]  # it has them, or had them and has replaced them
     missing: IdsByKey
     superseded: IdsByKey  # it never had them, but has something that may have replaced them
+
+    @property
+    def all_lacking(self) -> Set[int]:
+        """The updates of any key that it is missing, or never had."""
+        return set[int]().union(*self.missing.values(), *self.superseded.values())
 
     def lacks(self, key: str) -> Set[int]:
         return {*self.missing.get(key, ()), *self.superseded.get(key, ())}

@@ -101,4 +101,5 @@ class MoveEffects(MoveContext):
         resets = move.row.wipes or (move.row.sets_members and move.row.irreversible)
         for service in self.services:
             service.forks.before_move(move.args if resets else ())
+            service.harm_log.before_move()
         return HANDLERS[move.verb].apply(self, move)

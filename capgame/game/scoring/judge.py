@@ -29,9 +29,10 @@ from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import ClusterRecords, Copies, build_records
 from capgame.game.ledger.seats import allows_overbooking, refund_anomaly
-from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, lookup_amount
+from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO
 from capgame.game.scoring.meters import Meters
 from capgame.game.scoring.models import create_checker
+from capgame.game.scoring.prices import price_of
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.game.scoring.waiver import HarmedUpdate, find_waivers
 from capgame.history.events import History
@@ -87,7 +88,7 @@ class Judge:
     _checker: OnlineChecker = field(init=False)
     _prices_declines: bool = field(init=False)
     _charges_by_operation: dict[int, list[int]] = field(default_factory=dict, init=False)  # indexes in `charges`
-    # by open operation id: a charge for one of its steps
+    # by open operation id: the dearest charge for its steps
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
@@ -140,7 +141,7 @@ class Judge:
             self._charge(*self._deferred_charges.pop(op.id))
         anomaly = self._checker.complete(op)
         if self.split_brain is not None and (split := self.split_brain.complete(op)):
-            self._charge(split, self._price(split))
+            self._charge_dearest(split)
         if is_read and value is None:
             anomaly = self._malformed_read_anomaly(op, answer.value)
         if self._prices_declines:
@@ -148,7 +149,7 @@ class Judge:
         if op.id in self.ticket_refunds and not had_no_effect(op):
             self._charge_on_top(refund_anomaly(op))
         elif anomaly is not None:
-            self._charge(anomaly, self._price(anomaly))
+            self._charge_dearest(anomaly)
 
     def _read_result(self, read: Operation, value: object) -> object:
         """Return the value to record. For one of the wrong type that is None, which the checkers skip."""
@@ -167,7 +168,7 @@ class Judge:
         if anomaly is None and self.free_declines:
             anomaly = self.free_declines.pop()
         if anomaly and anomaly.kind is AnomalyKind.STALE_READ and self._parent_operation(anomaly.operations[0]).no:
-            return replace(anomaly, kind=AnomalyKind.FALSE_DECLINE)
+            return replace(anomaly, kind=AnomalyKind.FALSE_DECLINE, also=())
         return anomaly
 
     def _count_completion(self, op: Operation, why: str, now: int) -> None:
@@ -187,12 +188,32 @@ class Judge:
             key = (op.node, now // 1_000_000)
             self.served_by[key] = self.served_by.get(key, 0) + 1
 
-    def _charge(self, anomaly: Anomaly, price: Decimal) -> None:
-        if anomaly.kind is AnomalyKind.OVERSOLD and allows_overbooking(self.prices, self.meters.tally.contracts):
+    def _charge_dearest(self, anomaly: Anomaly) -> None:
+        """Charge for the dearest of the anomaly's harms, and break the contracts against any of them."""
+        harms = [anomaly, *filter(self._is_priced, anomaly.also)]
+        if allows_overbooking(self.prices, self.meters.tally.contracts):
+            harms = [harm for harm in harms if harm.kind is not AnomalyKind.OVERSOLD]
+        if not harms:
             return
+        dearest = anomaly
+        if anomaly.also:
+            forbidden = {kind for name in self.meters.tally.contracts for kind in CONTRACTS[name]}
+            dearest = max(harms, key=lambda harm: (self._price(harm), harm.kind in forbidden))
+            dearest = replace(dearest, also=tuple(harm for harm in harms if harm is not dearest))
+        self._charge(dearest, self._price(dearest))
+
+    def _is_priced(self, harm: Anomaly) -> bool:
+        """Return whether a further harm of an answer counts.
+
+        A weaker model's name needs a listed price: a cheap `stale-read` covers those that also went back.
+        """
+        return harm.kind in self.prices or harm.kind in self.workload.possible_anomalies(self.model)
+
+    def _charge(self, anomaly: Anomaly, price: Decimal) -> None:
         op = self._parent_operation(anomaly.operations[0])
-        if self.meters.is_open(op):
-            self._deferred_charges.setdefault(op.id, (anomaly, price))  # charged when the operation completes
+        if self.meters.is_open(op):  # it is charged when it completes
+            if op.id not in self._deferred_charges or price > self._deferred_charges[op.id][1]:
+                self._deferred_charges[op.id] = anomaly, price
             return
         self._break_contracts(anomaly)
         if self.meters.is_charged(op):
@@ -208,7 +229,7 @@ class Judge:
         if reader.is_missing(anomaly, op):
             is_new = not any(reader.is_missing(charge.anomaly, op) for charge in earlier.values())
         else:
-            is_new = price > paid and bool(reader.updates([op]))
+            is_new = price > paid
         if not is_new:
             return
         if price >= paid:
@@ -231,11 +252,8 @@ class Judge:
     def contracts_against(self, anomaly: Anomaly) -> list[str]:
         """Return the contracts that an anomaly breaks, whether or not the level has them."""
         loss = self._loss_kind(anomaly)
-        return [
-            name
-            for name, kinds in CONTRACTS.items()
-            if anomaly.kind in kinds or loss in kinds or (loss and name == NO_LOST_WRITES)
-        ]
+        found = {loss, *(harm.kind for harm in anomaly.harms)}
+        return [name for name, kinds in CONTRACTS.items() if found & {*kinds} or (loss and name == NO_LOST_WRITES)]
 
     def _loss_kind(self, anomaly: Anomaly) -> AnomalyKind | None:
         """Return what the loss of the anomaly's update is called, or None unless that is lost or diverged."""
@@ -321,7 +339,9 @@ class Judge:
             elif anomaly.kind is AnomalyKind.NO_SEAT:
                 self._charge_on_top(anomaly)
             else:
-                self._charge(anomaly, self._price(anomaly))
+                self._charge_dearest(anomaly)
+        for anomaly in self.ledger.hidden:
+            self._charge_dearest(replace(anomaly, at=self.timeline.recorded[0]))
         self._waive_reads(range(earlier, len(self.charges)))
 
     def _waive_reads(self, added: range) -> None:
@@ -358,13 +378,9 @@ class Judge:
         return HarmedUpdate(update, key, is_doubled, amount) if amount > 0 else None
 
     def _price(self, anomaly: Anomaly) -> Decimal:
-        kind = anomaly.kind
-        if kind is AnomalyKind.DIVERGED_WRITE and kind not in self.prices:
-            kind = self._loss_kind(anomaly) or kind
-        price = lookup_amount(self.prices, kind)
-        if kind is AnomalyKind.OVERDRAFT:
+        if anomaly.kind is AnomalyKind.DIVERGED_WRITE:
+            return price_of(self.prices, anomaly.kind, self._loss_kind(anomaly))
+        price = price_of(self.prices, anomaly.kind)
+        if anomaly.kind is AnomalyKind.OVERDRAFT:
             price *= -(-anomaly.amount // OVERDRAFT_UNIT)
-        if kind is AnomalyKind.LOST_SEAT and kind not in self.prices:
-            # Its buyer has no seat either, so discarding a sale must not be the cheap way out of an overbooking.
-            price = max(price, lookup_amount(self.prices, AnomalyKind.NO_SEAT))
         return price

@@ -1,6 +1,6 @@
 """Builds the checker for a level's model, so that a stronger model charges whatever a weaker one does.
 
-Each model's checker already blames every answer that a weaker one would. But it gives the answer only one name, so a
+Each model's checker already blames every answer that a weaker one would. But it uses only its own names, so a
 weaker checker runs beside it if the level has a contract against, or lists a higher price for, one of its names.
 """
 
@@ -8,12 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Container, Mapping
 from decimal import Decimal
-from functools import partial
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.messages.phrases import NodeContext
 from capgame.checkers.online import CombinedChecker, FallbackChecker, OnlineChecker
-from capgame.game.scoring.budgets import lookup_amount
 from capgame.workloads.base import Workload
 
 
@@ -26,11 +24,5 @@ def create_checker(
     causal = workload.referee("causal", context) if needs_causal else None
     checker = workload.referee(model, context)  # last, because the workload remembers the model
     for weaker in dearer:
-        checker = FallbackChecker(checker, weaker, partial(_is_dearer, prices))
+        checker = FallbackChecker(checker, weaker)
     return checker if causal is None else CombinedChecker(checker, causal, AnomalyKind.LEAK)
-
-
-def _is_dearer(prices: Mapping[str, Decimal], anomaly: Anomaly, other: Anomaly) -> bool:
-    """Only a listed price counts. A level that makes stale reads cheap means those that also went back."""
-    is_same_answer = anomaly.operations[0] == other.operations[0]
-    return is_same_answer and other.kind in prices and prices[other.kind] > lookup_amount(prices, anomaly.kind)

@@ -108,8 +108,11 @@ class SumReader(CopyReader):
         for key, on_key in entries.items():
             for op, amount in on_key:
                 is_lost = op.id in lost.get(key, ())
-                if is_lost and op.id not in losses:
-                    losses[op.id] = self.loss_anomaly(op, key, ending, abs(amount))
+                if is_lost:
+                    loss = self.loss_anomaly(op, key, ending, abs(amount))
+                    if op.id in losses:  # the other account of a transfer
+                        loss = replace(losses[op.id], also=(loss,))
+                    losses[op.id] = loss
                 if op.id in disputed.get(key, ()) or (is_lost and not is_reported):  # it may or may not be in a sum
                     rest[key].append(Posting(replace(op, completion=INFO), amount))
                 elif not is_lost:

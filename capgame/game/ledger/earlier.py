@@ -1,0 +1,58 @@
+"""The harm that updates had come to before a copy was wiped or discarded, which the final copies no longer show.
+
+It counts only for an update that ends lost. That update then costs its dearest harm, so destroying more never pays.
+`game/harm_log.py` collects it during the shift.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence, Set
+from dataclasses import dataclass, field, replace
+
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
+from capgame.checkers.final_state import FinalState
+from capgame.checkers.messages.timed_text import tr
+from capgame.workloads.copies import CopyReader
+
+
+@dataclass(slots=True)
+class EarlierHarms:
+    """Updates are given by id."""
+
+    diverged: set[int] = field(default_factory=set)  # only some sides of a lasting fork had them
+    rivalled: set[int] = field(default_factory=set)  # the writes of either side of a split brain
+    # By key and kind: the updates that were applied twice, and the sales without a seat.
+    surplus: dict[tuple[str, AnomalyKind], list[Anomaly]] = field(default_factory=dict)
+    unapplied_removals: dict[int, str] = field(default_factory=dict)  # each with a node that still had its item
+    wiped_removals: set[int] = field(default_factory=set)  # those of them that no other replica could pass on
+
+
+def as_earlier_divergence(reader: CopyReader, ending: FinalState, anomaly: Anomaly, earlier: EarlierHarms) -> Anomaly:
+    """Return the anomaly, with a divergence as a further harm if it is the loss of an update that had diverged.
+
+    A lost write of a replaced leader is a `diverged-write` only. So is one of the other side, whichever side prevails.
+    """
+    op = ending.operations[anomaly.operations[0] - 1]
+    if op.id not in earlier.diverged and op.id not in earlier.rivalled:
+        return anomaly
+    if anomaly.kind is AnomalyKind.DIVERGED_WRITE or not reader.is_missing(anomaly, op):
+        return anomaly
+    message = tr("ledger.forked-then-lost", update=reader.describe(op))
+    divergence = replace(make_anomaly(AnomalyKind.DIVERGED_WRITE, message, op, at=ending.at), key=anomaly.key)
+    if op.id in earlier.rivalled:
+        return divergence
+    return replace(anomaly, also=(*anomaly.also, divergence))
+
+
+def hidden_surplus(earlier: EarlierHarms, final: Sequence[Anomaly], missing: Set[int]) -> Iterator[Anomaly]:
+    """Yield the earlier repeats and missing seats of the `missing` updates.
+
+    Which update is blamed for such a harm may change, so each of the `final` anomalies stands for an earlier one.
+    """
+    remaining = Counter((anomaly.key, anomaly.kind) for anomaly in final if anomaly.operations[0] not in missing)
+    blamed = {(anomaly.operations[0], anomaly.kind) for anomaly in final}
+    for (key, kind), anomalies in earlier.surplus.items():
+        hidden = [anomaly for anomaly in anomalies if anomaly.operations[0] in missing]
+        hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
+        yield from hidden[: max(0, len(anomalies) - remaining[key, kind])]

@@ -1,0 +1,174 @@
+"""Wiping or discarding a copy hides no harm, and charges for none that was put right."""
+
+from itertools import permutations
+
+import pytest
+
+from capgame.game.headless import run_level
+from capgame.levels.catalogue import find_level
+from capgame.levels.parser import parse_level
+from tests.ledger.test_cheats import play
+
+NODES = ("n1", "n2", "n3")
+FORK = "3s promote n3"
+SIBLINGS = "quorum: {r: 1, w: 1, conflict: siblings}"
+OTHER_ADD = "  - {at: 5s, to: n3, op: add, key: x, value: 2}\n"
+ENDLESS_CUT = ("for: 12s, ", "")
+
+
+def wipe(nodes=NODES, at_s=20, gap_s=0):
+    return [f"{at_s + index * gap_s}s replace {node}" for index, node in enumerate(nodes)]
+
+
+def charges(run):
+    """Return the kind and price of each charge that costs something, by operation id."""
+    return {wrong.operations[0]: (wrong.kind, wrong.price) for wrong in run.result.anomalies if wrong.price}
+
+
+def test_wiping_a_resurrected_item_does_not_apply_its_removal():
+    plain, wiped = play("wipe-cart"), play("wipe-cart", *wipe())
+    assert charges(plain) == {2: ("resurrected-item", 9)}
+    assert charges(wiped) == {2: ("resurrected-item", 9), 3: ("lost-add", 1)}
+    assert wiped.result.score <= plain.result.score == 181
+
+
+@pytest.mark.parametrize("order", list(permutations(NODES)), ids=" ".join)
+def test_wiping_before_the_heal_loses_the_removal_in_any_order(order):
+    assert charges(play("wipe-cart", *wipe(order), cut=ENDLESS_CUT))[2] == ("resurrected-item", 9)
+
+
+def test_a_fault_that_wipes_every_disk_loses_the_removal_too():
+    crash = ("faults: [", "faults: [{at: 20s, for: 1s, crash: n1 n2 n3, disk: wipe}, ")
+    assert charges(play("wipe-cart", crash=crash))[2] == ("resurrected-item", 9)
+
+
+@pytest.mark.parametrize("late", [[], wipe()], ids=["plain", "wiped"])
+def test_a_wipe_does_not_restore_no_lost_writes(late):
+    run = play(
+        "wipe-cart",
+        "6s promote n3",
+        *late,
+        strategy=(SIBLINGS, "primary-backup: {}"),
+        allow=("fence", "promote"),
+        add=(OTHER_ADD, ""),
+        contract=("model:", "contracts: [no-lost-writes], model:"),
+    )
+    assert (run.result.contracts, charges(run)) == ({"no-lost-writes": "broken"}, {2: ("resurrected-item", 9)})
+
+
+def test_promoting_a_backup_that_never_had_the_item_does_not_apply_its_removal():
+    changes = {
+        "strategy": (SIBLINGS, "primary-backup: {}"),
+        "allow": ("fence", "promote"),
+        "add": (OTHER_ADD, ""),
+        "cuts": ("{at: 2s, for: 12s, cut: us | eu}", "{at: 0.5s, cut: n3 | n1 n2}, {at: 2s, cut: n1 | n2}"),
+    }
+    once = play("wipe-cart", "6s promote n2", **changes)
+    twice = play("wipe-cart", "6s promote n2", "16s promote n3", **changes)
+    assert charges(once) == charges(twice) == {2: ("resurrected-item", 9)}
+    assert charges(play("wipe-cart", "16s promote n3", **changes | {"cuts": ("at: 2s", "at: 0.5s")})) == {}
+
+
+@pytest.mark.parametrize("strategy", ["crdt: {}", SIBLINGS, "raft: {leader: n1}"])
+def test_replacing_one_node_after_another_keeps_a_removal_that_the_first_had_missed(strategy):
+    changes = {
+        "strategy": (SIBLINGS, strategy),
+        "add": (OTHER_ADD, "  - {at: 4.5s, to: n1, op: add, key: x, value: 2}\n"),
+        "duration": ("30s", "80s"),
+    }
+    run = play("wipe-cart", *wipe(("n3", "n1", "n2"), at_s=5, gap_s=25), **changes)
+    assert (len(run.result.moves_done), charges(run)) == (3, {})
+
+
+def test_a_removal_that_every_replica_had_applied_is_not_lost_with_them():
+    assert charges(play("wipe-cart", *wipe(), strategy=(SIBLINGS, "crdt: {}"))) == {3: ("lost-add", 1)}
+
+
+def test_wiping_a_fork_keeps_the_price_of_what_had_diverged():
+    plain, wiped = play("wipe-fork", FORK), play("wipe-fork", FORK, *wipe())
+    assert charges(plain) == {3: ("diverged-write", 9), 4: ("diverged-write", 9)}
+    assert charges(wiped) == {1: ("money-lost", 1), 2: ("money-lost", 1), **charges(plain)}
+    assert wiped.result.score <= plain.result.score == 479
+    assert wiped.result.ledger.lost == 4
+
+
+@pytest.mark.parametrize(("prices", "charge"), [("", ("diverged-write", 9)), ("money-lost: 20, ", ("money-lost", 20))])
+@pytest.mark.parametrize("verb", ["fence", "replace"])
+def test_ending_a_fork_costs_the_dearer_of_divergence_and_loss(verb, prices, charge):
+    changes = {"allow": ("promote,", "promote, fence,"), "prices": ("prices: {", "prices: {" + prices)}
+    assert charges(play("wipe-fork", FORK, f"20s {verb} n1", **changes)) == {3: charge}
+
+
+def test_a_wipe_without_a_fork_is_a_plain_loss():
+    assert set(charges(play("wipe-fork", *wipe())).values()) == {("money-lost", 1)}
+
+
+@pytest.mark.parametrize("late", [[], wipe()], ids=["plain", "wiped"])
+def test_a_wipe_does_not_restore_no_split_brain(late):
+    """The old primary takes no update once it is replaced, so only the divergence breaks the contract."""
+    changes = {
+        "early": ("at: 6s", "at: 2.5s"),
+        "contract": ("prices: {diverged-write: 9}", "contracts: [no-split-brain]"),
+    }
+    result = play("wipe-fork", FORK, *late, **changes).result
+    assert "split-brain" not in result.counts
+    assert result.contracts == {"no-split-brain": "broken"}
+
+
+@pytest.mark.parametrize(("prices", "price"), [("diverged-write: 9", 9), ("diverged-write: 2, lost-write: 9", 2)])
+@pytest.mark.parametrize("node", ["n1", "n2"])
+def test_a_write_of_a_split_brain_has_one_price_whichever_side_is_promoted_last(node, prices, price):
+    change = ("diverged-write: 9", prices)
+    assert charges(play("flip", FORK, prices=change)) == {1: ("diverged-write", price)}
+    flipped = play("flip", FORK, f"27s promote {node}", prices=change)
+    assert charges(flipped) == dict.fromkeys((2, 3, 4), ("diverged-write", price))
+
+
+def test_a_failover_after_a_split_brain_has_ended_loses_writes_at_the_plain_price():
+    cuts = ("{at: 2s, cut: us | eu}", "{at: 2s, for: 10s, cut: us | eu}, {at: 20s, cut: us | eu}")
+    write = ("10.5s, to: n1, op: read, key: z", "22s, to: n3, op: write, key: z, value: 5")
+    run = play("flip", FORK, "27s promote n2", cuts=cuts, write=write)
+    assert charges(run) == {1: ("diverged-write", 9), 10: ("lost-write", 1)}
+
+
+@pytest.mark.parametrize(
+    ("workload", "strategy", "fault", "kind"),
+    [
+        ("counter, keys: 1, add: 100%, retry: 1, identity: off", "crdt", '"[n1 n2 n3] -/> c:us"', "double-add"),
+        ("bank, accounts: 1, deposit: 100%, retry: 1, identity: off", "raft", '"[n1 n2 n3] -/> c:us"', "money-made"),
+        ("tickets, seats: 16, reserve: 100%", "crdt", "us | eu", "no-seat"),
+    ],
+)
+def test_an_update_that_was_applied_twice_or_had_no_seat_keeps_that_price(workload, strategy, fault, kind):
+    text = f"""
+capgame: 1
+id: surplus
+cluster:
+  regions:
+    us: {{nodes: n1 n2, clients: {{0s: 0/s, 3s: 30/s, 4s: 0/s}}}}
+    eu: {{nodes: n3, clients: {{0s: 0/s, 3s: 30/s, 4s: 0/s}}}}
+strategies: {{{strategy}: {{}}}}
+workload: {{kind: {workload}}}
+duration: 30s
+faults: [{{at: 3s, for: 400ms, cut: {fault}}}]
+moves: {{budget: 20, allow: [replace]}}
+score: {{uptime: 50%, correctness: 10%, model: eventual, prices: {{{kind}: 9, lost-seat: 1}}}}
+"""
+    level = parse_level(text.encode(), "surplus.yaml")
+    plain, wiped = (charges(run_level(level, moves=moves, traced=False)) for moves in ([], wipe()))
+    assert set(plain.values()) == {(kind, 9)}
+    assert {op_id: charge for op_id, charge in wiped.items() if charge[1] != 1} == plain
+
+
+@pytest.mark.parametrize("kind", ["money-lost", "money-made"])
+def test_a_lost_transfer_costs_the_dearer_of_its_two_halves(kind):
+    transfer = ("op: deposit, key: k0, value: 10", "op: transfer, key: k0, value: [k1, 10]")
+    changes = {"accounts": ("accounts: 1", "accounts: 2"), "prices": ("diverged-write", kind)}
+    changes["reads"] = "balance, key: k0", "balance, key: k1"
+    assert charges(play("wipe-fork", *wipe(), transfer=transfer, **changes))[3] == (kind, 9)
+
+
+@pytest.mark.slow
+def test_writes_on_a_remnant_without_a_leader_are_lost_and_no_split_brain():
+    result = run_level(find_level("the-leap"), moves=["page 1 + 5s force c3 c4"], traced=False).result
+    assert result.contracts == {"no-split-brain": "kept", "no-lost-writes": "broken"}

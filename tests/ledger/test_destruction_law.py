@@ -1,0 +1,74 @@
+"""Destroying more never lowers a charge, on generated levels with uneven prices and several late moves.
+
+The law is about each update. If a run charges it, then the same run with further moves either keeps it, or charges it
+at least as much. Where every replica ends empty, no update counts as kept, whatever the ledger says.
+"""
+
+import random
+from collections import Counter, defaultdict
+from decimal import Decimal
+from itertools import chain, combinations
+
+import pytest
+
+from capgame.strategies import STRATEGIES
+from tests.ledger.priced import NODES, QUIET_S, lasting_harm_case
+from tests.ledger.test_score_laws import READS, samples
+
+
+def late_moves(case, rng):
+    """Return up to two moves of any kind that can discard data, and then a wipe of every disk."""
+    verbs = ["replace", "fence", *(verb for verb in ("promote", "force") if verb in STRATEGIES[case.strategy].verbs)]
+    steps = [[f"{QUIET_S + 3 * index}s {rng.choice(verbs)} {rng.choice(NODES)}"] for index in range(rng.randint(0, 2))]
+    return [*steps, [f"19s replace {node}" for node in rng.sample(NODES, 3)]]
+
+
+def update_prices(run):
+    """Return the price of the dearest charge of each acknowledged update."""
+    judge = run.service.judge
+    prices = defaultdict(Decimal)
+    for charge in judge.charges:
+        op = judge.history.operations[charge.anomaly.operations[0] - 1]
+        if op.f not in READS and op.completion == "ok" and not op.no:
+            prices[op.id] = max(prices[op.id], charge.price)
+    return prices
+
+
+def is_empty(run):
+    """Return whether every replica ends as it began."""
+    spec = run.service.workload.sequential
+    nodes = [machine.node for machine in run.service.cluster.machines.values()]
+    keys = {key for op in run.service.judge.offered for key in spec.keys(op.f, op.key, op.value)}
+    return all(node.copy_of(key) in (None, spec.initial) for node in nodes for key in keys)
+
+
+def cheaper_updates(before, after):
+    """Return the updates that cost less `after`, although they are not on every replica then."""
+    old, new = update_prices(before), update_prices(after)
+    gone = set(old) if is_empty(after) else set(after.service.judge.ledger.missing)
+    return [op_id for op_id in sorted(gone) if new[op_id] < old[op_id]]
+
+
+def check(number):
+    """Return the kinds of harm that the case's wipe destroyed, and its breaches of the law."""
+    case = lasting_harm_case(number)
+    steps = late_moves(case, random.Random(-number))
+    runs = [case.run(*chain(*steps[:count])) for count in range(len(steps) + 1)]
+    breaches = []
+    for (first, before), (second, after) in combinations(enumerate(runs), 2):
+        if cheaper := cheaper_updates(before, after):
+            breaches.append((number, first, second, cheaper))
+    destroyed = set(runs[-2].result.counts) if is_empty(runs[-1]) else set()
+    return destroyed, breaches
+
+
+@pytest.mark.parametrize("numbers", samples(56, 560))
+def test_an_update_that_stays_missing_never_gets_cheaper(numbers):
+    destroyed, breaches = Counter(), []
+    for number in numbers:
+        kinds, found = check(number)
+        destroyed.update(kinds)
+        breaches += found
+    assert breaches == []
+    assert destroyed["diverged-write"] > len(numbers) // 10
+    assert destroyed["resurrected-item"] > 0
