@@ -54,6 +54,7 @@ HIDDEN_SPLIT = "split-brain-won"
 REPEATED = "repeated-withdrawals"
 LATE_FENCE = "late-fence-rules-16"
 WAIVED = "waived-reads-rules-17"
+SECOND_PROMOTION = "second-promotion-rules-18"
 REFUNDED = {"volunteers-wanted-reference": (684, 670), "closing-night-rules-15": (783, 759)}  # recorded, and today
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
@@ -64,7 +65,8 @@ MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebo
     "name",
     sorted(
         {*REPLAYS, *CODES}
-        - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, LATE_FENCE, WAIVED, *MENDED, *REFUNDED}
+        - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, LATE_FENCE, WAIVED, SECOND_PROMOTION}
+        - {*MENDED, *REFUNDED}
     ),
 )
 def test_released_recording_verifies(name: str) -> None:
@@ -338,6 +340,16 @@ def test_reads_that_rules_17_waived_without_limit_show_both_results(samples, tmp
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["score"], document["today"]["score"]) == (42, 1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
+def test_a_split_brain_that_rules_18_priced_by_side_shows_both_results(samples, tmp_path, capsys):
+    path = tmp_path / "old"
+    path.write_text(samples[SECOND_PROMOTION], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["score"], document["today"]["score"]) == (848, 874)
 
 
 def test_released_distinction_still_loads():
