@@ -26,8 +26,9 @@ from capgame.game.scoring.budgets import lookup_amount, parse_amounts
 from capgame.game.scoring.judge import Judge
 from capgame.history.operation import Operation
 from capgame.i18n import tr
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.sections.requests import ManualRequest
+from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.nemesis.faults import Fault
 from capgame.sim.causality import MessageTracer, SentMessage, trace_messages
 from capgame.sim.clients import ManualClient, RequestClients
@@ -98,6 +99,8 @@ class RequestSender:
         self._cluster = cluster
         self._judge = judge
         self._clients = clients
+        is_playground = level.moves.budget == UNLIMITED_ATTENTION
+        self._names_senders = is_playground and not has_traffic(level)  # explanations then match the strip of steps
         self._weights = parse_amounts(level.score.weights)
         self.sent: dict[int, SentRequest] = {}  # in the order of sending
         self.senders: dict[int, str] = {}  # "Ann", or "Ann2" for a second session while the first was waiting
@@ -149,6 +152,9 @@ class RequestSender:
         operation, processes = self._invoke(request)
         number = processes.index(operation.process) + 1
         self.senders[index] = f"{self.client_for(request).capitalize()}{number if number > 1 else ''}"
+        if self._names_senders:
+            for invoked in operations[operation.id - 1 :]:  # a job under a lock has begun its first step
+                invoked.sender = self.senders[index]
         self.sent[index] = SentRequest(request, operation, path)
         self.recent.append(self.sent[index])
 

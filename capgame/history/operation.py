@@ -9,7 +9,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any, Final
 
@@ -56,6 +56,7 @@ class Operation:
     anew: int = 0  # retries that were not marked as such, which a server takes for new operations
     part_of: int = 0  # the id of the composite operation that this is a step of, or 0
     timed: bool = True  # False if the source has no times; `at` and `ended` are then event indices
+    sender: str = field(default="", compare=False, repr=False)  # in an experiment, its client's name: "Bob"
 
     @property
     def in_time(self) -> bool:

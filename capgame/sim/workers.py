@@ -287,7 +287,9 @@ class LockWorkers(ClientGroup):
         self.counters.operations += 1
         number, now = self.counters.operations, self.timeline.now
         operation = Operation(number, worker.process, self.group, f, key, value, now, -1, deadline_us)
-        operation.part_of = worker.work.id if worker.work is not None else 0
+        if worker.work is not None:
+            operation.part_of = worker.work.id
+            operation.sender = worker.work.sender
         return operation
 
     def _invoke(self, op: Operation) -> None:

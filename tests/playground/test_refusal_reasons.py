@@ -6,8 +6,11 @@ from itertools import product
 import pytest
 from experiments import Experiment
 
+from capgame.game.session import Session
 from capgame.i18n import using_language
+from capgame.playground.pacing import Pacer
 from capgame.strategies.raft.strategy import RaftInspector
+from capgame.tui.engine.rewind_history import CatchUpRun, current_moment
 from capgame.views.experiment.messages import describe_message
 from capgame.views.experiment.rejections import is_split
 
@@ -157,3 +160,13 @@ def test_a_broken_inspector_costs_only_the_reason(monkeypatch, rejection):
     monkeypatch.setattr(RaftInspector, "rejection", rejection)
     monkeypatch.setattr("capgame.game.inspection.print_notice", lambda _: None)
     assert "refused" not in play(RAFT + HEIR).screen()
+
+
+def test_a_reason_is_still_shown_after_a_rewind():
+    experiment = play(RAFT + HEIR)
+    before = experiment.view.headline.sentence
+    replay = CatchUpRun(Session(experiment.session.config))
+    replay.advance_to(current_moment(experiment.session), ())
+    experiment.session = replay.session
+    experiment.pacer = Pacer(replay.session)
+    assert experiment.view.headline.sentence == before

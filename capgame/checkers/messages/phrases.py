@@ -56,7 +56,9 @@ def no_context(_node: str, _at: int) -> str:
 
 
 def session_name(op: Operation) -> str:
-    """Return the name of the operation's session: "eu12" or "process 12"."""
+    """Return the name of the operation's session: "eu12", "process 12", or in an experiment "Bob"."""
+    if op.sender:
+        return op.sender
     return f"{op.group}{op.process}" if op.group else tr("judge.process", number=op.process)
 
 
@@ -121,8 +123,8 @@ def with_node_context(text: str, answered: Operation, context: NodeContext) -> A
 
 
 def format_register_value(value: Any, op: Operation) -> str:
-    """Format a register's value: "v57" in a simulated run, otherwise as written."""
-    return f"v{value}" if op.group and type(value) is int else format_unambiguous(value)
+    """Format a register's value: "v57" under simulated traffic, otherwise as written."""
+    return f"v{value}" if op.group and not op.sender and type(value) is int else format_unambiguous(value)
 
 
 def format_unambiguous(value: Any) -> str:

@@ -123,4 +123,5 @@ def final_feeds_as_registers(finals: FinalValues) -> FinalValues:
 def _copy_completion(write: Operation, op: Operation) -> Operation:
     write.completion, write.ended, write.returned = op.completion, op.ended, op.returned
     write.node, write.why = op.node, op.why
+    write.sender = op.sender
     return write

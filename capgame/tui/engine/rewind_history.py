@@ -23,6 +23,7 @@ from capgame.tui.engine.autopause import AutoPause
 
 REPLAY_SLICE_US = 50_000  # simulated time between deadline checks
 MESSAGE_HISTORY_US = 1_000_000  # messages are recorded for the map only this long before the target; it is slow
+STEP_HISTORY_US = 25_000_000  # in an experiment, whose last step may be this old and still show who refused what
 MAX_PREPARED_SESSIONS = 8  # only the latest points are prepared; earlier ones are short replays anyway
 
 
@@ -56,9 +57,10 @@ class CatchUpRun:
     def advance_to(self, target: Moment, moves: TimedMoves, deadline: float = float("inf")) -> bool:
         """Replay the moves up to `target`. Return whether it was reached before `deadline`."""
         session = self.session
+        history_us = MESSAGE_HISTORY_US if has_traffic(session.level) else STEP_HISTORY_US
         with gc.gc_paused():
             while True:
-                if session.now >= target.at - MESSAGE_HISTORY_US:
+                if session.now >= target.at - history_us:
                     self._record_messages()
                 submitted = len(session.operator.records)
                 due = [

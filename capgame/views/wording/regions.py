@@ -12,7 +12,7 @@ from capgame.i18n import as_reason, region_name, tr, tr_reason
 
 def client_label(op: Operation) -> str:
     """Return a session's name in a diagram: `eu12`, or `eu-west-1#12`, where the two numbers would run together."""
-    return f"{op.group}#{op.process}" if op.group[-1:].isdigit() else session_name(op)
+    return f"{op.group}#{op.process}" if op.group[-1:].isdigit() and not op.sender else session_name(op)
 
 
 def group_name(group: str, product: str) -> str:
