@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from types import SimpleNamespace
+from unittest.mock import AsyncMock
 
 import pytest
 from players import idle_result, playing
@@ -13,6 +14,7 @@ from quotes import quote
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 
 SOLD_OUT = find_level("sold-out")  # 1 is crdt, 2 is raft
@@ -108,6 +110,25 @@ async def test_the_debrief_opens_on_the_trade_off_and_one_key_replays_the_night(
         assert quote("report.happened") in player.text
         await player.press("escape", "2")
         assert (player.shift.config.offer.name, player.shift.config.seed) == ("raft", "MANGO")
+
+
+@pytest.mark.slow
+async def test_advice_that_arrives_while_the_what_if_opens_is_shown(tmp_path, monkeypatch):
+    compose_body = WhatIfScreen.compose_body
+
+    def compose_before_the_advice(screen):
+        with monkeypatch.context() as patch:
+            patch.setattr(screen._analysis, "_mistake", None)
+            yield from compose_body(screen)
+        screen.follow_analysis()
+
+    monkeypatch.setattr(WhatIfScreen, "compose_body", compose_before_the_advice)
+    monkeypatch.setattr(WhatIfScreen, "_measure_with", AsyncMock())  # a new measurement would redraw it too
+    async with briefed(tmp_path) as player:
+        await player.end_with(idle_result("sold-out", strategy="crdt", seed="MANGO"))
+        await player.until_analysed()
+        await player.press("w")
+        assert quote("whatif.name-strategy", offer="crdt") in player.text
 
 
 @pytest.mark.slow

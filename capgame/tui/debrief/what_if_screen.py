@@ -132,6 +132,7 @@ class WhatIfScreen(WidgetScreen):
     def on_mount(self) -> None:
         self.run_worker(self._measure_with(self._run_from_snapshot), exit_on_error=False)
         self.run_worker(self._measure_with(self._run_from_start), exit_on_error=False)
+        self.call_later(self.follow_analysis)  # the advice may have arrived since the page was composed
 
     def on_screen_resume(self) -> None:
         self._followed_us = -1
