@@ -23,6 +23,10 @@ class FinalState(NamedTuple):
     at: int = 0
     context: phrases.NodeContext = phrases.no_context
 
+    def blamed_by(self, anomaly: Anomaly) -> Operation:
+        """Return the operation that an anomaly of a simulated run blames."""
+        return self.operations[anomaly.operations[0] - 1]
+
 
 def superseding_promotion(write: Operation, promotions: Promotions) -> tuple[int, str] | None:
     """Return the latest promotion before the write was acknowledged, if it promoted a node other than the responder."""

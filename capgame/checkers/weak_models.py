@@ -14,13 +14,13 @@ session that sees an update of unknown outcome, and then no longer sees it.
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
-from capgame.checkers.events import precedes, took_effect
+from capgame.checkers.events import had_no_effect, precedes, took_effect
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import OnlineChecker
 from capgame.history.operation import Operation
@@ -30,6 +30,7 @@ from capgame.values.sequential import READ_OPERATIONS
 PostingsFunction = Callable[[Operation], Iterable[tuple[str, int]]]
 # each guarantee that an answer violates, with the session's earlier operation that it contradicts
 Violations = dict[AnomalyKind, Operation]
+POSSIBLE_STATE_KINDS = AnomalyKind.STALE_READ, AnomalyKind.OVERSOLD  # a replica may really have held what was read
 
 
 class SessionGuaranteeChecker(Protocol):
@@ -37,6 +38,9 @@ class SessionGuaranteeChecker(Protocol):
 
     def complete(self, op: Operation) -> Violations:
         """Record an acknowledged update or an answered read, and return what the read violates."""
+
+    def withdraw(self, update: Operation) -> None:
+        """Record that an update had no effect, so that it explains no later read."""
 
 
 class ObjectModelChecker:
@@ -70,21 +74,29 @@ class ObjectModelChecker:
         anomaly = self._strict.complete(op)
         if op.no:
             self._declined.add(op.id)
-        is_wrong = anomaly is not None and anomaly.kind is not AnomalyKind.STALE_READ
-        violations: Violations = {}
-        # A session must see its own update even if that oversold, but learns nothing from an impossible read.
-        is_impossible = is_wrong and op.f in READ_OPERATIONS and not _is_oversold(anomaly)
-        if self._sessions and took_effect(op) and op.value is not None and not is_impossible:
-            violations = self._sessions.complete(op)
+        violations = self._session_violations(op, anomaly)
         if anomaly is not None and not self._allows_stale:
             return anomaly
-        if anomaly is not None and not is_wrong:
+        if anomaly is not None and anomaly.kind is AnomalyKind.STALE_READ:
             if anomaly.operations[0] in self._declined:
                 self.stale_declines.append(anomaly)
             anomaly = None
         for kind, earlier in violations.items():
             anomaly = combine_anomalies(anomaly, self._session_anomaly(kind, op, earlier))
         return anomaly
+
+    def _session_violations(self, op: Operation, anomaly: Anomaly | None) -> Violations:
+        """Pass a completion on to `sessions`. `anomaly` is what `strict` has found."""
+        if self._sessions is None or op.value is None:
+            return {}
+        if not took_effect(op):
+            if had_no_effect(op) and op.f not in READ_OPERATIONS:
+                self._sessions.withdraw(op)
+            return {}
+        # A session must see its own update even if that oversold, but learns nothing from an impossible read.
+        if anomaly is not None and op.f in READ_OPERATIONS and anomaly.kind not in POSSIBLE_STATE_KINDS:
+            return {}
+        return self._sessions.complete(op)
 
     def _session_anomaly(self, kind: AnomalyKind, op: Operation, earlier: Operation) -> Anomaly:
         answer = timed_text.tr(
@@ -106,11 +118,6 @@ class ObjectModelChecker:
         )
 
 
-def _is_oversold(anomaly: Anomaly | None) -> bool:
-    """Return whether the anomaly is about too many tickets, which a replica may really hold."""
-    return anomaly is not None and anomaly.kind is AnomalyKind.OVERSOLD
-
-
 @dataclass(slots=True)
 class _SumKnowledge:
     """The credits and debits (without sign) that one session knows to be in one key."""
@@ -120,6 +127,7 @@ class _SumKnowledge:
     last_credit: Operation | None = None
     last_debit: Operation | None = None
     seen_credits: int = 0  # `credits` and what the session has read of other sessions' credits
+    unread_credit: Operation | None = None  # `last_credit`, until the session has read it
     highest_read: Operation | None = None
     lowest_read: Operation | None = None
 
@@ -149,10 +157,15 @@ class SumSessionChecker:
                 known.credits += amount
                 known.seen_credits += amount
                 known.last_credit = op
+                known.unread_credit = op
             else:
                 known.debits -= amount
                 known.last_debit = op
         return {}
+
+    def withdraw(self, update: Operation) -> None:
+        for key, amount in self._postings(update):
+            (self._invoked_credits if amount > 0 else self._invoked_debits)[key] -= abs(amount)
 
     def _check(self, read: Operation) -> Violations:
         known = self._sessions[read.process, read.key]
@@ -161,11 +174,12 @@ class SumSessionChecker:
             violations[AnomalyKind.LOST_OWN_WRITE] = update
         if earlier := self._contradicted_read(read, known):
             violations[AnomalyKind.WENT_BACK] = earlier
+        change = read.value - self._opening
+        if self._grow_only and known.unread_credit and change < known.seen_credits:
+            violations.setdefault(AnomalyKind.LOST_OWN_WRITE, known.unread_credit)
         if violations:
             return violations
-        change = read.value - self._opening
-        if self._grow_only and known.last_credit and change < known.seen_credits:
-            return {AnomalyKind.LOST_OWN_WRITE: known.last_credit}
+        known.unread_credit = None
         known.seen_credits = change
         if known.highest_read is None or read.value >= known.highest_read.value:
             known.highest_read = read
@@ -206,12 +220,16 @@ class SetSessionChecker:
     def __init__(self, add: str, remove: str) -> None:
         self._add = add
         self._remove = remove
-        self._removal_invoked: set[tuple[str, Any]] = set()
+        self._removals = Counter[tuple[str, Any]]()  # by key and element: those that may have taken effect
         self._sessions: defaultdict[tuple[int, str], _SetKnowledge] = defaultdict(_SetKnowledge)
 
     def invoke(self, op: Operation) -> None:
         if op.f == self._remove:
-            self._removal_invoked.add((op.key, op.value))
+            self._removals[op.key, op.value] += 1
+
+    def withdraw(self, update: Operation) -> None:
+        if update.f == self._remove:
+            self._removals[update.key, update.value] -= 1
 
     def complete(self, op: Operation) -> Violations:
         known = self._sessions[op.process, op.key]
@@ -226,7 +244,7 @@ class SetSessionChecker:
     def _check(self, read: Operation, known: _SetKnowledge) -> Violations:
         shown = dict.fromkeys(read.value, read)
         missing = known.present.keys() - shown.keys()
-        vanished = {element for element in missing if (read.key, element) not in self._removal_invoked}
+        vanished = {element for element in missing if not self._removals.get((read.key, element))}
         if vanished or not known.gone.keys().isdisjoint(shown.keys()):
             contradicted = [op for element, op in known.present.items() if element in vanished]
             contradicted += [known.gone[element] for element in shown if element in known.gone]

@@ -74,7 +74,7 @@ class FinalCopies:
         }
         values = {**self._answers, **{key: copies.values for key, copies in completed.items()}}
         differ = any(len({*by_node.values()}) > 1 for by_node in values.values())
-        in_doubt = differ or forked or earlier.unapplied_removals or self._outside or reader.is_sum
+        in_doubt = differ or forked or earlier.removals or self._outside or reader.is_sum
         return Copies(
             values,
             self._probe.reports(values, self._responders) if in_doubt else {},

@@ -7,7 +7,6 @@ Reading takes time linear in the history, so the log looks only for harms that c
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping
 from functools import cached_property
 from itertools import permutations
 from typing import TYPE_CHECKING, NamedTuple
@@ -18,14 +17,14 @@ from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
 from capgame.game.ledger.earlier import EarlierHarms
 from capgame.game.ledger.final import close_ledger
-from capgame.game.ledger.records import ClusterRecords, Copies, build_records
-from capgame.game.ledger.removals import survives_wipe, unapplied_removals
+from capgame.game.ledger.records import ClusterRecords
+from capgame.game.ledger.removals import survives_wipe, update_open_removals
 from capgame.game.ledger.sides import find_sides
 from capgame.game.replica_reports import ReplicaProbe
+from capgame.game.replica_snapshots import ReplicaSnapshots
 from capgame.game.scoring.prices import price_of
+from capgame.history.operation import Operation
 from capgame.nemesis.kinds import WIPE
-from capgame.values.sequential import State
-from capgame.workloads.copies import UpdateReport
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
@@ -38,14 +37,15 @@ SURPLUS_KINDS = {
     AnomalyKind.NO_SEAT: AnomalyKind.LOST_SEAT,
     AnomalyKind.OVERSOLD: AnomalyKind.LOST_SEAT,
 }
+CATCH_UP_US = 5_000_000  # for this long after a wipe, a store that looks empty is taken to have got nothing back
 
 
-class _Replica(NamedTuple):
-    """What one node has of the keys that it stores."""
+class Concerns(NamedTuple):
+    """The harms that can change a level's verdict if a loss hides them."""
 
-    values: Mapping[str, State]  # None for a key that it doesn't store
-    reports: Mapping[str, UpdateReport | None]
-    is_follower: bool
+    divergence: bool  # it has another price than a loss, or breaks another contract
+    surplus: bool  # one of `SURPLUS_KINDS` is dearer than its loss, or breaks another contract
+    removals: bool  # customers remove items, or the operator may refund tickets
 
 
 class HarmLog:
@@ -53,97 +53,91 @@ class HarmLog:
         self.harms = EarlierHarms()
         self._service = service
         self._reader = service.workload.reader
-        self._stopped: dict[str, _Replica] = {}  # as they were at their last crash
+        self._snapshots = ReplicaSnapshots(service)
         self._wiped_at_us: dict[str, int] = {}
-        self._has_forked = False
+        self._has_forked = False  # whether a lasting fork may ever have formed
 
     def before_move(self) -> None:
         """Note what has diverged, since any move may end a lasting fork."""
-        if self._may_have_diverged():
-            records = self._records()
+        self._check_for_fork()
+        if self._has_forked:
+            records = self._snapshots.records()
             self._note_rivals(records)
             self._note_divergence(records)
 
     def before_takeover(self) -> None:
         """Note the harm in the copies that a new leader may discard."""
-        takeovers = self._service.cluster.takeovers
-        if takeovers and self._may_hide_harm():
-            self._note_harm(self._records())
+        if self._service.cluster.takeovers:
+            self._note_harm()
 
     def before_crash(self, name: str, fate: str) -> None:
         """Remember what a node has, since it can't be asked while it is down. Before a wipe, note the harm."""
         if fate != WIPE:
-            if self._may_hide_harm() or self._prices_divergence:
-                self._stopped |= self._read_running(name)
+            if self._service.cluster.machines[name].node is not None:
+                self._wiped_at_us.pop(name, None)
+            self._check_for_fork()
+            if any(self._concerns):
+                self._snapshots.save(name)
             return
-        if self._may_hide_harm():
-            records = self._records()
-            self._note_harm(records)
+        if (records := self._note_harm()) is not None:
             self._note_wiped_removals(name, records)
-        self._stopped.pop(name, None)
+            self._check_for_stranded_primary(name, records)
+        self._note_erased_sums(name)
+        self._snapshots.clear(name)
         self._wiped_at_us[name] = self._service.timeline.now
-        if self._prices_divergence and self._is_promoted_primary(name):
-            self._has_forked = True  # the old primary has nobody left to give way to
 
     def before_final_check(self) -> None:
         """Note the rival writes if a replaced leader has prevailed without a takeover, like a forced chain's head."""
-        takeovers = self._service.cluster.takeovers
-        if self._may_have_rivals() and self._service.leader_name() != takeovers[-1].node:
-            self._note_rivals(self._records(), is_displaced=True)
+        if self._may_have_rivals and self._service.leader_name() != self._service.cluster.takeovers[-1].node:
+            self._note_rivals(self._snapshots.records(), is_displaced=True)
 
     @cached_property
-    def _prices_divergence(self) -> bool:
-        """Whether it matters to the verdict if a missing update has diverged or is lost."""
-        judge = self._service.judge
-        if NO_SPLIT_BRAIN in judge.meters.tally.contracts:
-            return True
-        listed = judge.prices.get(AnomalyKind.DIVERGED_WRITE)
-        losses = self._reader.losses.values() or [AnomalyKind.LOST_WRITE]
-        return listed is not None and any(listed != price_of(judge.prices, loss) for loss in losses)
+    def _concerns(self) -> Concerns:
+        service = self._service
+        return Concerns(_minds_divergence(service), _minds_surplus(service), _has_removals(service))
 
-    @cached_property
-    def _prices_surplus(self) -> bool:
-        """Whether a repeated update, or a sale without a seat, costs more than its loss."""
-        prices = self._service.judge.prices
-        kinds = [kind for kind, loss in SURPLUS_KINDS.items() if loss in self._reader.losses.values()]
-        if AnomalyKind.OVERSOLD in kinds and not self._service.config.strategy.leaderless:
-            kinds.remove(AnomalyKind.OVERSOLD)  # only merged copies end with more tickets than the history shows
-        return any(price_of(prices, kind) > price_of(prices, SURPLUS_KINDS[kind]) for kind in kinds)
-
-    @cached_property
-    def _has_removals(self) -> bool:
-        """Whether customers remove items, or the operator may refund tickets."""
-        removals = [f for f, loss in self._reader.losses.items() if loss is AnomalyKind.RESURRECTED_ITEM]
-        may_refund = bool(removals) and "refund" in self._service.level.moves.allow
-        return may_refund or any(map(self._service.workload.expects, removals))
-
-    def _may_have_diverged(self) -> bool:
-        """Return whether a lasting fork may ever have formed, in a level where that matters."""
-        if self._prices_divergence and not self._has_forked:
-            self._has_forked = self._service.inspector.may_be_forked
-        return self._has_forked
-
-    def _may_hide_harm(self) -> bool:
-        return self._may_have_diverged() or self._may_have_rivals() or self._prices_surplus or self._has_removals
-
+    @property
     def _may_have_rivals(self) -> bool:
-        return self._reader.overwrites and self._prices_divergence and len(self._service.cluster.takeovers) > 1
+        return self._concerns.divergence and len(self._service.cluster.takeovers) > 1
 
-    def _is_promoted_primary(self, name: str) -> bool:
-        takeovers = self._service.cluster.takeovers
-        return len(takeovers) > 1 and takeovers[-1].node == name and not self._service.config.strategy.by_majority
+    @property
+    def _just_wiped(self) -> set[str]:
+        """The nodes that have had no time to fill their wiped disks."""
+        since_us = self._service.timeline.now - CATCH_UP_US
+        machines = self._service.cluster.machines
+        return {name for name, at in self._wiped_at_us.items() if at > since_us or machines[name].node is None}
 
-    def _note_harm(self, records: ClusterRecords) -> None:
+    def _check_for_fork(self) -> None:
+        if self._concerns.divergence and not self._has_forked:
+            self._has_forked = self._service.inspector.may_be_forked
+
+    def _check_for_stranded_primary(self, doomed: str, records: ClusterRecords) -> None:
+        """Note that a split brain will last if the new primary is wiped: the old one has nobody to give way to."""
+        if not self._may_have_rivals or self._service.config.strategy.by_majority:
+            return
+        if doomed != self._service.cluster.takeovers[-1].node or doomed not in records.replicas:
+            return
+        rivals = {op.id for op in self._updates_since_takeover() if op.node != doomed}
+        disputed = rivals & records.replicas[doomed].all_lacking
+        if any(replica.held & disputed for replica in records.replicas.values()):
+            self._has_forked = True
+
+    def _note_harm(self) -> ClusterRecords | None:
+        """Note every harm that matters. Return what was read, or None if there was no need to read."""
+        self._check_for_fork()
+        if not (self._has_forked or self._may_have_rivals or self._concerns.surplus or self._concerns.removals):
+            return None
+        records = self._snapshots.records()
         self._note_rivals(records)
         if self._has_forked:
             self._note_divergence(records)
-        if self._prices_surplus:
+        if self._concerns.surplus:
             self._note_surplus(records)
             for node in records.replicas:  # among sums that differ, a repeat can pass for a disputed update
-                self._note_surplus(self._records(only=node))
-        for node in records.replicas:
-            for removal in unapplied_removals(self._reader, records, node):
-                self.harms.unapplied_removals.setdefault(removal.id, node)
+                self._note_surplus(self._snapshots.records(node))
+        if self._concerns.removals:
+            update_open_removals(self.harms.removals, self._reader, records)
+        return records
 
     def _note_divergence(self, records: ClusterRecords) -> None:
         heads = find_sides(records).heads
@@ -154,19 +148,17 @@ class HarmLog:
 
     def _note_rivals(self, records: ClusterRecords, *, is_displaced: bool = False) -> None:
         """Note the writes since the last takeover that compete with a replaced leader's."""
-        takeovers = self._service.cluster.takeovers
-        if not self._may_have_rivals():
+        if not (self._may_have_rivals and self._reader.overwrites):
             return
-        updates = filter(took_effect, self._reader.updates(self._service.judge.history.operations))
-        recent = {op.id: op.node for op in updates if (op.ended or 0) >= takeovers[-1].at}
-        rivalled = self.harms.rivalled
-        rivalled.update(op_id for op_id, node in recent.items() if node != takeovers[-1].node)
-        lacking = set[int]().union(*(replica.all_lacking for replica in records.replicas.values()))
-        # A write that every replica has marks no side, unless its side has displaced the last leader.
-        marks = rivalled if is_displaced else rivalled & lacking
+        leader = self._service.cluster.takeovers[-1].node
+        recent = self._updates_since_takeover()
+        self.harms.rivalled.update(op.id for op in recent if op.node != leader)
+        disputed = set(self.harms.rivalled)
+        if not is_displaced:  # a write that every replica has belongs to no side
+            disputed &= set[int]().union(*(replica.all_lacking for replica in records.replicas.values()))
         for replica in records.replicas.values():
-            if replica.held & marks:
-                rivalled |= replica.all_lacking & recent.keys()
+            if replica.held & disputed:
+                self.harms.rivalled |= replica.all_lacking & {op.id for op in recent}
 
     def _note_surplus(self, records: ClusterRecords) -> None:
         service = self._service
@@ -175,56 +167,62 @@ class HarmLog:
         ledger = close_ledger(self._reader, run, records, service.workload.finish, counts_seats=counts_seats)
         surplus = defaultdict[tuple[str, AnomalyKind], list[Anomaly]](list)
         for anomaly in ledger.anomalies:
-            update = run.operations[anomaly.operations[0] - 1]
-            if anomaly.kind in SURPLUS_KINDS and not self._reader.is_missing(anomaly, update):
+            if anomaly.kind in SURPLUS_KINDS and not self._reader.is_missing(anomaly, run.blamed_by(anomaly)):
                 surplus[anomaly.key, anomaly.kind].append(anomaly)
         for group, anomalies in surplus.items():
             if len(anomalies) > len(self.harms.surplus.get(group, ())):
                 self.harms.surplus[group] = anomalies
 
     def _note_wiped_removals(self, doomed: str, records: ClusterRecords) -> None:
-        if not self.harms.unapplied_removals:
+        if not self.harms.removals:
             return
         statuses = self._service.statuses()
         hinted = {key for node, status in statuses.items() if node != doomed for key in status.hinted}
-        for op_id in self.harms.unapplied_removals:
-            removal = self._service.judge.history.operations[op_id - 1]
-            if removal.key not in hinted and not survives_wipe(removal, doomed, records, self._wiped_at_us):
-                self.harms.wiped_removals.add(op_id)
+        for removal in self.harms.removals.values():
+            removal.holders.discard(doomed)
+            if removal.op.key in hinted:
+                continue
+            if not survives_wipe(removal.op, doomed, records, self._wiped_at_us, self._just_wiped):
+                removal.is_wiped = True
 
-    def _records(self, only: str = "") -> ClusterRecords:
-        """Return what every replica holds, including those that are down; or `only` what one does."""
-        operations = self._service.judge.history.operations
-        names = (only,) if only else self._service.cluster.copies
-        stopped = {name: self._stopped[name] for name in names if name in self._stopped}
-        replicas = stopped | self._read_running(*names)
-        values: dict[str, dict[str, State]] = {key: {} for key in self._reader.updates_by_key(operations)}
-        reports: dict[str, dict[str, UpdateReport]] = {key: {} for key in values}
-        is_reported = True
-        for key in values:
-            for name, replica in sorted(replicas.items()):
-                value = replica.values.get(key, self._reader.spec.initial)  # the key may be newer than a crash
-                if value is None:
-                    continue
-                values[key][name] = value
-                report = replica.reports.get(key, UpdateReport(frozenset()))
-                if report is None:
-                    is_reported = False
-                else:
-                    reports[key][name] = report
-        followers = {name for name, replica in replicas.items() if replica.is_follower}
-        return build_records(self._reader, operations, Copies(values, reports if is_reported else {}, followers))
+    def _note_erased_sums(self, doomed: str) -> None:
+        """Note every update if the last disk with any data goes. Lost credits and debits would cancel out."""
+        others = [name for name in self._service.cluster.copies if name != doomed]
+        if not self._reader.is_sum or not self._just_wiped.issuperset(others):
+            return
+        records = self._snapshots.records()
+        sums = {value for by_node in records.values_of(others).values() for value in by_node.values()}
+        if sums <= {self._reader.spec.initial} and ReplicaProbe(self._service).shows_copies:
+            for key, updates in records.updates.items():
+                self.harms.erased[key] = {op.id for op in updates if took_effect(op)}
 
-    def _read_running(self, *names: str) -> dict[str, _Replica]:
-        probe = ReplicaProbe(self._service)
-        keys = self._reader.updates_by_key(self._service.judge.history.operations)
-        has_leaders = bool(self._service.cluster.reigns)
-        replicas = {}
-        for name in names:
-            if name in probe.nodes:
-                values = {key: probe.stored_values([name], key).get(name) for key in keys}
-                reports = {key: probe.report(name, key) for key in keys}
-                # A node that is in the middle of taking the lead may not be able to give its status.
-                is_follower = has_leaders and probe.nodes[name].office.epoch == 0
-                replicas[name] = _Replica(values, reports, is_follower)
-        return replicas
+    def _updates_since_takeover(self) -> list[Operation]:
+        """Return the updates that any node has acknowledged since the last takeover."""
+        since_us = self._service.cluster.takeovers[-1].at
+        updates = self._reader.updates(self._service.judge.history.operations)
+        return [op for op in updates if took_effect(op) and (op.ended or 0) >= since_us]
+
+
+def _minds_divergence(service: ServiceState) -> bool:
+    if NO_SPLIT_BRAIN in service.judge.meters.tally.contracts:
+        return True
+    prices = service.judge.prices
+    listed = prices.get(AnomalyKind.DIVERGED_WRITE)
+    losses = service.workload.reader.losses.values() or [AnomalyKind.LOST_WRITE]
+    return listed is not None and any(listed != price_of(prices, loss) for loss in losses)
+
+
+def _minds_surplus(service: ServiceState) -> bool:
+    kinds = [kind for kind, loss in SURPLUS_KINDS.items() if loss in service.workload.reader.losses.values()]
+    if AnomalyKind.OVERSOLD in kinds and not service.config.strategy.leaderless:
+        kinds.remove(AnomalyKind.OVERSOLD)  # only merged copies end with more tickets than the history shows
+    if AnomalyKind.OVERSOLD in kinds and "no-oversell" in service.judge.meters.tally.contracts:
+        return True
+    prices = service.judge.prices
+    return any(price_of(prices, kind) > price_of(prices, SURPLUS_KINDS[kind]) for kind in kinds)
+
+
+def _has_removals(service: ServiceState) -> bool:
+    removals = [f for f, loss in service.workload.reader.losses.items() if loss is AnomalyKind.RESURRECTED_ITEM]
+    may_refund = bool(removals) and "refund" in service.level.moves.allow
+    return may_refund or any(map(service.workload.expects, removals))

@@ -125,13 +125,15 @@ def lasting_harm_case(number) -> PricedCase:
     traffic = UPDATE_TRAFFIC[number % len(UPDATE_TRAFFIC)]
     strategy, knobs, move = HARMFUL_OFFERS[number % len(HARMFUL_OFFERS)]
     length = rng.choice(("for: 6s, ", "for: 12s, ", ""))
-    if traffic.startswith("tickets") and "siblings" in knobs:
-        length = "for: 6s, "  # it is the merge that overbooks these, and a wipe before the heal prevents that
+    # It is the merge that overbooks these. A wipe before all nodes have met would prevent that harm, not hide it.
+    must_merge = traffic.startswith("tickets") and "siblings" in knobs
+    if must_merge:
+        length = "for: 6s, "
     faults = [f"{{at: 3s, {length}cut: a | b}}"]
     if rng.random() < 0.3:  # lost replies, so that updates are applied twice
         traffic += ", retry: 1, identity: off"
         faults.append('{at: 1s, for: 400ms, cut: "[n1 n2 n3] -/> c:b"}')
-    if rng.random() < 0.3:
+    if rng.random() < 0.3 and not must_merge:
         faults.append(f"{{at: 9.5s, crash: {rng.choice(NODES)}}}")
     regions = "a: {nodes: n1, clients: {0s: 3/s, 8s: 0/s}}, b: {nodes: n2 n3, clients: {0s: 5/s, 8s: 0/s}}"
     script = f"duration: {END_S + 5}s\nfaults: [{', '.join(faults)}]"

@@ -111,3 +111,19 @@ def test_a_list_with_too_many_tickets_can_also_be_out_of_date(model, kind):
 def test_a_whole_feed_that_goes_back_is_no_leak():
     steps = [(1, "set-acl", 1), (1, "post", 2), (2, "read", (2, 1)), (2, "read", (0, 0))]
     assert priced(judge_steps(FEED, "model: causal, prices: {leak: 9}", steps)) == [("went-back", 1)]
+
+
+@pytest.mark.parametrize(
+    ("order", "charge"), [(("read", "add"), ("lost-own-write", 9)), (("add", "read"), ("went-back", 1))]
+)
+def test_a_count_that_goes_back_misses_an_own_add_only_if_that_came_after_the_higher_read(order, charge):
+    own = [(1, f, {"read": 7, "add": 1}[f]) for f in order]
+    steps = [(2, "add", 7), *own, (1, "read", 5)]
+    assert priced(judge_steps("counter, add: 100%", "model: sessions, prices: {lost-own-write: 9}", steps)) == [charge]
+
+
+@pytest.mark.parametrize(("amount", "kinds"), [(500, ["went-back"]), (40, [])], ids=["declined", "paid"])
+def test_only_a_withdrawal_that_may_have_been_paid_explains_a_lower_balance(amount, kinds):
+    request = f"requests:\n  - {{at: 1s, to: n1, op: withdraw, key: k0, value: {amount}}}"
+    run = play("balance-falls", "8s promote n3", model=("linearizable", "sessions"), request=("requests:", request))
+    assert list(run.result.counts) == kinds

@@ -70,10 +70,11 @@ def test_promoting_a_backup_that_never_had_the_item_does_not_apply_its_removal()
 
 
 @pytest.mark.parametrize("strategy", ["crdt: {}", SIBLINGS, "raft: {leader: n1}"])
-def test_replacing_one_node_after_another_keeps_a_removal_that_the_first_had_missed(strategy):
+@pytest.mark.parametrize("add", ["", "  - {at: 4.5s, to: n1, op: add, key: x, value: 2}\n"], ids=["empty", "one item"])
+def test_replacing_one_node_after_another_keeps_a_removal_that_the_first_had_missed(strategy, add):
     changes = {
         "strategy": (SIBLINGS, strategy),
-        "add": (OTHER_ADD, "  - {at: 4.5s, to: n1, op: add, key: x, value: 2}\n"),
+        "add": (OTHER_ADD, add),
         "duration": ("30s", "80s"),
     }
     run = play("wipe-cart", *wipe(("n3", "n1", "n2"), at_s=5, gap_s=25), **changes)
@@ -172,3 +173,21 @@ def test_a_lost_transfer_costs_the_dearer_of_its_two_halves(kind):
 def test_writes_on_a_remnant_without_a_leader_are_lost_and_no_split_brain():
     result = run_level(find_level("the-leap"), moves=["page 1 + 5s force c3 c4"], traced=False).result
     assert result.contracts == {"no-split-brain": "kept", "no-lost-writes": "broken"}
+
+
+@pytest.mark.parametrize(("strategy", "first"), [("raft: {leader: n1}", "n3"), ("crdt: {}", "n2")])
+def test_a_removal_that_has_spread_since_an_earlier_wipe_is_done(strategy, first):
+    run = play("wipe-cart", f"2s replace {first}", *wipe(), strategy=(SIBLINGS, strategy), add=(OTHER_ADD, ""))
+    assert charges(run) == {}
+
+
+def test_two_failovers_after_a_crash_are_no_split_brain():
+    result = play("two-failovers", "5s promote n2", "20s replace n2", "26s promote n3").result
+    assert (result.counts, result.contracts) == ({"lost-write": 1}, {"no-split-brain": "kept"})
+
+
+@pytest.mark.parametrize(("name", "kind"), [("merged-oversell", "oversold"), ("sums-cancel", "money-made")])
+def test_a_wipe_restores_neither_no_oversell_nor_money_conserved(name, kind):
+    plain, wiped = play(name).result, play(name, *wipe()).result
+    assert [*plain.contracts.values()] == [*wiped.contracts.values()] == ["broken"]
+    assert plain.counts[kind] == wiped.counts[kind] == 1

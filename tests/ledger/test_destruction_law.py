@@ -1,7 +1,8 @@
 """Destroying more never lowers a charge, on generated levels with uneven prices and several late moves.
 
 The law is about each update. If a run charges it, then the same run with further moves either keeps it, or charges it
-at least as much. Where every replica ends empty, no update counts as kept, whatever the ledger says.
+at least as much. Where every replica ends empty, no update counts as kept, whatever the ledger says. A removal
+that one move has spread to every replica is done, since a later wipe can't bring its item back.
 """
 
 import random
@@ -49,6 +50,11 @@ def cheaper_updates(before, after):
     return [op_id for op_id in sorted(gone) if new[op_id] < old[op_id]]
 
 
+def kept_removals(run):
+    judge = run.service.judge
+    return {op.id for op in judge.offered if op.f in ("remove", "cancel")} - set(judge.ledger.missing)
+
+
 def check(number):
     """Return the kinds of harm that the case's wipe destroyed, and its breaches of the law."""
     case = lasting_harm_case(number)
@@ -56,7 +62,8 @@ def check(number):
     runs = [case.run(*chain(*steps[:count])) for count in range(len(steps) + 1)]
     breaches = []
     for (first, before), (second, after) in combinations(enumerate(runs), 2):
-        if cheaper := cheaper_updates(before, after):
+        applied = set().union(*map(kept_removals, runs[first + 1 : second]))
+        if cheaper := [op_id for op_id in cheaper_updates(before, after) if op_id not in applied]:
             breaches.append((number, first, second, cheaper))
     destroyed = set(runs[-2].result.counts) if is_empty(runs[-1]) else set()
     return destroyed, breaches

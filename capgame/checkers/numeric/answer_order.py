@@ -73,7 +73,7 @@ class _Query(NamedTuple):
 
     credits: _Applied
     debits: _Applied
-    # By id, the signed amounts that the answer may or may not include. None if there are too many.
+    # By id, the signed amounts that the answer may or may not include. None if that won't be checked.
     optional: dict[int, int] | None
 
 

@@ -13,7 +13,17 @@ from dataclasses import dataclass, field, replace
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.timed_text import tr
+from capgame.history.operation import Operation
 from capgame.workloads.copies import CopyReader
+
+
+@dataclass(slots=True)
+class OpenRemoval:
+    """An acknowledged removal that had not reached every replica."""
+
+    op: Operation
+    holders: set[str] = field(default_factory=set)  # they still had its item, and have not been wiped since
+    is_wiped: bool = False  # a wipe left no replica that may have applied it
 
 
 @dataclass(slots=True)
@@ -24,8 +34,8 @@ class EarlierHarms:
     rivalled: set[int] = field(default_factory=set)  # the writes of either side of a split brain
     # By key and kind: the updates that were applied twice, and the sales without a seat.
     surplus: dict[tuple[str, AnomalyKind], list[Anomaly]] = field(default_factory=dict)
-    unapplied_removals: dict[int, str] = field(default_factory=dict)  # each with a node that still had its item
-    wiped_removals: set[int] = field(default_factory=set)  # those of them that no other replica could pass on
+    removals: dict[int, OpenRemoval] = field(default_factory=dict)
+    erased: dict[str, set[int]] = field(default_factory=dict)  # by key: a sum's updates when every disk was wiped
 
 
 def as_earlier_divergence(reader: CopyReader, ending: FinalState, anomaly: Anomaly, earlier: EarlierHarms) -> Anomaly:
@@ -33,7 +43,7 @@ def as_earlier_divergence(reader: CopyReader, ending: FinalState, anomaly: Anoma
 
     A lost write of a replaced leader is a `diverged-write` only. So is one of the other side, whichever side prevails.
     """
-    op = ending.operations[anomaly.operations[0] - 1]
+    op = ending.blamed_by(anomaly)
     if op.id not in earlier.diverged and op.id not in earlier.rivalled:
         return anomaly
     if anomaly.kind is AnomalyKind.DIVERGED_WRITE or not reader.is_missing(anomaly, op):
@@ -45,7 +55,9 @@ def as_earlier_divergence(reader: CopyReader, ending: FinalState, anomaly: Anoma
     return replace(anomaly, also=(*anomaly.also, divergence))
 
 
-def hidden_surplus(earlier: EarlierHarms, final: Sequence[Anomaly], missing: Set[int]) -> Iterator[Anomaly]:
+def hidden_surplus(
+    reader: CopyReader, ending: FinalState, earlier: EarlierHarms, final: Sequence[Anomaly], missing: Set[int]
+) -> Iterator[Anomaly]:
     """Yield the earlier repeats and missing seats of the `missing` updates.
 
     Which update is blamed for such a harm may change, so each of the `final` anomalies stands for an earlier one.
@@ -55,4 +67,9 @@ def hidden_surplus(earlier: EarlierHarms, final: Sequence[Anomaly], missing: Set
     for (key, kind), anomalies in earlier.surplus.items():
         hidden = [anomaly for anomaly in anomalies if anomaly.operations[0] in missing]
         hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
-        yield from hidden[: max(0, len(anomalies) - remaining[key, kind])]
+        count = max(0, len(anomalies) - remaining[key, kind])
+        for anomaly in hidden[:count]:
+            message_id = "ledger.unseated-then-lost" if reader.limit else "ledger.doubled-then-lost"
+            op = ending.blamed_by(anomaly)
+            message = tr(message_id, update=reader.describe(op))
+            yield replace(make_anomaly(kind, message, op, at=ending.at, amount=anomaly.amount), key=key)

@@ -61,7 +61,7 @@ def close_ledger(
     return Ledger(
         fates=fates,
         anomalies=tuple(anomalies),
-        hidden=tuple(hidden_surplus(records.copies.earlier, anomalies, harmed.keys())),
+        hidden=tuple(hidden_surplus(reader, ending, records.copies.earlier, anomalies, harmed.keys())),
         missing=tuple(harmed),
         replayable=waiting - {op.id for op in declined},
         refundable=no_seat | {op.id for op in declined if reader.limit and op.f == reader.limit.takes},
@@ -78,6 +78,9 @@ def _find_harm(
     """Return the anomalies, with at most one loss or divergence for each update."""
     proven = [anomaly for anomaly in check(ending) if not is_disagreement(anomaly)]
     lost = records.missing_from_all(sides.judged)
+    if not records.copies.reports:
+        for key, erased in records.copies.earlier.erased.items():
+            lost.setdefault(key, set()).update(erased)
     disputed = {
         key: set[int]().union(*(records.replicas[node].lacks(key) for node in sides.judged)) - lost.get(key, set())
         for key in records.keys_with_gaps(sides.judged)

@@ -12,33 +12,44 @@ from collections.abc import Container, Iterator, Mapping
 from capgame.checkers.anomaly import Anomaly, make_anomaly
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.timed_text import tr
+from capgame.game.ledger.earlier import OpenRemoval
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.sides import Sides
 from capgame.history.operation import Operation
 from capgame.workloads.copies import CopyReader
 
 
-def unapplied_removals(reader: CopyReader, records: ClusterRecords, node: str) -> Iterator[Operation]:
-    """Yield the acknowledged removals whose items the node still has."""
-    for key, missing in records.replicas[node].missing.items():
-        yield from (op for op in records.updates[key] if op.id in missing and reader.removes(op))
+def update_open_removals(removals: dict[int, OpenRemoval], reader: CopyReader, records: ClusterRecords) -> None:
+    """Drop the removals that have reached every replica, and add those whose items some replica still has."""
+    for op_id, removal in list(removals.items()):
+        if _has_spread(removal, records):
+            del removals[op_id]
+    for node, replica in records.replicas.items():
+        for key, missing in replica.missing.items():
+            for op in records.updates[key]:
+                if op.id in missing and reader.removes(op):
+                    removals.setdefault(op.id, OpenRemoval(op)).holders.add(node)
 
 
-def survives_wipe(removal: Operation, doomed: str, records: ClusterRecords, wiped_at_us: Mapping[str, int]) -> bool:
+def survives_wipe(
+    removal: Operation, doomed: str, records: ClusterRecords, wiped_at_us: Mapping[str, int], just_wiped: Container[str]
+) -> bool:
     """Return whether, by the values alone, a replica other than `doomed` may have applied the removal.
 
     It must lack the item. Unless it acknowledged the removal itself, it must also have the older items of `doomed`,
-    or it may never have heard of this one. If it was wiped since, it must have got some item back.
+    or it may never have heard of this one. A wiped node must have got an item back, unless there was none to get and
+    it was not `just_wiped`.
     """
     values = records.copies.values
     for node, items in values[removal.key].items():
         if node == doomed or removal.value in items:
             continue
-        was_wiped = wiped_at_us.get(node, -1) > removal.at
-        if node == removal.node and not was_wiped:
+        if node in wiped_at_us and not _items_before(wiped_at_us[node], node, records):
+            is_still_empty = node in just_wiped or _items_before(wiped_at_us[node], doomed, records)
+            if is_still_empty:
+                continue
+        if node == removal.node:
             return True
-        if was_wiped and not _items_before(wiped_at_us[node], node, records):
-            continue
         older = _items_before(removal.at, doomed, records)
         if all(node not in values[add.key] or add.value in values[add.key][node] for add in older):
             return True
@@ -49,25 +60,34 @@ def destroyed_removals(
     reader: CopyReader, ending: FinalState, records: ClusterRecords, sides: Sides, blamed: Container[int]
 ) -> Iterator[Anomaly]:
     """Yield the removals that are not yet `blamed`, and that no judged replica has applied."""
-    earlier = records.copies.earlier
-    for op_id, node in sorted(earlier.unapplied_removals.items()):
-        removal = ending.operations[op_id - 1]
+    for op_id, removal in sorted(records.copies.earlier.removals.items()):
         if op_id in blamed:
             continue
+        op = removal.op
         if records.copies.reports:
-            is_lost = not _is_reported(removal, records, sides.judged)
+            is_lost = _reporting_nodes(op, records).isdisjoint(sides.judged)
         else:
-            is_lost = op_id in earlier.wiped_removals
+            is_lost = removal.is_wiped and removal.holders.isdisjoint(sides.judged)
         if is_lost:
-            message = tr("ledger.removal-destroyed", update=reader.describe(removal), node=node)
-            yield make_anomaly(reader.loss_kind(removal, removal.key), message, removal, at=ending.at)
+            message = tr("ledger.removal-destroyed", update=reader.describe(op))
+            yield make_anomaly(reader.loss_kind(op, op.key), message, op, at=ending.at)
 
 
-def _is_reported(removal: Operation, records: ClusterRecords, nodes: Container[str]) -> bool:
-    """Return whether one of the nodes reports this removal, or another of the same item."""
-    alike = [op for op in records.updates[removal.key] if (op.f, op.value) == (removal.f, removal.value)]
-    reports = [report for node, report in records.copies.reports.get(removal.key, {}).items() if node in nodes]
-    return any(report.includes(op.id) for report in reports for op in alike)
+def _has_spread(removal: OpenRemoval, records: ClusterRecords) -> bool:
+    """Return whether the item is gone everywhere, and not merely because its holders were wiped."""
+    copies = records.copies.values[removal.op.key]
+    if not copies or any(removal.op.value in items for items in copies.values()):
+        return False
+    if records.copies.reports:
+        return _reporting_nodes(removal.op, records) == copies.keys()
+    return bool(removal.holders)
+
+
+def _reporting_nodes(removal: Operation, records: ClusterRecords) -> set[str]:
+    """Return the nodes that report this removal, or another of the same item."""
+    alike = [op.id for op in records.updates[removal.key] if (op.f, op.value) == (removal.f, removal.value)]
+    reports = records.copies.reports.get(removal.key, {})
+    return {node for node, report in reports.items() if any(map(report.includes, alike))}
 
 
 def _items_before(at_us: int, node: str, records: ClusterRecords) -> list[Operation]:

@@ -197,10 +197,12 @@ class Judge:
             return
         dearest = anomaly
         if anomaly.also:
-            forbidden = {kind for name in self.meters.tally.contracts for kind in CONTRACTS[name]}
-            dearest = max(harms, key=lambda harm: (self._price(harm), harm.kind in forbidden))
+            dearest = max(harms, key=lambda harm: (self._price(harm), self._is_forbidden(harm)))
             dearest = replace(dearest, also=tuple(harm for harm in harms if harm is not dearest))
         self._charge(dearest, self._price(dearest))
+
+    def _is_forbidden(self, harm: Anomaly) -> bool:
+        return any(harm.kind in CONTRACTS[name] for name in self.meters.tally.contracts)
 
     def _is_priced(self, harm: Anomaly) -> bool:
         """Return whether a further harm of an answer counts.
@@ -223,13 +225,14 @@ class Judge:
         self.meters.charged(op, price)
 
     def _charge_again(self, op: Operation, anomaly: Anomaly, price: Decimal) -> None:
-        """Add an anomaly if it is dearer than the operation's earlier ones, or the first to say that it is missing."""
+        """Add an anomaly if it is the operation's dearest, or its first to be a loss or to break a contract."""
         earlier = {index: self.charges[index] for index in self._charges_by_operation.get(op.id, ())}
         paid, reader = sum((charge.price for charge in earlier.values()), ZERO), self.workload.reader
         if reader.is_missing(anomaly, op):
             is_new = not any(reader.is_missing(charge.anomaly, op) for charge in earlier.values())
         else:
-            is_new = price > paid
+            is_listed = any(self._is_forbidden(charge.anomaly) for charge in earlier.values())
+            is_new = price > paid or (self._is_forbidden(anomaly) and not is_listed)
         if not is_new:
             return
         if price >= paid:
@@ -341,7 +344,7 @@ class Judge:
             else:
                 self._charge_dearest(anomaly)
         for anomaly in self.ledger.hidden:
-            self._charge_dearest(replace(anomaly, at=self.timeline.recorded[0]))
+            self._charge_dearest(anomaly)
         self._waive_reads(range(earlier, len(self.charges)))
 
     def _waive_reads(self, added: range) -> None:

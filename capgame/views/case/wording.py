@@ -90,7 +90,17 @@ class CaseWording:
         if anomaly.kind is AnomalyKind.SPLIT_BRAIN:
             node = focus.node
         params = {"who": self.person(focus), "node": node, "amount": anomaly.amount, **self._params(focus)}
-        return capitalize(tr(self._conclusion_id(anomaly), **params))
+        return capitalize(tr(self._vanished_harm_id(anomaly) or self._conclusion_id(anomaly), **params))
+
+    def _vanished_harm_id(self, anomaly: Anomaly) -> str:
+        """Return the conclusion for a harm that the final copies no longer show, or ""."""
+        ledger = self._service.judge.ledger
+        if anomaly in ledger.hidden:
+            return "case.wrong-then-lost"
+        if anomaly.kind is AnomalyKind.RESURRECTED_ITEM and (copies := ledger.finals.get(anomaly.key)):
+            is_back = any(self._case.focus.value in items for items in copies.values())
+            return "" if is_back else "case.wrong-lost-write"
+        return ""
 
     def _conclusion_id(self, anomaly: Anomaly) -> str:
         if anomaly.kind not in tuple(AnomalyKind):  # a user's checker may have kinds of its own
