@@ -14,6 +14,7 @@ from math import ceil, inf
 from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
 from capgame.strategies.progress import ELECTION_KINDS
+from capgame.values.message_kind import MessageKind
 from capgame.values.units import SECOND_US, TENTH_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.steps import Step
@@ -108,7 +109,7 @@ class Pacer:
             await self._advance_one_event(inf)
 
     async def step(self) -> None:
-        """Run to the next step, answer or countdown, or until the next message that matters is halfway."""
+        """Run to the next step, answer, countdown or count of votes, or until a message that matters is halfway."""
         if not self.is_playing:
             self.begin_move()
             if self._has_ended():
@@ -128,7 +129,10 @@ class Pacer:
 
     def _milestones(self) -> tuple[int, ...]:
         activity = self.activity
-        return activity.message_count, activity.steps_taken, activity.unanswered
+        # No message follows an election that fails, so its last reply needs a stop of its own.
+        is_contested = any(message.kind is MessageKind.NO for message in activity.since_last_step)
+        awaits_votes = any(message.kind in (MessageKind.YES, MessageKind.NO) for message in activity.in_flight)
+        return activity.message_count, activity.steps_taken, activity.unanswered, awaits_votes and is_contested
 
     def _play_until(self, at: int, later: list[Step]) -> None:
         """The clock rests just before a whole second, or before the level's next step."""

@@ -29,6 +29,9 @@ from capgame.workloads.base import (
     checker_for_model,
 )
 
+# Screens name an element by its number, so the names repeat.
+CART_ITEMS = ("tea", "jam", "milk", "eggs", "rice", "soap", "figs", "oil", "salt", "nuts", "peas", "ham", "corn")
+
 
 class CartWorkload(Workload):
     """Shopping carts, each a set."""

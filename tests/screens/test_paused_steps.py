@@ -122,6 +122,24 @@ async def test_figure_8_by_hand(tmp_path):
         await take_steps(player, "1X", "5H", "5T")
         await act(player, *"5T")
         assert logs(player) == ["down", "135", "135", "135", "135"]
+        assert "n3 refused n5: n5's log is behind (ends in term 3, not 4)" in player.text
+
+
+async def test_figure_8_by_hand_says_why_n5_loses_once_term_4_is_on_a_majority(tmp_path):
+    async with playground(tmp_path) as player:
+        await player.press("e", "d", "0")
+        await take_steps(player, "1T")
+        await lose(player, "takeover", "n1", "n3", "n4", "n5")
+        await take_steps(player, "1X", "5T")
+        await lose(player, "takeover", "n5", "n2", "n3", "n4")
+        await take_steps(player, "5X", "1H", "1T", "1T")
+        assert "refused n5" not in player.text
+        await lose(player, "takeover", "n1", "n4")
+        while logs(player)[2] == "1":
+            await player.press("right")
+        await take_steps(player, "1X", "5H", "5T")
+        await act(player, *"5T")
+        assert "n2 and n3 refused n5: n5's log is behind (ends in term 3, not 4)" in player.text
 
 
 async def test_a_split_vote_by_hand(tmp_path):
@@ -129,7 +147,10 @@ async def test_a_split_vote_by_hand(tmp_path):
         await player.press("e", "d", "0")
         await take_steps(player, "2X", "1T", "3T")
         await lose(player, "vote-request", "n1", "n4")
-        await player.press(*["right"] * 5)
+        while player.shift.live.pacer.activity.in_flight:
+            await player.press("right")
+        assert player.shift.view.now < 1_100_000  # before anybody times out again
+        assert "Split vote in term 2" in player.text
         nodes = player.shift.view.requests.nodes
         assert [nodes[name].tally.replied for name in ("n1", "n3")] == [("n1", "n5"), ("n3", "n4")]
 

@@ -48,7 +48,7 @@ async def test_adding_an_item_again_explains_tags_and_the_advice_shows_an_add_th
     async with playground(tmp_path, strategy="crdt", workload="cart") as player:
         await act(player, *"1wc1k3R", "down", "a", "down", "down", "1", "enter")
         message = " ".join(" ".join(line[44:].strip("│ ") for line in player.text.splitlines()).split())
-        assert tr("requests.tag-advice", number=1) in message, player.text
+        assert tr("requests.tag-advice", number=1, twin=14) in message, player.text
         await act(player, "4", "enter", "h")
         assert [replica.value for replica in player.shift.live.session.service.requests.replicas("x")] == [(14,)] * 3
         assert [copy.parts[0].names for copy in player.shift.view.copies] == [("jam",)] * 3

@@ -16,6 +16,7 @@ from capgame.values.sequential import CART_ADD
 from capgame.values.units import format_duration
 from capgame.workloads import WORKLOADS
 from capgame.workloads.base import ArgumentKind, Workload, WorkloadConfig
+from capgame.workloads.cart import CART_ITEMS
 
 EXAMPLE_VALUES = {
     ArgumentKind.UNIQUE: "12",
@@ -109,8 +110,9 @@ def _conflict_problems(
     number = workload.number_in(request.operation, request.value)
     if number is not None and (earlier := writers(number, before)):
         at = format_duration(earlier[0].at)
-        is_add = request.operation == CART_ADD
-        advice = tr("requests.tag-advice", number=number) if is_add else tr("requests.unique-advice")
+        advice = tr("requests.unique-advice")
+        if request.operation == CART_ADD:
+            advice = tr("requests.tag-advice", number=number, twin=number + len(CART_ITEMS))
         yield Problem("value", str(number), tr("requests.an-unused-number", at=at), advice)
     if workload.arguments.get(request.operation) is ArgumentKind.EXISTING and not any(
         other.key == request.key and other.at < request.at for other in writers(request.value, requests)

@@ -76,7 +76,9 @@ def draw_store_rows(canvas: Canvas, rect: Rect, store: StorePicture, layout: Log
             _draw_discarded(canvas, rect._replace(y=y), log, layout)
             y += 1
         elif log.discarded:
-            note = first_that_fits(rect.right - end, f" ✕ {tr('stores.discarded')}", "✕")
+            entries = " ".join(_entry_text(entry, canvas.mode) for entry in log.discarded.values())
+            word = tr("stores.discarded")
+            note = first_that_fits(rect.right - end, f" ✕ {entries} {word}", f" ✕ {entries}", f" ✕ {word}", "✕")
             canvas.put(end, rect.y, note, palette.wrong)
         if log.captions and y + len(store.lines) < rect.bottom:
             colour = palette.unanswered if log.last > (log.committed or 0) else palette.muted

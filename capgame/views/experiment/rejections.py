@@ -23,10 +23,23 @@ def recent_rejections(activity: Activity) -> list[RejectedMessage]:
 
 
 def refused_votes(activity: Activity) -> list[RejectedMessage]:
-    inspector = activity.service.inspector
-    return [
-        rejected for rejected in recent_rejections(activity) if message_kind(inspector, rejected.body) in VOTE_REQUESTS
-    ]
+    """Return the refusals that each running candidate has had since it last began a term."""
+    cluster = activity.service.cluster
+    campaigns = {vote.candidate: vote for vote in cluster.evidence.votes if vote.voter == vote.candidate}
+    refusals = []
+    for rejected in recent_rejections(activity):
+        if not _is_vote(activity, rejected) or _is_superseded(rejected, campaigns.get(rejected.source)):
+            continue
+        if rejected.source not in cluster.machines or cluster.machines[rejected.source].node is not None:
+            refusals.append(rejected)
+    return refusals
+
+
+def other_rejections(activity: Activity) -> list[RejectedMessage]:
+    """Return the refusals of anything but a vote, since the very last step or move."""
+    action = activity.last_move or activity.last_step
+    latest = (rejected for rejected in recent_rejections(activity) if action and rejected.at >= action.at)
+    return [rejected for rejected in latest if not _is_vote(activity, rejected)]
 
 
 def describe_rejections(rejections: Iterable[RejectedMessage]) -> str:
@@ -61,6 +74,17 @@ def describe_split_vote(activity: Activity) -> str:
 def is_split(counts: Sequence[int], undecided: int, needed: int) -> bool:
     """Return whether the votes together would have elected a leader, but no candidate can get enough."""
     return sum(counts) >= needed and max(counts) + undecided < needed
+
+
+def _is_vote(activity: Activity, rejected: RejectedMessage) -> bool:
+    return message_kind(activity.service.inspector, rejected.body) in VOTE_REQUESTS
+
+
+def _is_superseded(rejected: RejectedMessage, campaign: CastVote | None) -> bool:
+    """Return whether a request for a vote belongs to an earlier attempt than the candidate's latest `campaign`."""
+    if campaign is None:
+        return False
+    return rejected.at < campaign.at or getattr(rejected.body, "term", campaign.term) < campaign.term
 
 
 def _may_get_votes(activity: Activity, votes: Sequence[CastVote]) -> bool:

@@ -12,11 +12,11 @@ from capgame.game.service import Service
 from capgame.i18n import join_names, level_words, tr
 from capgame.values.sequential import POST, SET_ACL, State
 from capgame.values.units import format_clock
+from capgame.workloads.cart import CART_ITEMS
 
 FIRST_PRICE = 100  # the price shown for an unwritten register
 DEFAULT_KEY = "x"  # of the player's requests; customers never use it
 FULL_STOCK = 999
-CART_ITEMS = ("tea", "jam", "milk", "eggs", "rice", "soap", "figs", "oil", "salt", "nuts", "peas", "ham", "corn")
 WRITE_COUNTS = {"order": "copies.orders", "payment": "copies.payments", "scan": "copies.scans"}
 MAX_ITEMS_NAMED = 2  # a cart's newest items are named, and the rest are counted
 
