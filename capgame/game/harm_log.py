@@ -25,6 +25,7 @@ from capgame.game.replica_snapshots import ReplicaSnapshots
 from capgame.game.scoring.prices import price_of
 from capgame.history.operation import Operation
 from capgame.nemesis.kinds import WIPE
+from capgame.values.move_kind import MoveKind
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
@@ -58,12 +59,10 @@ class HarmLog:
         self._has_forked = False  # whether a lasting fork may ever have formed
 
     def before_move(self) -> None:
-        """Note what has diverged, since any move may end a lasting fork."""
+        """Note the harm in a lasting fork, since any move may end it."""
         self._check_for_fork()
         if self._has_forked:
-            records = self._snapshots.records()
-            self._note_rivals(records)
-            self._note_divergence(records)
+            self._note_harm()
 
     def before_takeover(self) -> None:
         """Note the harm in the copies that a new leader may discard."""
@@ -108,7 +107,7 @@ class HarmLog:
         return {name for name, at in self._wiped_at_us.items() if at > since_us or machines[name].node is None}
 
     def _check_for_fork(self) -> None:
-        if self._concerns.divergence and not self._has_forked:
+        if (self._concerns.divergence or self._concerns.surplus) and not self._has_forked:
             self._has_forked = self._service.inspector.may_be_forked
 
     def _check_for_stranded_primary(self, doomed: str, records: ClusterRecords) -> None:
@@ -140,7 +139,9 @@ class HarmLog:
         return records
 
     def _note_divergence(self, records: ClusterRecords) -> None:
-        heads = find_sides(records).heads
+        machines = self._service.cluster.machines
+        # A node that was fenced in time never became a side. One that was fenced later was read before that move.
+        heads = [node for node in find_sides(records).heads if not machines[node].fenced]
         if self._service.config.strategy.by_majority:  # a remnant without a leader answers nobody, and is no side
             heads = [node for node in heads if node not in records.copies.followers]
         for first, second in permutations((records.replicas[node] for node in heads), 2):
@@ -224,5 +225,5 @@ def _minds_surplus(service: ServiceState) -> bool:
 
 def _has_removals(service: ServiceState) -> bool:
     removals = [f for f, loss in service.workload.reader.losses.items() if loss is AnomalyKind.RESURRECTED_ITEM]
-    may_refund = bool(removals) and "refund" in service.level.moves.allow
+    may_refund = bool(removals) and MoveKind.REFUND in service.level.moves.allow
     return may_refund or any(map(service.workload.expects, removals))

@@ -191,3 +191,25 @@ def test_a_wipe_restores_neither_no_oversell_nor_money_conserved(name, kind):
     plain, wiped = play(name).result, play(name, *wipe()).result
     assert [*plain.contracts.values()] == [*wiped.contracts.values()] == ["broken"]
     assert plain.counts[kind] == wiped.counts[kind] == 1
+
+
+def test_an_old_primary_that_was_fenced_in_time_never_becomes_a_side():
+    changes = {"early": ("at: 6s", "at: 2.2s"), "allow": ("promote,", "promote, fence, restart,")}
+    run = play("wipe-fork", "2.5s fence n1", FORK, "20s restart n2", **changes)
+    assert charges(run) == {3: ("money-lost", 1)}
+
+
+def test_a_side_that_is_down_when_it_is_wiped_had_still_diverged():
+    crash = ("faults: [", "faults: [{at: 6.5s, crash: n1 n2}, ")
+    assert charges(play("wipe-fork", FORK, *wipe(), crash=crash))[3] == ("diverged-write", 9)
+
+
+def test_a_removal_that_was_in_flight_when_its_node_was_wiped_is_applied():
+    changes = {
+        "add": (OTHER_ADD, ""),
+        "far": ("eu: {nodes: n3, clients: 0/s}}", "eu: {nodes: n3, clients: 0/s}}, rtt: {us~eu: 200ms}"),
+        "node": ("to: n1, op: remove", "to: n3, op: remove"),
+        "crash": ("{at: 2s, for: 12s, cut: us | eu}", "{at: 4.05s, for: 1s, crash: n3, disk: wipe}"),
+    }
+    run = play("wipe-cart", **changes)
+    assert (run.result.ledger.kept, charges(run)) == (2, {})

@@ -1,6 +1,6 @@
 """Destroying more never lowers a charge, on generated levels with uneven prices and several late moves.
 
-The law is about each update. If a run charges it, then the same run with further moves either keeps it, or charges it
+The law is about each update. If a run charges it, then the same run with further moves either saves it, or charges it
 at least as much. Where every replica ends empty, no update counts as kept, whatever the ledger says. A removal
 that one move has spread to every replica is done, since a later wipe can't bring its item back.
 """
@@ -20,7 +20,9 @@ from tests.ledger.test_score_laws import READS, samples
 def late_moves(case, rng):
     """Return up to two moves of any kind that can discard data, and then a wipe of every disk."""
     verbs = ["replace", "fence", *(verb for verb in ("promote", "force") if verb in STRATEGIES[case.strategy].verbs)]
-    steps = [[f"{QUIET_S + 3 * index}s {rng.choice(verbs)} {rng.choice(NODES)}"] for index in range(rng.randint(0, 2))]
+    moves = [f"{rng.choice(verbs)} {rng.choice(NODES)}" for _ in range(rng.randint(0, 2))]
+    moves.sort(key=lambda move: move.startswith("replace"))  # it takes so long that a later move would overtake it
+    steps = [[f"{QUIET_S + 3 * index}s {move}"] for index, move in enumerate(moves)]
     return [*steps, [f"19s replace {node}" for node in rng.sample(NODES, 3)]]
 
 
@@ -44,9 +46,13 @@ def is_empty(run):
 
 
 def cheaper_updates(before, after):
-    """Return the updates that cost less `after`, although they are not on every replica then."""
+    """Return the updates that cost less `after`, although they are no better off."""
     old, new = update_prices(before), update_prices(after)
-    gone = set(old) if is_empty(after) else set(after.service.judge.ledger.missing)
+    gone = set(old)
+    if not is_empty(after):
+        was, now = before.service.judge.ledger.fates, after.service.judge.ledger.fates
+        rescued = {op_id for op_id in old if (was.get(op_id), now.get(op_id)) == ("lost", "diverged")}
+        gone = set(after.service.judge.ledger.missing) - rescued
     return [op_id for op_id in sorted(gone) if new[op_id] < old[op_id]]
 
 
@@ -79,3 +85,15 @@ def test_an_update_that_stays_missing_never_gets_cheaper(numbers):
     assert breaches == []
     assert destroyed["diverged-write"] > len(numbers) // 10
     assert destroyed["resurrected-item"] > 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "number",
+    [99, 116, 117, 145, 1392],
+    ids=["forced chain", "empty for long", "repeat on one replica", "new primary wiped", "no seat in a fork"],
+)
+def test_the_law_holds_in_rare_cases(number):
+    destroyed, breaches = check(number)
+    assert destroyed
+    assert breaches == []

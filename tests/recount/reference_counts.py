@@ -143,6 +143,27 @@ def _sum_range(opening, changes, start, end, *, hindsight=False):
     return low, high
 
 
+def _fits_no_choice_of_updates(read, ops, opening, changes):
+    """Return whether no whole updates lead to a read's sum from the opening one, or from that of an earlier read."""
+    earlier = [(op.value, op.start, op.end) for op in ops if op.f in READS and op.done and op.end < read.start]
+    for value, start, end in [(opening, -1, -1), *earlier]:
+        sums = {value}
+        for op, amount in changes:
+            if op.type == "fail" or op.no or op.start > read.end or (op.done and op.end < start):
+                continue
+            moved = {total + amount for total in sums}
+            is_between = op.done and end < op.start and op.end < read.start
+            sums = moved if is_between else sums | moved
+        is_plausible = start < 0 or _is_within(value, _sum_range(opening, changes, start, end))
+        if is_plausible and read.value not in sums:
+            return True
+    return False
+
+
+def _is_within(value, bounds):
+    return bounds[0] <= value <= bounds[1]
+
+
 def _sum_reads(bounds, ops, opening, changes):
     """Count the stale reads. Return how far any read was below, and above, every combination of the updates."""
     bounds.add("hidden in a sum", 0, len(changes))
@@ -153,6 +174,7 @@ def _sum_reads(bounds, ops, opening, changes):
         low, high = _sum_range(opening, changes, read.start, read.end)
         inner_low, inner_high = _sum_range(opening, changes, read.start, read.end, hindsight=True)
         maybe = not inner_low <= read.value <= inner_high
+        maybe = maybe or _fits_no_choice_of_updates(read, ops, opening, changes)
         bounds.add("stale", floor <= read.value <= ceiling and not low <= read.value <= high, maybe)
         own = [
             (op if op.process == read.process else replace(op, type="info", no=""), amount) for op, amount in changes

@@ -56,16 +56,16 @@ def as_earlier_divergence(reader: CopyReader, ending: FinalState, anomaly: Anoma
 
 
 def hidden_surplus(
-    reader: CopyReader, ending: FinalState, earlier: EarlierHarms, final: Sequence[Anomaly], missing: Set[int]
+    reader: CopyReader, ending: FinalState, earlier: EarlierHarms, final: Sequence[Anomaly], lost: Set[int]
 ) -> Iterator[Anomaly]:
-    """Yield the earlier repeats and missing seats of the `missing` updates.
+    """Yield the earlier repeats and missing seats of the `lost` updates.
 
     Which update is blamed for such a harm may change, so each of the `final` anomalies stands for an earlier one.
     """
-    remaining = Counter((anomaly.key, anomaly.kind) for anomaly in final if anomaly.operations[0] not in missing)
+    remaining = Counter((anomaly.key, anomaly.kind) for anomaly in final if anomaly.operations[0] not in lost)
     blamed = {(anomaly.operations[0], anomaly.kind) for anomaly in final}
     for (key, kind), anomalies in earlier.surplus.items():
-        hidden = [anomaly for anomaly in anomalies if anomaly.operations[0] in missing]
+        hidden = [anomaly for anomaly in anomalies if anomaly.operations[0] in lost]
         hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
         count = max(0, len(anomalies) - remaining[key, kind])
         for anomaly in hidden[:count]:

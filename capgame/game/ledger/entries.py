@@ -99,7 +99,7 @@ class Ledger:
     finals: FinalValues = field(default_factory=dict)  # of the judged replicas
     bookings: Mapping[str, Booking] = field(default_factory=dict)  # by key, if keys have a limit
     sales: SaleCounts | None = None
-    hidden: tuple[Anomaly, ...] = ()  # the earlier harms of missing updates, which the final state no longer shows
+    hidden: tuple[Anomaly, ...] = ()  # the earlier harms of lost updates, which the final state no longer shows
 
     @property
     def totals(self) -> LedgerTotals:

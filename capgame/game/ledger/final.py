@@ -5,7 +5,7 @@
    was shut out or gave way. An update of unknown outcome has no entry.
 3. A report can add to what the history and the values prove, and can't take from it.
 4. A sale that ends without a seat is lost, if the level charges for that.
-5. A missing update keeps the harm that it had come to before a copy was wiped or discarded (`earlier.py`).
+5. A lost update keeps the harm that it had come to before a copy was wiped or discarded (`earlier.py`).
 """
 
 from __future__ import annotations
@@ -57,11 +57,12 @@ def close_ledger(
     replays = [run.operations[op_id - 1] for op_id in report.discarded]
     declined = [op for op in _declined_replays(reader.spec, values, replays) if op.id in waiting]
     fates = enter_updates(reader.updates(run.operations), UpdateState.KEPT, states, report.replayed, refunds)
+    lost = {op_id for op_id, state in harmed.items() if state is UpdateState.LOST}
     anomalies += unseated_anomalies(counted, run.at)
     return Ledger(
         fates=fates,
         anomalies=tuple(anomalies),
-        hidden=tuple(hidden_surplus(reader, ending, records.copies.earlier, anomalies, harmed.keys())),
+        hidden=tuple(hidden_surplus(reader, ending, records.copies.earlier, anomalies, lost)),
         missing=tuple(harmed),
         replayable=waiting - {op.id for op in declined},
         refundable=no_seat | {op.id for op in declined if reader.limit and op.f == reader.limit.takes},
