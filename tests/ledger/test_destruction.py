@@ -213,3 +213,10 @@ def test_a_removal_that_was_in_flight_when_its_node_was_wiped_is_applied():
     }
     run = play("wipe-cart", **changes)
     assert (run.result.ledger.kept, charges(run)) == (2, {})
+
+
+def test_an_empty_primary_does_not_hide_a_removal_that_its_backups_lack():
+    faults = "{at: 2s, for: 4s, cut: n1 | n2 n3}, {at: 5s, for: 2s, crash: n1, disk: wipe}"
+    changes = {"strategy": (SIBLINGS, "primary-backup: {reads: nearest}"), "add": (OTHER_ADD, "")}
+    run = play("wipe-cart", faults=("{at: 2s, for: 12s, cut: us | eu}", faults), **changes)
+    assert charges(run) == {2: ("resurrected-item", 9)}

@@ -160,6 +160,18 @@ def _fits_no_choice_of_updates(read, ops, opening, changes):
     return False
 
 
+def _covers_a_declined_debit(read, changes):
+    """Return whether a balance, without the credits since, would have been enough for an earlier declined debit."""
+    for debit, wanted in changes:
+        if debit.no and wanted < 0 and debit.end < read.start:
+            since = [
+                amount for op, amount in changes if not op.rejected and debit.start < op.end and op.start < read.end
+            ]
+            if read.value - sum(amount for amount in since if amount > 0) >= -wanted:
+                return True
+    return False
+
+
 def _is_within(value, bounds):
     return bounds[0] <= value <= bounds[1]
 
@@ -175,6 +187,7 @@ def _sum_reads(bounds, ops, opening, changes):
         inner_low, inner_high = _sum_range(opening, changes, read.start, read.end, hindsight=True)
         maybe = not inner_low <= read.value <= inner_high
         maybe = maybe or _fits_no_choice_of_updates(read, ops, opening, changes)
+        maybe = maybe or _covers_a_declined_debit(read, changes)
         bounds.add("stale", floor <= read.value <= ceiling and not low <= read.value <= high, maybe)
         own = [
             (op if op.process == read.process else replace(op, type="info", no=""), amount) for op, amount in changes
@@ -259,7 +272,8 @@ def _set(bounds, ops, finals, _):
         updated = {op.value for op in ops if op.f not in READS and op.done}
         bounds.add("diverged", sum(any(item not in value for value in finals) for item in anywhere & updated), 1)
     back = [add for add in adds if add.done and add.value not in may and all(add.value in value for value in finals)]
-    bounds.add("resurrected", len(back))
+    # A copy that lacks the item may have been wiped, and so never have applied the removal.
+    bounds.add("resurrected", len(back), sum(add.done and add.value in anywhere - may for add in adds))
     return present, len(back)
 
 

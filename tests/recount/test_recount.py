@@ -14,7 +14,7 @@ from tests.recount.recount_runs import compare, disagreements, generated_run, ma
 LEVELS = sorted((Path(__file__).parents[2] / "levels").glob("*/*.yaml"))
 
 
-@pytest.mark.parametrize("number", [*range(40), 99, 139, 144, 6916])
+@pytest.mark.parametrize("number", [*range(40), 99, 139, 144, 5758, 6916])
 @pytest.mark.slow
 def test_generated_run_agrees_with_the_recount(number):
     assert disagreements(generated_run(number)) == []
