@@ -97,3 +97,10 @@ def test_the_law_holds_in_rare_cases(number):
     destroyed, breaches = check(number)
     assert destroyed
     assert breaches == []
+
+
+@pytest.mark.slow
+def test_writes_that_give_way_to_a_forced_chain_have_the_price_of_a_split_brain():
+    run = lasting_harm_case(99).run("17s reconfigure n1 n2 n3")
+    assert run.service.leader_name() == "n1" != run.service.cluster.takeovers[-1].node
+    assert list(run.result.counts) == ["diverged-write"]
