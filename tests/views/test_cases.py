@@ -28,6 +28,7 @@ from capgame.views.case.wording import wording_for
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.wording.values import format_value
 from tests.item_examples import case_of, diagram_of, item_of
+from tests.ledger.test_cheats import case_level
 
 pytestmark = pytest.mark.slow
 
@@ -327,3 +328,10 @@ def test_an_item_of_any_product_is_shown_with_that_products_requests():
         item = observed_account(run, product).main_item
         assert noun in text_of(case_of(run, item))
         assert noun in text_of(diagram_of(run, item).steps)
+
+
+@pytest.mark.parametrize(("nodes", "words"), [((), "is back in the cart"), (("n1", "n2", "n3"), "no replica has kept")])
+def test_a_lost_removal_is_said_to_be_back_only_if_its_item_is(nodes, words):
+    run = run_level(case_level("wipe-cart"), moves=[f"20s replace {node}" for node in nodes])
+    case = example_of_item(run, item_of(run, "resurrected-item")).case
+    assert words in wording_for(run.service, case).conclusion(case.anomaly)

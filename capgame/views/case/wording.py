@@ -97,9 +97,12 @@ class CaseWording:
         ledger = self._service.judge.ledger
         if anomaly in ledger.hidden:
             return "case.wrong-then-lost"
-        if anomaly.kind is AnomalyKind.RESURRECTED_ITEM and (copies := ledger.finals.get(anomaly.key)):
-            is_back = any(self._case.focus.value in items for items in copies.values())
-            return "" if is_back else "case.wrong-lost-write"
+        focus = self._case.focus
+        if anomaly.kind is not AnomalyKind.RESURRECTED_ITEM or not self._service.workload.reader.removes(focus):
+            return ""
+        copies = ledger.finals.get(anomaly.key, {})
+        if copies and not any(focus.value in items for items in copies.values()):
+            return "case.wrong-lost-write"
         return ""
 
     def _conclusion_id(self, anomaly: Anomaly) -> str:
