@@ -15,7 +15,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import NO_SPLIT_BRAIN
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
-from capgame.game.ledger.earlier import EarlierHarms
+from capgame.game.ledger.earlier import EarlierHarms, Surplus
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import survives_wipe, update_open_removals
@@ -131,7 +131,8 @@ class HarmLog:
         if self._has_forked:
             self._note_divergence(records)
         if self._concerns.surplus:
-            self._note_surplus(records)
+            if self._has_forked or self._service.inspector.merges_updates:  # otherwise one side's sales will give way
+                self._note_surplus(records)
             for node in records.replicas:  # among sums that differ, a repeat can pass for a disputed update
                 self._note_surplus(self._snapshots.records(node))
         if self._concerns.removals:
@@ -170,9 +171,9 @@ class HarmLog:
         for anomaly in ledger.anomalies:
             if anomaly.kind in SURPLUS_KINDS and not self._reader.is_missing(anomaly, run.blamed_by(anomaly)):
                 surplus[anomaly.key, anomaly.kind].append(anomaly)
-        for group, anomalies in surplus.items():
-            if len(anomalies) > len(self.harms.surplus.get(group, ())):
-                self.harms.surplus[group] = anomalies
+        for (key, kind), anomalies in surplus.items():
+            tickets = ledger.bookings[key].tickets if key in ledger.bookings else frozenset()
+            self.harms.surplus.setdefault((key, kind), []).append(Surplus(anomalies, tickets))
 
     def _note_wiped_removals(self, doomed: str, records: ClusterRecords) -> None:
         if not self.harms.removals:

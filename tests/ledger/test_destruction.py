@@ -220,3 +220,38 @@ def test_an_empty_primary_does_not_hide_a_removal_that_its_backups_lack():
     changes = {"strategy": (SIBLINGS, "primary-backup: {reads: nearest}"), "add": (OTHER_ADD, "")}
     run = play("wipe-cart", faults=("{at: 2s, for: 12s, cut: us | eu}", faults), **changes)
     assert charges(run) == {2: ("resurrected-item", 9)}
+
+
+def sell_one_seat(*moves, strategy="crdt: {}", cancelled=()):
+    """Sell ticket 1 at n1, 2 at n2 and 3 at n3 while all three are cut off, and cancel some of them later."""
+    cancels = "".join(f"  - {{at: 25s, to: n1, op: cancel, key: e0, value: {ticket}}}\n" for ticket in cancelled)
+    text = f"""
+capgame: 1
+id: one-seat
+cluster: {{regions: {{us: {{nodes: n1 n2 n3 n4, clients: 0/s}}}}}}
+strategies: {{{strategy}}}
+workload: {{kind: tickets, seats: 1, reserve: 50%, cancel: 50%}}
+duration: 60s
+faults: [{{at: 2s, for: 15s, cut: n1 n4 | n2 | n3}}]
+moves: {{budget: 20, allow: [replace]}}
+score: {{uptime: 50%, correctness: 10%, model: eventual, prices: {{no-seat: 9, lost-seat: 1}}}}
+requests:
+  - {{at: 3s, to: n1, op: reserve, key: e0, value: 1}}
+  - {{at: 4s, to: n2, op: reserve, key: e0, value: 2}}
+  - {{at: 5s, to: n3, op: reserve, key: e0, value: 3}}
+{cancels}"""
+    return run_level(parse_level(text.encode(), "one-seat.yaml"), moves=moves, traced=False)
+
+
+@pytest.mark.parametrize(("cancelled", "unseated"), [((), [2, 3]), ((1,), [3]), ((3,), [2]), ((1, 2), [])], ids=str)
+@pytest.mark.parametrize("early", [[], ["8s replace n4"]], ids=["plain", "read while overbooked"])
+def test_a_sale_that_got_a_seat_before_the_wipe_costs_only_its_loss(cancelled, unseated, early):
+    run = sell_one_seat(*early, *wipe((*NODES, "n4"), at_s=40), cancelled=cancelled)
+    assert sorted(op_id for op_id, (kind, _) in charges(run).items() if kind == "no-seat") == unseated
+
+
+def test_a_harmless_wipe_during_a_cut_does_not_raise_the_price_of_sales_that_the_heal_discards():
+    strategy = "quorum: {n: 4, r: 1, w: 1}"
+    expected = {1: ("lost-seat", 1), 2: ("lost-seat", 1)}
+    assert charges(sell_one_seat(strategy=strategy)) == expected
+    assert charges(sell_one_seat("5.5s replace n4", strategy=strategy)) == expected

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence, Set
 from dataclasses import dataclass, field, replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
+from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.timed_text import tr
 from capgame.history.operation import Operation
@@ -26,14 +27,30 @@ class OpenRemoval:
     is_wiped: bool = False  # a wipe left no replica that may have applied it
 
 
+@dataclass(frozen=True, slots=True)
+class Surplus:
+    """The updates of one key that, at one moment, had been applied twice or were sales without a seat."""
+
+    anomalies: Sequence[Anomaly]
+    tickets: Set[int] = frozenset()  # all that were sold at that moment, if the key has a limit
+
+    def without(self, cancelled: Set[int], ending: FinalState) -> list[Anomaly]:
+        """Return the anomalies that remain once each cancelled ticket has freed its seat."""
+        freed = self.tickets & cancelled
+        if not freed:
+            return list(self.anomalies)
+        count = max(0, len(self.anomalies) - len(freed))
+        remaining = [anomaly for anomaly in self.anomalies if ending.blamed_by(anomaly).value not in freed]
+        return remaining[:count]
+
+
 @dataclass(slots=True)
 class EarlierHarms:
     """Updates are given by id."""
 
     diverged: set[int] = field(default_factory=set)  # only some sides of a lasting fork had them
     rivalled: set[int] = field(default_factory=set)  # the writes of either side of a split brain
-    # By key and kind: the updates that were applied twice, and the sales without a seat.
-    surplus: dict[tuple[str, AnomalyKind], list[Anomaly]] = field(default_factory=dict)
+    surplus: dict[tuple[str, AnomalyKind], list[Surplus]] = field(default_factory=dict)  # by key and kind
     removals: dict[int, OpenRemoval] = field(default_factory=dict)
     erased: dict[str, set[int]] = field(default_factory=dict)  # by key: a sum's updates when every disk was wiped
 
@@ -64,7 +81,9 @@ def hidden_surplus(
     """
     remaining = Counter((anomaly.key, anomaly.kind) for anomaly in final if anomaly.operations[0] not in lost)
     blamed = {(anomaly.operations[0], anomaly.kind) for anomaly in final}
-    for (key, kind), anomalies in earlier.surplus.items():
+    for (key, kind), readings in earlier.surplus.items():
+        cancelled = _cancelled_tickets(reader, ending, key, lost)
+        anomalies = max((surplus.without(cancelled, ending) for surplus in readings), key=len)
         hidden = [anomaly for anomaly in anomalies if anomaly.operations[0] in lost]
         hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
         count = max(0, len(anomalies) - remaining[key, kind])
@@ -73,3 +92,10 @@ def hidden_surplus(
             op = ending.blamed_by(anomaly)
             message = tr(message_id, update=reader.describe(op))
             yield replace(make_anomaly(kind, message, op, at=ending.at, amount=anomaly.amount), key=key)
+
+
+def _cancelled_tickets(reader: CopyReader, ending: FinalState, key: str, lost: Set[int]) -> set[int]:
+    if reader.limit is None:
+        return set()
+    cancellations = (op for op in ending.operations if op.f == reader.limit.frees and op.key == key)
+    return {op.value for op in cancellations if took_effect(op) and op.id not in lost}
