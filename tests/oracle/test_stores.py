@@ -231,6 +231,19 @@ def test_a_read_shows_the_siblings_that_it_found_and_the_one_that_it_returned(st
     assert "[n1:2 n2:1 n3:1 n4:1]" in chips(experiment.do("write n4"))["n5"]
 
 
+@pytest.mark.parametrize("strategy", ["crdt: {register: mv}", "quorum: {n: 5, r: 1, w: 1, conflict: siblings}"])
+@pytest.mark.parametrize("writers", [("n1", "n3"), ("n3", "n1")], ids=" ".join)
+def test_a_later_sibling_that_reads_pass_over_is_explained_as_lost(strategy, writers):
+    writes = [f"write {node}" for node in writers]
+    experiment = Experiment(level_text(strategy)).do(FORK[0], *writes, "heal", "read n4")
+    *_, later, read = experiment.session.judge.history.operations
+    screen = experiment.screen()
+    is_passed_over = read.value != later.value
+    assert ("1 lost" in screen) == is_passed_over
+    assert (f"to clients the later {later.value} is lost" in screen) == is_passed_over
+    assert "can miss" not in screen
+
+
 @pytest.mark.parametrize("strategy", ["majority: {}", "quorum: {n: 5, r: 3, w: 3, sloppy: off}"])
 def test_a_read_shows_the_older_value_that_it_found_and_then_repaired(strategy):
     more = """faults: [{at: 1s, for: 2s, cut: us | eu}]

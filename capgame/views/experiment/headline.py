@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from itertools import takewhile
+from typing import NamedTuple
 
 from capgame.game.inspection import ask
 from capgame.game.service import Service
@@ -20,7 +21,7 @@ from capgame.views.experiment.rejections import (
     recent_rejections,
     refused_votes,
 )
-from capgame.views.experiment.remarks import remark_on
+from capgame.views.experiment.remarks import remark_on, remark_on_lost_sibling
 from capgame.views.requests import TRY_KEY, NodeActivity, RequestsView
 from capgame.views.shift.view import Headline, KeySuggestion, PagerKind, ShiftView
 
@@ -28,36 +29,72 @@ BUTTONS_WITH_KEYS_MAX = 2  # with more, a node has no room for their keys at 80 
 MAX_QUESTION_LENGTH = 67  # a longer story is shown only before the first step
 
 
+class _Sentences(NamedTuple):
+    """What the headline could say. Any but the outcome may be empty."""
+
+    caption: str  # the author's, on this step
+    lesson: str
+    reason: str  # why the step turned out so
+    takeover: str
+    outcome: str
+
+
 def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsView) -> Headline:
-    taken, total = activity.steps_taken, len(activity.steps)
-    if not (taken or activity.follows_change):
+    if not (activity.steps_taken or activity.follows_change):
         return _invitation(activity, requests)
-    outcome = (
-        _describe_change(view, activity) if activity.follows_change else _describe_request(activity, requests.nodes)
-    )
-    lesson = _question(activity) or _remark(activity, requests)
-    number = f"{taken}/{total}" if taken < total or activity.session.level.story else taken
-    tag = tr("playground.heading-moves") if activity.last_move else tr("experiment.step", number=number)
-    harms = {node.answer.harm for node in requests.nodes.values() if node.is_recent} - {FailureMode.NONE}
-    keys = _button_keys(requests) if len(requests.buttons) > BUTTONS_WITH_KEYS_MAX else ()
-    if harms:
-        keys = (KeySuggestion("V", tr("experiment.others")), *keys)
-    takeover = _describe_takeover(activity)
-    reason = _explain(activity)
-    has_ended = lesson and activity.next_step is None and activity.session.level.teaches
-    if caption := _caption(activity):
-        text = _lines(caption, lesson if has_ended else reason or takeover or outcome)
-    elif reason and has_ended:
-        text = _lines(lesson, join_sentences(reason, takeover))
-    elif reason and activity.follows_change and not takeover:  # a long list of faults would push the reason out
-        text = _lines(reason, outcome)
-    elif reason:
-        text = _lines(takeover or outcome, reason)
+    if activity.follows_change:
+        outcome = _describe_change(view, activity)
     else:
-        text = _lines(lesson, join_sentences(outcome, takeover))
-    if caption or reason or lesson:
-        keys = ()
-    return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, keys)
+        outcome = _describe_request(activity, requests.nodes)
+    sentences = _Sentences(
+        caption=_caption(activity),
+        lesson=_question(activity) or remark_on_lost_sibling(activity.service, view) or _remark(activity, requests),
+        reason=_explain(activity),
+        takeover=_describe_takeover(activity),
+        outcome=outcome,
+    )
+    harms = {node.answer.harm for node in requests.nodes.values() if node.is_recent} - {FailureMode.NONE}
+    tone = "trouble" if FailureMode.WRONG in harms else "you"
+    text = _choose_lines(sentences, activity)
+    if sentences.caption or sentences.reason or sentences.lesson:  # the second line is taken
+        return Headline(_tag(activity), tone, text)
+    return Headline(_tag(activity), tone, text, _suggest_keys(requests, has_harm=bool(harms)))
+
+
+def _choose_lines(sentences: _Sentences, activity: Activity) -> str:
+    """Return the two lines that say most."""
+    caption, lesson, reason, takeover, outcome = sentences
+    is_concluded = lesson and activity.next_step is None and activity.session.level.teaches
+    if caption and is_concluded:
+        return _lines(caption, lesson)
+    if caption:
+        return _lines(caption, reason or takeover or outcome)
+    if not reason:
+        return _lines(lesson, join_sentences(outcome, takeover))
+    if is_concluded:
+        return _lines(lesson, join_sentences(reason, takeover))
+    if activity.follows_change and not takeover:  # a long list of faults would push the reason out
+        return _lines(reason, outcome)
+    return _lines(takeover or outcome, reason)
+
+
+def _tag(activity: Activity) -> str:
+    if activity.last_move:
+        return tr("playground.heading-moves")
+    taken = activity.steps_taken
+    total = len(activity.steps)
+    if taken < total or activity.session.level.story:
+        return tr("experiment.step", number=f"{taken}/{total}")
+    return tr("experiment.step", number=taken)
+
+
+def _suggest_keys(requests: RequestsView, *, has_harm: bool) -> tuple[KeySuggestion, ...]:
+    keys = []
+    if has_harm:
+        keys.append(KeySuggestion("V", tr("experiment.others")))
+    if len(requests.buttons) > BUTTONS_WITH_KEYS_MAX:
+        keys += _button_keys(requests)
+    return tuple(keys)
 
 
 def _explain(activity: Activity) -> str:
@@ -124,8 +161,12 @@ def _remark(activity: Activity, requests: RequestsView) -> str:
     step, service = activity.last_step, activity.service
     if activity.follows_change or step is None or (sent := service.requests.sent.get(step.position)) is None:
         return ""
+    if remark := remark_on(service, sent):
+        return remark
+    if describe_siblings(service, sent):  # its answer comes from a choice among them, whatever R and W are
+        return ""
     is_wrong = requests.nodes[sent.request.node].answer.harm is FailureMode.WRONG
-    return remark_on(service, sent) or _quorum_rule(service, is_wrong=is_wrong)
+    return _quorum_rule(service, is_wrong=is_wrong)
 
 
 def _quorum_rule(service: Service, *, is_wrong: bool) -> str:
