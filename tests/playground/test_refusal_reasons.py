@@ -73,7 +73,7 @@ def words(experiment):
 
 def test_voters_say_that_the_candidates_log_is_behind():
     experiment = play(RAFT + HEIR)
-    assert "n2, n3 and n4 refused n5: n5's log is behind (ends at entry 1, not 2)." in words(experiment)
+    assert "n2, n3 and n4 refused n5: n5's log was behind (ended at entry 1, not 2)." in words(experiment)
     assert experiment.screen().count("no: log behind") == 3
 
 
@@ -82,7 +82,7 @@ def test_a_refusal_keeps_its_reason_after_the_candidate_has_caught_up():
     machines = experiment.session.cluster.machines
     assert machines["n5"].disk.log("log") == machines["n4"].disk.log("log")
     messages = map(describe_message, experiment.pacer.activity.since_last_step)
-    assert "n4 refused n5: n5's log is behind (ends at entry 1, not 2)." in messages
+    assert "n4 refused n5: n5's log was behind (ended at entry 1, not 2)." in messages
 
 
 def test_a_reason_is_translated():
@@ -131,7 +131,7 @@ def test_each_turn_of_figure_8_is_explained():
     assert "n3 and n4 refused n1: already voted for n5 in term 2." in screens[10]
     assert "Entry 2 (term 1) is on a majority, but commits only with an entry of term 3." in screens[13]
     assert [step for step, screen in screens.items() if "on a majority" in screen] == [13]
-    assert "n3 refused n5: n5's log is behind (ends in term 2, not 3)." in screens[17]
+    assert "n3 refused n5: n5's log was behind (ended in term 2, not 3)." in screens[17]
 
 
 @pytest.mark.parametrize("fault", ["lose: copy n1 -> {}", "crash: {}"])
