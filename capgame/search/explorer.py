@@ -71,17 +71,21 @@ class Explorer:
         self.measured: dict[Candidate, TrialOutcome] = {}
         self.exhausted = False  # no play that is worth varying had an untried variation
 
-    def explore(self, budget: int) -> None:
-        """Try plays until the runner has made `budget` runs, or no variation is left."""
-        for _ in self.rounds(budget):
+    def explore(self, budget: int, starts: Iterable[Candidate] = ()) -> None:
+        """Try plays until the runner has made `budget` runs, or no variation is left.
+
+        The search begins with each offer left alone, and with `starts`.
+        """
+        for _ in self.rounds(budget, starts):
             pass
 
-    def rounds(self, budget: int) -> Iterator[int]:
+    def rounds(self, budget: int, starts: Iterable[Candidate] = ()) -> Iterator[int]:
         """Like `explore`, but yield the number of runs after each round."""
-        idle = [Candidate(offer.name) for offer in self._space.level.offers]
-        self._tried.update(idle)
+        first = [Candidate(offer.name) for offer in self._space.level.offers]
+        first += starts
+        self._tried.update(first)
         opening = int(OPENING_SHARE * (budget - self._runner.runs))
-        self._measure(idle, self._runner.runs + len(idle))
+        self._measure(first, self._runner.runs + len(first))
         self._parents = {play: self._planner.outline(play) for play in self.measured}
         unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in self.measured]
         openings = _interleave(self._untried(play, Prospect.HIGH) for play in self._parents)
