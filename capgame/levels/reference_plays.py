@@ -42,3 +42,13 @@ def offer_of_play(level: Level, play: Play) -> str:
 
 def best_play_name(offer: str) -> str:
     return f"best {offer}"
+
+
+def named_best_plays(level: Level) -> list[Play]:
+    """Return the reference, each `best OFFER`, and the plays whose names start with `best known`."""
+    plays = []
+    for play in level.plays:
+        names = REFERENCE_PLAY, best_play_name(offer_of_play(level, play))
+        if play.name in names or play.name.startswith(best_play_name("known")):
+            plays.append(play)
+    return plays

@@ -43,6 +43,8 @@ def table_html(table: ResultTable) -> Markup:
 
 def _row(row: ResultRow) -> str:
     name = row.name if row.label is CapLabel.UNKNOWN else punctuate("{} ({})", row.name, cap_label_text(row.label))
+    if row.remark:
+        name = f"{name} {row.remark}"
     correctness = f'<span class="over">{escape_html(row.note)}</span>' if row.note else _meter(row.correctness)
     cells = "".join(f"<td>{cell}</td>" for cell in (_meter(row.uptime), correctness, escape_html(row.verdict)))
     classes = " ".join(["own"] * row.is_own + ["lost"] * row.is_lost)

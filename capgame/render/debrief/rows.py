@@ -69,7 +69,7 @@ def draw_rows(canvas: Canvas, table: ResultTable, selected: int | None = None) -
 
 def _lay_out(table: ResultTable, width: int) -> _Columns:
     rows = table.rows
-    names = max(_NAME_WIDTH_MIN, *(text_width(_key(row) + row.name + _label(row)) for row in rows))
+    names = max(_NAME_WIDTH_MIN, *(text_width(_key(row) + row.name + _label(row) + _remark(row)) for row in rows))
     verdicts = max(_VERDICT_WIDTH_MIN, *(text_width(row.verdict) for row in rows))
     uptime = max(_FIGURE_WIDTH_MIN, *(text_width(row.uptime.figure) for row in rows))
     correctness = max(_FIGURE_WIDTH_MIN, *(text_width(row.correctness.figure) for row in rows))
@@ -115,9 +115,9 @@ def _draw_heading(canvas: Canvas, heading: _Heading, *, is_narrow: bool) -> tupl
 
 def _draw_row(canvas: Canvas, y: int, row: ResultRow, columns: _Columns) -> None:
     palette = canvas.palette
-    room = columns.meters[0] - _MARKER_WIDTH - _GAP - text_width(_key(row))
+    room = columns.meters[0] - _MARKER_WIDTH - _GAP - text_width(_key(row) + _remark(row))
     name = Span(clip(row.name, room), palette.you if row.is_own else palette.text, row.is_own)
-    label = Span(first_that_fits(room - text_width(name.text), _label(row)), palette.muted)
+    label = Span(first_that_fits(room - text_width(name.text), _label(row)) + _remark(row), palette.muted)
     canvas.put_spans(_MARKER_WIDTH, y, Span(_key(row), palette.you, True), name, label)
     readings = (row.uptime,) if row.note else (row.uptime, row.correctness)
     for reading, x, width, colour_name in zip(
@@ -139,3 +139,7 @@ def _key(row: ResultRow) -> str:
 
 def _label(row: ResultRow) -> str:
     return "" if row.label is CapLabel.UNKNOWN else f" ({cap_label_text(row.label)})"
+
+
+def _remark(row: ResultRow) -> str:
+    return f" {row.remark}" if row.remark else ""

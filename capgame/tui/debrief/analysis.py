@@ -166,6 +166,11 @@ class DebriefAnalysis:
         return any((play.offer, play.knobs) == (own.offer, own.knobs) and play != own for play in winners)
 
     @property
+    def hides_better_play(self) -> bool:
+        """Whether the what-if would reveal a better play. That is assumed until the known plays have run."""
+        return not self.is_revealed and (self._view.pending or self.trade_off.better_play is not None)
+
+    @property
     def mistake_row(self) -> int | None:
         """The what-if's row of the decision with most to gain; None if there is none, or until it is known."""
         return None if self._mistake is None else self._mistake.change.row
@@ -229,7 +234,7 @@ class DebriefAnalysis:
         level, result = self.level, self.result
         offers, score = [offer.offer for offer in self.report.offers], result.score if result.won else 0
         plays = []
-        for choices in compared_plays(level, result.seed, self._product, offers, self.measured, score):
+        for choices in compared_plays(level, self._view.yours.choices, self._product, offers, self.measured, score):
             plays.append(choices)
             self._known.add(choices)
             await self._point(choices)

@@ -244,7 +244,7 @@ class DebriefScreen(WidgetScreen):
             return None
         labels = {
             "go_on": self._continue_label,
-            "what_if": hint[1] if self._findings.is_revealed else tr("result.key-reveal"),
+            "what_if": tr("result.key-reveal") if self._findings.hides_better_play else hint[1],
             "watch": tr("result.key-watch-play"),
             "servers": tr("servers.offer", backend=self._backend),
             "down": tr("keys.cause" if self.report.items else "keys.scroll"),

@@ -19,7 +19,13 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, resolve_play
-from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name, offer_of_play, winning_plays
+from capgame.levels.reference_plays import (
+    REFERENCE_PLAY,
+    best_play_name,
+    named_best_plays,
+    offer_of_play,
+    winning_plays,
+)
 from capgame.levels.sections.plays import Play
 from capgame.moves import Move
 from capgame.moves.parser import parse_timed_move
@@ -27,6 +33,7 @@ from capgame.strategies.cap import CapLabel
 from capgame.trials.anchors import with_prompt_recovery
 from capgame.trials.outcome import TrialOutcome, summarize
 from capgame.trials.runner import run_trial
+from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.pareto import pareto_frontier
 from capgame.values.units import WHOLE_PPM
 from capgame.views.briefing.cards import offer_label, offer_names_by_product
@@ -115,27 +122,50 @@ def unbeaten_plays(points: Iterable[PlayPoint]) -> list[PlayPoint]:
 def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) -> list[RunChoices]:
     """Return each offer's best play, the level's best known ones and, if its debrief has a frontier, all others."""
     best = [best_known_play(level, seed, product, offer) for offer in offers]
-    charted = (play for play in level.plays if level.debrief.frontier or play.name.startswith(best_play_name("known")))
-    others = plays_on_night(level, (play for play in charted if not _is_guess(level, play, seed)), seed)
+    plays = named_best_plays(level)
+    if level.debrief.frontier:
+        plays += [play for play in level.plays if not _is_guess(level, play, seed)]
+    others = plays_on_night(level, plays, seed)
     return list(dict.fromkeys([*best, *(choices for choices in others if choices.offer in offers)]))
 
 
 def compared_plays(
-    level: Level, seed: str, product: str, offers: Sequence[str], measured: Measurements, winning_score: int = 0
+    level: Level, own: RunChoices, product: str, offers: Sequence[str], measured: Measurements, winning_score: int = 0
 ) -> Iterator[RunChoices]:
     """Yield the plays that a result is compared with. The caller adds each to `measured` before asking for the next.
 
-    The winning plays of other `offers` are worth the wait only if the player's `winning_score` is still unbeaten. With
-    several products, each of them belongs to some row.
+    Only the offer and the seed of `own` count. The winning plays of other `offers` are worth the wait only if the
+    player's `winning_score` is still unbeaten, or if no play has three stars yet. With several products, each of them
+    belongs to some row.
     """
-    winners = list(plays_on_night(level, winning_plays(level), seed))
-    plays = [*known_plays(level, seed, product, offers), *(play for play in winners if product or play.offer in offers)]
+    winners = list(plays_on_night(level, winning_plays(level), own.seed))
+    plays = known_plays(level, own.seed, product, offers)
+    plays += [play for play in winners if product or play.offer in offers]
     yield from plays
-    if winning_score and (best := best_of(plays, measured)) and best.score <= winning_score:
-        plays += winners
+    if (best := best_of(plays, measured)) is None:
+        return
+    if best.score <= winning_score or best.stars < 3:
         yield from winners
-    if best := best_of(plays, measured):
-        yield with_prompt_recovery(level, best.choices)
+        best = best_of([*plays, *winners], measured) or best
+    prompt = with_prompt_recovery(level, best.choices)
+    yield prompt
+    best = best_of([best.choices, prompt], measured) or best
+    yield from _borrowed_plays(level, best.choices, [own.offer, *_offers_without_best_play(level, offers)])
+
+
+def _borrowed_plays(level: Level, play: RunChoices, offers: Sequence[str]) -> Iterator[RunChoices]:
+    """Yield each other offer with those of the play's moves that it has."""
+    space = PlaySpace(level, play.seed)
+    model = Candidate(play.offer, moves=timed_moves(play))
+    for offer in dict.fromkeys(offers):
+        if offer != play.offer:
+            borrowed = space.with_offer(model, offer)
+            yield RunChoices(offer, play.seed, moves=tuple(move.line for move in borrowed.moves))
+
+
+def _offers_without_best_play(level: Level, offers: Sequence[str]) -> list[str]:
+    covered = {offer_of_play(level, play) for play in named_best_plays(level)}
+    return [offer for offer in offers if offer not in covered]
 
 
 def best_of(plays: Iterable[RunChoices], measured: Measurements) -> PlayPoint | None:
@@ -158,7 +188,10 @@ def best_known_play(level: Level, seed: str, product: str, offer: str) -> RunCho
     named = [play for play in level.plays if play.name in (REFERENCE_PLAY, best_play_name(offer_of_play(level, play)))]
     plays = [play for play in (*named, *winning_plays(level)) if pick(offer_of_play(level, play)) == pick(offer)]
     plays.sort(key=lambda play: (play.name != REFERENCE_PLAY, play not in named, offer_of_play(level, play) != offer))
-    return next(plays_on_night(level, plays, seed), RunChoices(offer, seed))
+    for choices in plays_on_night(level, plays, seed):
+        if pick(choices.offer) == pick(offer):  # the reference may take another offer under tonight's cause
+            return choices
+    return RunChoices(offer, seed)
 
 
 def plays_on_night(level: Level, plays: Iterable[Play], seed: str) -> Iterator[RunChoices]:

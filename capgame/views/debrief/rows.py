@@ -46,6 +46,7 @@ class ResultRow:
     label: CapLabel = CapLabel.UNKNOWN
     key: str = ""  # plays the night with its strategy
     play: PlayPoint | None = None
+    remark: str = ""  # follows the name: "no moves"
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +87,10 @@ def result_table(view: TradeOffView, offers: Sequence[OfferView], *, rewound: bo
         best = view.best_with(offer.name)
         if best and (not offer.chosen or _deserves_row(best, view)):
             name = f"{offer.name} ({tr('screens.new')})" if offer.newly_unlocked else offer.name
-            others.append(replace(play_row(name, best, yours), key=offer.key, label=best.labels[0]))
+            row = replace(play_row(name, best, yours), key=offer.key, label=best.labels[0])
+            if view.level.moves.allow and not best.result.moves_done:
+                row = replace(row, remark=tr("screens.no-moves"))
+            others.append(row)
     return table_of_plays(view.config.level, yours, runs, others)
 
 

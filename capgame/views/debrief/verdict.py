@@ -6,6 +6,7 @@ from enum import Enum
 
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr
+from capgame.levels.reference_plays import winning_plays
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView
@@ -60,6 +61,8 @@ def describe_third_star(view: TradeOffView, needed: int) -> str:
     if view.yours.won and view.yours.stars == 3:
         return ""
     plays = [play for play in view.compared if play.stars == 3]
+    if not plays and _has_run_all_known_plays(view):
+        return tr("result.needs-unknown", score=needed)
     if not plays or view.yours.result.stopped_us is not None:
         return tr("result.needs", score=needed)
     nearest = min(plays, key=lambda play: list(Difference).index(find_difference(view.yours, play)))
@@ -84,6 +87,13 @@ def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
     if not own_moves:
         return Difference.A_MOVE
     return Difference.TIMING if own_moves == other_moves else Difference.MOVES
+
+
+def _has_run_all_known_plays(view: TradeOffView) -> bool:
+    """Return False also for a level that claims no win, and for a run that ended early."""
+    if view.pending or view.failed or view.yours.result.stopped_us is not None:
+        return False
+    return bool(winning_plays(view.level))
 
 
 def _deciding_moves(play: PlayPoint) -> list[str]:
