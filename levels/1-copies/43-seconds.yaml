@@ -6,9 +6,8 @@ act: 1
 number: 4
 teaches: Automatic failover is a bet that the outage will last longer than the cleanup.
 story: >
-  Everything runs on the East Coast. A replica out west stands by in case the east burns down. A robot promotes
-  whichever node is left, instantly, no questions asked. Tonight a technician is working on the cross-country link.
-  Everybody ready?
+  Everything runs on the East Coast, with a standby replica out west. If the primary goes quiet, a robot promotes
+  whichever node is left, no questions asked. Tonight a technician is working on the cross-country link.
 
 cluster:
   regions:
@@ -45,6 +44,8 @@ score:
   truth: 96%
   prices: {stale-read: 0.2, lost-write: 1, diverged-write: 2}
   stars: [700, 800]
+
+show: {details: [attention]}
 
 plays:
   - name: idle

@@ -39,6 +39,8 @@ score:
   prices: {stale-read: 2, lost-write: 8}
   stars: [700, 820]
 
+show: {details: [attention]}
+
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, truth is 100%]}
   - {name: the lie, strategy: pb-async, expect: [outcome is lost, counts.stale-read >= 20]}

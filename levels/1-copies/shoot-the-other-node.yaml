@@ -6,9 +6,8 @@ act: 1
 number: 5
 teaches: When two machines lose contact, neither can tell whether the other is alive.
 story: >
-  Two file servers share a room, and n1 does the work. They watch each other and follow one rule: if the other goes
-  quiet, take over. So far, it's never come up. A third machine, w, stores nothing. What's a little failover between
-  friends?
+  Two file servers share a room, and n1 does the work. They follow one rule: if the other goes quiet, take over. A third
+  machine, the witness w, stores nothing. What's a little failover between friends?
 
 cluster:
   regions:
@@ -44,6 +43,8 @@ score:
   truth: 96%
   prices: {stale-read: 0.5, lost-write: 2, diverged-write: 1}
   stars: [700, 800]
+
+show: {details: [terms, attention]}
 
 plays:
   - {name: idle, strategy: pb-async, expect: [outcome is lost, uptime >= 85%, counts.diverged-write >= 80]}

@@ -51,6 +51,8 @@ score:
   prices: {stale-read: 1, lost-write: 6, diverged-write: 6}
   stars: [700, 800]
 
+show: {details: [attention]}
+
 plays:
   - {name: idle, strategy: pb-async, expect: [outcome is lost, truth is 100%, "page 2 + 10s served(shop, 2s) is 0%"]}
   - {name: idle in step, strategy: pb-sync, expect: [outcome is lost, truth is 100%]}

@@ -45,6 +45,8 @@ score:
   prices: {stale-read: 0.1, lost-write: 8, diverged-write: 8}
   stars: [700, 800]
 
+show: {details: [attention]}
+
 plays:
   - {name: idle, strategy: pb-async, expect: [outcome is lost, truth >= 99%, counts.lost-write is 0]}
   - {name: idle in step, strategy: pb-sync, expect: [outcome is lost, truth is 100%]}

@@ -84,6 +84,8 @@ score:
   contracts: [no-lost-writes]
   stars: [700, 835]
 
+show: {details: [attention, load]}
+
 plays:
   - {name: idle, strategy: craq, expect: [outcome is lost]}
   - {name: one door for all readers, strategy: chain, expect: [outcome is lost]}

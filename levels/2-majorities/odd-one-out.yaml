@@ -7,9 +7,8 @@ number: 1
 teaches: >-
   The majority keeps going without the minority. Rerouting can save customers, but not if their whole zone is cut off.
 story: >
-  Three zones in one town, a replica in each. At 0:40 and 0:44, IT reboots whichever one is the leader. The streets are
-  torn up, and every backhoe has last year's map. Lunch is at 0:55, when the whole town streams over your fiber. The
-  manual says two out of three is enough. Enough for whom?
+  Three zones in one town, a replica in each, and every backhoe has last year's map. At 0:40 and 0:44, IT reboots the
+  leader. At 0:55, the whole town streams over your fiber. Two out of three is enough, they say. For whom?
 
 cluster:
   regions:
@@ -82,6 +81,8 @@ score:
   prices: {stale-read: 3, lost-write: 10}
   contracts: [no-lost-writes]
   stars: [700, 815]
+
+show: {details: [terms, attention]}
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, truth is 100%, uptime.ceilings.majority >= 96%]}

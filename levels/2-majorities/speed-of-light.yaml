@@ -6,8 +6,8 @@ act: 2
 number: 2
 teaches: Even when nothing fails, consensus costs a round trip.
 story: >
-  Three continents share one ledger, and traffic mostly follows the sun. Nothing will break today. Finance is just
-  testing a cheap, slow line, one node at a time. If it works out, they'll want more.
+  Three continents share one ledger, and traffic mostly follows the sun. A read may take 70 ms, and a trip overseas
+  takes at least 80. Nothing will break today. Finance is just testing a cheap, slow line, one node at a time.
 
 cluster:
   regions:
@@ -79,6 +79,8 @@ score:
   prices: {stale-read: 1, new-old-inversion: 0.2, lost-write: 8}
   stars: [700, 800]
 
+show: {details: [attention, load]}
+
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, "7s served(us, 2s) >= 95%", "page 2 + 0s served(eu, 4s) < 40%"]}
   - {name: asking before every answer, strategy: raft-asks, moves: [page 1 + 1s transfer n3, page 2 + 1s transfer n5], expect: [outcome is lost]}
@@ -140,6 +142,8 @@ hints:
     every way out is slow, so the majority has to be local: `reconfigure n3 n4 n5` for Asia. Two of three are enough.
 
 debrief:
+  nouns:
+    places: {us: America, eu: Europe, ap: Asia}
   aha: >
     Nothing was ever cut, and you still had to choose. A leader is fast and correct, but only for the crowd next to it.
     Everyone else waits for the ocean or reads from a follower. How often that read is stale depends on the follower's

@@ -7,9 +7,8 @@ number: 3
 teaches: >
   A deposed leader is always the last to know. It can safely respond on its own only while no one can replace it.
 story: >
-  A service directory spans three zones, with one leader and 20 ms per lookup. The racks are cheap, the leader runs
-  hot, and whatever overheats acts up. Most requests are reads. Customers move between zones, so check where they
-  are tonight. The dashboard is green. But what's it counting?
+  A service directory spans three zones, with one leader and 20 ms per lookup. The leader runs hot, and whatever
+  overheats acts up. Customers mostly read, and move between zones. The dashboard is green. But what's it counting?
 
 cluster:
   regions:
@@ -69,6 +68,8 @@ score:
   truth: 97.5%
   prices: {stale-read: 0.6, new-old-inversion: 0.6, lost-write: 8}
   stars: [700, 825]
+
+show: {details: [terms, attention, load]}
 
 plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, counts.stale-read >= 120]}

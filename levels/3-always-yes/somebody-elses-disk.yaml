@@ -8,9 +8,8 @@ teaches: >-
   In a sloppy quorum, stand-ins count. Whatever they're holding for you exists only on their disks until it's handed
   off.
 story: >
-  Your three machines are on the left. For customers on the right, you borrowed two more in someone else's data center,
-  until 0:46. Their disks were cheap: some only pretend to save, and come up empty after a power cut. The road between
-  the two sides is being dug up. Where's your data?
+  Your three machines are on the left. For customers on the right, you borrowed two more until 0:46. Some of their disks
+  only pretend to save, and come up empty after a power cut. The road between the sides is being dug up.
 
 cluster:
   regions:
@@ -71,6 +70,8 @@ score:
   weights: {write: 2}
   prices: {lost-write: 3.6, stale-read: 0.005}
   stars: [720, 815]
+
+show: {details: [knobs, attention, load]}
 
 plays:
   - {name: idle and strict, strategy: strict, expect: [outcome is lost, truth is 100%, "page 1 + 12s served(right, 5s) is 0%"]}

@@ -8,9 +8,8 @@ teaches: >-
   Pick your data type before your database. With one slot per replica, retries and lost messages can't throw off the
   count.
 story: >
-  A cat falls off a piano, and three continents hit "like." One of the undersea cables keeps cutting out, and anyone who
-  gets no response clicks again. Advertisers pay by the like. Traffic doubles at 0:39, just ahead of a storm. Ops is
-  asleep, but their script reimages any machine that's been unreachable for 15 s. How hard can it be to store a number?
+  A cat falls off a piano, and three continents hit "like." One cable is flaky, and anyone who gets no response clicks
+  again. Traffic doubles at 0:39, just before a storm. A script wipes any machine that's unreachable for 15 s.
 
 cluster:
   regions:
@@ -82,6 +81,8 @@ score:
   prices: {lost-add: 0.05, double-add: 1, stale-read: 0.001}  # a like may be seen late; zero is not a price
   stars: [700, 850]
 
+show: {details: [attention, load]}
+
 plays:
   - {name: ask the majority, strategy: raft, expect: [outcome is lost, truth is 100%, uptime < 80%]}
   - {name: read the total and write it back, strategy: write-the-total, expect: [outcome is lost, counts.lost-add >= 100]}
@@ -140,6 +141,8 @@ hints:
     machine's customers only if it lasts over 15 s and most requests would get through.
 
 debrief:
+  nouns:
+    places: {us: America, eu: Europe, ap: Asia}
   aha: >
     A counter needs no agreement if each replica keeps its count in its own slot, and the total is their sum. If two
     messages disagree about a slot, the higher count wins, so a repeat does no harm. "Add one" counts every time it's

@@ -7,10 +7,8 @@ number: 5
 teaches: >-
   Reading two things in order isn't the same as reading them together. And reading them together costs throughput.
 story: >
-  Alice unfriends her boss and posts what she thinks of him. Later she deletes the post and friends him again. To show
-  her feed, any machine can fetch the post, then the friend list. That takes 2 ms, so what could happen in between? A
-  machine does 90 operations a second, and the two web machines store nothing. There's a get-transactions switch, but
-  nobody has ever load-tested it.
+  Alice unfriends her boss, posts about him, deletes the post and friends him again. A feed fetches the post, then the
+  friend list. What could happen in between? Each machine does 90 operations a second; the web ones store nothing.
 
 cluster:
   regions:
@@ -69,6 +67,8 @@ score:
   truth: 96%
   prices: {leak: 8, lost-own-write: 1, went-back: 1}
   stars: [740, 880]
+
+show: {details: [knobs, attention, load]}
 
 plays:
   - {name: everybody answers what they have, strategy: dynamo-lww, expect: [outcome is lost]}

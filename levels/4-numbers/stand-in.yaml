@@ -8,9 +8,8 @@ teaches: >
   An offline machine can keep paying out if you give it a limit. But every machine gets that limit, for every outage,
   and what it pays out is someone else's share.
 story: >
-  It's market day. The co-op has $12,500, split among the bank in town and two ATMs, and everyone wants $10 in cash. A
-  machine that can't reach the others can pay out its share, plus your stand-in limit. The hill above the lines looks
-  unstable. How much is left, if you can't ask?
+  The co-op has $12,500, split among the bank and two ATMs, and everyone wants $10. A machine that's cut off can pay out
+  its share, plus a stand-in limit that you set. It's market day, and the hill above the lines looks unstable.
 
 cluster:
   regions:
@@ -71,6 +70,8 @@ score:
   prices: {overdraft: 3}
   contracts: [money-conserved]
   stars: [700, 800]
+
+show: {details: [knobs, attention, load]}
 
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}

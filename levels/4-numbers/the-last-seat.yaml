@@ -76,6 +76,8 @@ score:
   contracts: [no-oversell]
   stars: [720, 840]
 
+show: {details: [attention, load]}
+
 plays:
   - {name: idle, strategy: escrow, expect: [outcome is lost, truth is 100%]}
   - {name: ask everybody, strategy: raft, expect: [outcome is lost, "page 2 + 15s served(eu, 5s) is 0%"]}
@@ -119,6 +121,8 @@ hints:
     0:23, keep what us will sell by 0:42 (its rate times 20) and send the rush the rest. At 0:42, fetch any leftovers.
 
 debrief:
+  nouns:
+    places: {us: America, eu: Europe, ap: Asia}
   aha: >
     No machine can count to 1,200 alone, but each can count to 400. Selling only its own seats keeps each one within the
     limit, cable or no cable. The price is that seats get stranded. You don't have to guess where the rush will hit:

@@ -8,9 +8,8 @@ teaches: >
   A lease is an assumption about time. Only the resource itself can keep two workers apart, by checking tokens. Then
   short leases are safe.
 story: >
-  Robots pay the bills overnight. Each drawer has a lock so nothing gets paid twice, and the ledger records whatever
-  it's told. A job takes 300 ms, and a lock is released 8 s after its holder dies. But some holders are only napping,
-  and nobody has ever timed a nap. At least the lock service is fast, ever since someone turned off fsync.
+  Robots pay bills, 300 ms each, under locks so that none is paid twice. A dead robot's lock expires, but some robots
+  are only napping. The ledger, r1, records whatever it's told. And someone turned off the lock service's fsync.
 
 cluster:
   regions:
@@ -96,6 +95,8 @@ score:
   truth: 99%
   prices: {double-execution: 12}
   stars: [630, 810]
+
+show: {details: [knobs, attention, load]}
 
 plays:
   - {name: idle, expect: [outcome is lost]}

@@ -7,9 +7,8 @@ number: 4
 teaches: >
   With last-write-wins, the fastest clock wins. Time doesn't have to be right, but it must never go backward.
 story: >
-  Every profile has three replicas. Whichever one takes a write stamps it with its own clock, and the newest stamp wins.
-  Customers change their photo, get a confirmation, and then see the old one again. There are no errors, and every light
-  is green. And IT has big plans for the time servers tonight.
+  Every profile has three replicas. The one that takes a write stamps it with its own clock, and the newest stamp wins.
+  Customers change their photo, then see the old one again. And IT has big plans for the time servers tonight.
 
 cluster:
   regions:
@@ -79,6 +78,8 @@ score:
   truth: 93.5%
   prices: {lost-write: 1, stale-read: 0.4}
   stars: [700, 905]
+
+show: {details: [attention]}
 
 plays:
   - {name: idle, expect: [outcome is lost, counts.stale-read >= 300]}
@@ -154,6 +155,8 @@ hints:
     none is left, take the next fastest and reconcile as the fastest goes down. Reconcile again when IT is done.
 
 debrief:
+  nouns:
+    places: {us: America, eu: Europe, ap: Asia}
   aha: >
     A bad clock causes no errors, so uptime looks fine. One wrong clock for everybody is better than three that disagree:
     you've just built a leader. But its stamps outlive it. Whenever time goes backward, because a clock was fixed or you

@@ -9,8 +9,7 @@ teaches: >
   Check-quorum forces out a leader that can't lead. Each covers the other's blind spot.
 story: >
   Five machines hold the config for everything else. A port on their switch fails, but only partly. All five lights are
-  green, yet nobody can get their config. The crew is on its way, all elbows as usual. Who do you blame when nothing
-  is down?
+  green, yet nobody can get their config. The crew is on its way. Who do you blame when nothing is down?
 
 cluster:
   regions:
@@ -72,6 +71,8 @@ score:
   uptime: 86.5%
   prices: {stale-read: 3, lost-write: 10}
   stars: [700, 845]
+
+show: {details: [terms, attention]}
 
 plays:
   - {name: idle, expect: [outcome is lost, truth is 100%, uptime.ceilings.majority >= 99%]}

@@ -7,9 +7,8 @@ number: 3
 teaches: >
   Recovery is load. If the trigger is gone and the system is still down, something is keeping it down.
 story: >
-  One machine holds the money, and four are replicas. Each handles 120 operations a second, and the app retries three
-  times. A coworker would rather give each machine a share. Tonight the upgrade robot is reinstalling all five, and some
-  of its new disks are duds. The runbook has one line: "Stop the traffic before you promote."
+  Five machines hold the money. Each handles 120 operations a second, and the app retries three times. Tonight a robot
+  wipes all five, and some of its new disks are duds. The runbook says: "Stop the traffic before you promote."
 
 cluster:
   regions:
@@ -68,6 +67,8 @@ score:
   prices: {lost-write: 8}
   contracts: [money-conserved]
   stars: [700, 800]
+
+show: {details: [attention, load]}
 
 plays:
   - {name: idle, expect: [outcome is lost, "page 1 + 7s served(dc, 4s) < 20%"]}

@@ -73,6 +73,8 @@ score:
   contracts: [no-split-brain, no-lost-writes]
   stars: [700, 800]
 
+show: {details: [attention]}
+
 plays:
   - {name: idle, expect: [outcome is lost, truth is 100%, "page 3 + 10s leader is not none"]}
   - {name: "tempting, the button for Europe", moves: [page 1 + 5s force c3 c4], expect: [outcome is lost, contracts.no-lost-writes is broken]}
@@ -119,6 +121,8 @@ hints:
     live nodes, e.g., `reconfigure c3 c4 c5`.
 
 debrief:
+  nouns:
+    places: {us: America, eu: Europe, ap: Asia}
   aha: >
     A machine that's cut off or powered down will come back, maybe with writes the others never saw. So save the button
     for when the majority is dead. Stale reads buy you time to find out, but they're only harmless while nobody can

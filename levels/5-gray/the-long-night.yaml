@@ -8,8 +8,8 @@ teaches: >
   No one strategy fits everything. Pick one per product, ignore what can wait, and move any data that exists in only one
   place while you still can.
 story: >
-  Five machines, with one batch of disks per continent, hold a store's carts and a relief fund of 6,200. The fund pays anyone,
-  but never a cent more than it has. At 0:55, one continent cashes out. You've seen all this before, just not in this order.
+  Five machines, with one batch of disks per continent, hold a store's carts and a relief fund of $6,200. The fund pays
+  anyone, but never a cent more than it has. At 0:55, one continent cashes out. Put the coffee on.
 
 cluster:
   regions:
@@ -82,6 +82,8 @@ pages:
 # Not the bank's stand-in-limit: raised for the storm, it would get three stars without any planning.
 moves: {budget: 4, refill: 8s, allow: [probe, route, tune, rebalance, repair, clock], knobs: [cart.gossip], from: page}
 
+show: {details: [attention, load]}
+
 plays:
   - {name: idle, strategy: "cart=crdt,bank=escrow", expect: [outcome is lost]}
   - {name: ask the majority about everything, strategy: "cart=raft,bank=raft", expect: [outcome is lost]}
@@ -150,6 +152,8 @@ hints:
     about $150 for every request per second.
 
 debrief:
+  nouns:
+    places: {us: America, eu: Europe, ap: Asia}
   aha: >
     Carts don't need consensus; a fund needs it up front. A machine that has spent its share looks healthy for as long
     as it can borrow, and two disks from one batch aren't two independent copies. A bad clock may need no action at all.

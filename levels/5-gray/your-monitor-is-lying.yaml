@@ -68,6 +68,8 @@ score:
   contracts: [no-lost-writes]
   stars: [700, 838]
 
+show: {details: [attention]}
+
 plays:
   - name: idle
     strategy: by-hand

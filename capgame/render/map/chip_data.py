@@ -151,7 +151,7 @@ def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: b
         colour = palette.unanswered if node.lag else palette.data
         lag = f" {node.lag:+d}" if node.lag else ""
         spans.append(Span(f" #{node.newest}{lag}", palette.wrong if node.forked else colour))
-    if node.meter and not view.is_simple and view.copy_at(node.name):
+    if node.meter and view.shows(ScreenDetail.LOAD) and view.copy_at(node.name):
         spans.append(Span(f" {node.meter}", palette.data))
     if node.load and view.shows(ScreenDetail.LOAD):
         spans.append(Span(f" {node.per_second}/s", palette.muted))

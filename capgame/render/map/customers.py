@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from capgame.i18n import tr, tr_term
+from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.indicators import allocate_cells
 from capgame.render.map.layout import MapLayout
@@ -29,13 +30,14 @@ class _Count(NamedTuple):
 
 
 def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
+    with_rate = view.has_forecast or view.shows(ScreenDetail.LOAD)
     for group in view.groups:
         rect = layout.customers.get(group.region)
         if rect is None or rect.width < 1:
             continue
         canvas.set_click_target(rect, ("group", group.name))
         if layout.compact:
-            _draw_compact_group(canvas, rect, group, simple=view.is_simple, with_rate=view.has_forecast)
+            _draw_compact_group(canvas, rect, group, simple=view.is_simple, with_rate=with_rate)
         else:
             _draw_tall_group(canvas, rect, group, group.region in layout.left_regions, simple=view.is_simple)
         target = state.targets.get(group.name)
@@ -137,7 +139,7 @@ def _group_label(canvas: Canvas, group: GroupView, max_width: int) -> Span:
 
 def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool, with_rate: bool) -> None:
     label = _group_name(group) if simple else _rate(group)
-    if simple and with_rate:  # to compare with the forecast
+    if simple and with_rate:  # to compare with the forecast, or with the nodes' load
         label = f"{_rate(group)}/s {label}" if group.routable and group.not_answered else f"{_rate(group)}/s"
     end = canvas.put(rect.x, rect.y, f"⌂ {label}", bold=not simple)
     if group.shed:

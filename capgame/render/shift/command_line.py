@@ -46,8 +46,7 @@ def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     right = canvas.width
     # The playground has them in its title row.
     if view.display and state.side_panel_hidden and view.shown_knobs and not view.is_playground:
-        knobs = join_names([f"{knob.name} {knob.value}" for knob in view.shown_knobs], "")
-        text = clip(tr("display.knobs", knobs=knobs), canvas.width - 2)
+        text = _describe_knobs(view, canvas.width - 2)
         right = canvas.put_right(canvas.width - 2, 0, Span(text, canvas.palette.text))
     requests = view.requests
     if requests is not None and requests.next_step:
@@ -62,6 +61,16 @@ def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         canvas.put(1, 0, clip(caption, right - 3), canvas.palette.you, bold=True)
     else:
         canvas.put_spans(1, 0, *_keys_and_legend(canvas, view, right - 3, state))
+
+
+def _describe_knobs(view: ShiftView, max_width: int) -> str:
+    """Say what the knobs do now or, if that doesn't fit, list their values."""
+    words = dict(view.knob_words)
+    text = " · ".join(words[knob.name] for knob in view.shown_knobs)
+    if text_width(text) <= max_width:
+        return text
+    values = join_names([f"{knob.name} {knob.value}" for knob in view.shown_knobs], "")
+    return clip(tr("display.knobs", knobs=values), max_width)
 
 
 def _keys_and_legend(canvas: Canvas, view: ShiftView, max_width: int, state: RenderState) -> list[Span]:

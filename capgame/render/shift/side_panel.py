@@ -22,6 +22,7 @@ _PAGER_GLYPHS = {
     PagerKind.INFO: "·",
 }
 _KNOB_ROWS = 7  # tunable knobs are listed even beyond this
+_PAGER_ROWS_MIN = 8
 _PAGER_GLYPH_WIDTH = 3  # including a space on each side
 
 
@@ -54,23 +55,37 @@ def _draw_lower_sections(canvas: Canvas, x: int, width: int, view: ShiftView) ->
     """Draw the workload and the knobs at the bottom. Return their first row."""
     knobs = _visible_knobs(view.shown_knobs)
     rows = workload_panel_height(view.things) + bool(knobs)
-    while len(knobs) > 1 and not knobs[-1].live and canvas.height - rows - len(knobs) < 8:  # keep 8 rows for the pager
+    while len(knobs) > 1 and not knobs[-1].live and canvas.height - rows - len(knobs) < _PAGER_ROWS_MIN:
         knobs = knobs[:-1]
-    top = max(0, canvas.height - rows - len(knobs) - bool(knobs))
+    free_rows = canvas.height - rows - len(knobs) - bool(knobs)
+    words = _wrap_knob_words(view, width - 2, free_rows - _PAGER_ROWS_MIN)
+    top = max(0, free_rows - sum(map(len, words.values())))
     y = draw_workload_panel(canvas, x, top, width, view.things)
     if knobs:
         hidden = len(view.shown_knobs) - len(knobs)
         title = tr("screens.knobs-of", product=view.product.upper()) if view.product else tr("screens.knobs")
         canvas.heading(x, y + 1, width, title, tr("screens.and-more", count=hidden) if hidden else "")
         name_width = max(16, *(text_width(knob.name) for knob in knobs))
-        for index, knob in enumerate(knobs):
+        y += 2
+        for knob in knobs:
             fg = canvas.palette.text if knob.live else canvas.palette.muted
             mark = Span("t " if knob.live else "  ", canvas.palette.you, bold=True)
             name = Span(f"{pad(knob.name, name_width)} ", canvas.palette.muted)
             new = Span(" " + tr("screens.new") if knob.new else "", canvas.palette.ok, bold=True)
-            canvas.put_spans(x, y + 2 + index, mark, name, Span(knob.value, fg, bold=knob.live), new)
-            canvas.set_click_target(Rect(x, y + 2 + index, width, 1), ("knob", knob.name))
+            canvas.put_spans(x, y, mark, name, Span(knob.value, fg, bold=knob.live), new)
+            lines = words.get(knob.name, [])
+            for row, line in enumerate(lines, y + 1):
+                canvas.put(x + 2, row, line, canvas.palette.text)
+            canvas.set_click_target(Rect(x, y, width, 1 + len(lines)), ("knob", knob.name))
+            y += 1 + len(lines)
     return top
+
+
+def _wrap_knob_words(view: ShiftView, width: int, max_rows: int) -> dict[str, list[str]]:
+    """Return the lines that say what each shown knob does; none unless they all fit."""
+    shown = {knob.name for knob in view.shown_knobs}
+    lines = {name: wrap(words, width) for name, words in view.knob_words if name in shown}
+    return lines if sum(map(len, lines.values())) <= max_rows else {}
 
 
 def _visible_knobs(knobs: tuple[KnobView, ...]) -> tuple[KnobView, ...]:

@@ -97,8 +97,10 @@ def _draw_story(canvas: Canvas, story: str) -> int:
 
 
 def _note_rows(view: ChooserView, limits: LimitsView) -> Sequence[tuple[StyledText, StyledText]]:
-    """Return the prices, where two harms must be weighed, and the moves."""
+    """Return the weights and prices, where the meters use any, and the moves."""
     rows: list[tuple[StyledText, StyledText]] = []
+    if limits.weights:
+        rows.append((Span(tr("chooser.weights"), "unanswered", bold=True), limits.weights))
     if limits.prices:
         rows.append((Span(tr("chooser.prices"), "wrong", bold=True), limits.prices))
     if view.moves:

@@ -35,8 +35,10 @@ class StrategyRow(Text):
         summary = Span(
             join_sentences(offer.card.description.summary, offer.differences), None if offer.selected else "data"
         )
-        line = [_name(offer, name_width), Span(label, bold=True), COLUMN, summary, warning]
-        self.set_class(offer.selected, "-selected")
+        is_choice = len(offers) > 1
+        name = _name(offer, name_width) if is_choice else unbroken([Span(f"{offer.name}  ", bold=True)])
+        line = [name, Span(label, bold=True), COLUMN, summary, warning]
+        self.set_class(offer.selected and is_choice, "-selected")
         track_cells = max(TRACK_CELLS_MIN, name_width + text_width(label) - 2)  # ends where the label does
         sliders = _slider_rows(knobs, knob_index if offer.selected else None, track_cells)
         self.update(join_styled("\n", (line, *sliders)))

@@ -17,8 +17,11 @@ from capgame.levels.level import Level
 from capgame.levels.sections.offers import Offer
 from capgame.sim.geography import Geography
 from capgame.strategies.cap import CapLabel, cap_label
-from capgame.values.units import format_duration
+from capgame.values.units import SECOND_US, format_duration
+from capgame.views.wording.knobs import knob_in_words
 from capgame.workloads.base import Workload
+
+RARE_GOSSIP_US = SECOND_US  # with longer intervals, it matters how long a write stays on a single disk
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,8 +152,11 @@ def _describe_primary_backup(context: _OfferContext) -> StrategyDescription:
             "timeout": (tr("cards.fallback-cut"), tr("cards.fallback-systems")),
             "witness": (tr("cards.witness-cut"), ""),
         }[knobs["fallback"]]
+    summary = tr(f"cards.does-{knobs['replication']}", count=acks)
+    if knobs["reads"] == "nearest":
+        summary = tr(f"cards.does-{knobs['replication']}-nearest", count=acks)
     return StrategyDescription(
-        tr(f"cards.does-{knobs['replication']}", count=acks),
+        summary,
         join_sentences(writes, _describe_backup_reads(knobs), _describe_failover(context)),
         healthy,
         systems,
@@ -204,6 +210,9 @@ def _describe_quorum(context: _OfferContext) -> StrategyDescription:
         summary = tr("cards.does-last-write", n=n, r=r, w=w)
     else:
         summary = tr("cards.does-sloppy" if sloppy else "cards.does-quorum", n=n, r=r, w=w)
+    if sloppy and knobs["handoff-every"] > context.config.level.duration_us:  # it is left to the player
+        handoff = knob_in_words(context.config, "handoff-every", knobs["handoff-every"])
+        summary = join_sentences(summary, as_sentence(handoff))
     return StrategyDescription(summary, partition, tr("cards.quorum", n=n, r=r, w=w), systems)
 
 
@@ -217,10 +226,12 @@ def _describe_crdt(context: _OfferContext) -> StrategyDescription:
         merging = tr("cards.last-write-wins" if knobs["register"] == "lww" else "cards.siblings")
     else:
         merging = tr(workload.words.merging)
-    healthy = tr("cards.gossip", interval=format_duration(knobs["gossip"]))
+    interval = format_duration(knobs["gossip"])
+    is_rare = knobs["gossip"] > RARE_GOSSIP_US
+    healthy = tr("cards.gossip", interval=interval)
     systems = "" if counts_twice else tr("cards.crdt-systems")
     return StrategyDescription(
-        tr("cards.does-crdt"),
+        tr("cards.does-crdt-rarely", interval=interval) if is_rare else tr("cards.does-crdt"),
         join_sentences(tr("cards.every-node-answers"), merging),
         healthy,
         systems,

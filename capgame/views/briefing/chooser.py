@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import ROUND_HALF_UP, Context, Decimal
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
-from capgame.game.config import RunConfig, build_workload, configure_run, product_level
+from capgame.game.config import RunConfig, build_geography, build_workload, configure_run, product_level
 from capgame.game.operator.rules import offered_moves
 from capgame.game.settings import plan_settings
-from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose
+from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr, tr_prose
 from capgame.levels.forecast import BEFORE_SHIFT, as_announced
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
@@ -43,6 +43,7 @@ from capgame.views.wording.correctness import (
     harm_unit,
     main_prices,
 )
+from capgame.views.wording.knobs import knob_in_words
 
 SLOW_MOVE_US = SECOND_US  # from here on, a player who times a move to the second has to allow for it
 
@@ -52,7 +53,7 @@ class OfferCard:
     key: str  # "1"
     name: str  # the name of the product's offer
     card: StrategyCard
-    differences: str  # the knobs that distinguish it from offers whose summary is the same
+    differences: str  # how it differs from offers with the same summary or, if it is alone, from the defaults
     selected: bool
     no_known_win: bool  # only set after the player has lost with it
     knobs: tuple[PlanKnob, ...]  # the settings that the level opens for it
@@ -184,7 +185,11 @@ def _offer_cards(
         same_strategy = (other for other in settings.values() if other.strategy is settings[name].strategy)
         lookalikes = [other for other in same_strategy if summaries[other.offer.name] == summaries[name]]
         no_known_win = name in lost and _has_no_known_win(level, product, name)
-        differences = _describe_knob_differences(settings[name], lookalikes)
+        if len(settings) == 1:
+            notable = _unusual_knobs(settings[name])
+        else:
+            notable = _distinguishing_knobs(settings[name], lookalikes)
+        differences = _describe_knobs(settings[name], notable)
         selected = picks.get(product) == name
         knobs = plan_knobs(settings[name], tried=False)
         shown.append(OfferCard(str(key), name, cards[name], differences, selected, no_known_win, knobs))
@@ -227,13 +232,28 @@ def _has_no_known_win(level: Level, product: str, name: str) -> bool:
     return bool(winners) and name not in winners
 
 
-def _describe_knob_differences(config: RunConfig, lookalikes: Sequence[RunConfig]) -> str:
-    differing = (
-        name for name, value in config.knobs.items() if any(lookalike.knobs[name] != value for lookalike in lookalikes)
-    )
-    return join_names(
-        [f"{name} {config.strategy.knobs[name].show(config.knobs[name])}".strip() for name in differing], ""
-    )
+def _distinguishing_knobs(config: RunConfig, lookalikes: Sequence[RunConfig]) -> list[str]:
+    return [name for name, value in config.knobs.items() if any(other.knobs[name] != value for other in lookalikes)]
+
+
+def _unusual_knobs(config: RunConfig) -> list[str]:
+    """Return the tunable knobs that are off their defaults, unless the summary or a slider shows that."""
+    summary = strategy_card(config).description.summary
+    names = []
+    for name, knob in config.strategy.knobs.items():
+        if name not in config.level.moves.knobs or name in config.level.plan_knobs:
+            continue
+        usual = replace(config, knobs={**config.knobs, name: knob.parse(knob.default)})
+        if usual.knobs != config.knobs and strategy_card(usual).description.summary == summary:
+            names.append(name)
+    return names
+
+
+def _describe_knobs(config: RunConfig, names: Sequence[str]) -> str:
+    clauses = [knob_in_words(config, name, config.knobs[name]) for name in names]
+    if not clauses:
+        return ""
+    return as_sentence(tr("screens.semicolon").join(clauses), names=tuple(build_geography(config.level).nodes))
 
 
 def _hints(level: Level, products: Sequence[ProductChoice]) -> tuple[str, ...]:

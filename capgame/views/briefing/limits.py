@@ -8,12 +8,14 @@ from dataclasses import dataclass, replace
 from decimal import ROUND_CEILING, ROUND_FLOOR, Context, Decimal
 
 from capgame.game.config import configure_run
+from capgame.game.scoring.budgets import parse_amounts
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
 from capgame.levels.forecast import as_announced
 from capgame.levels.level import Level
 from capgame.levels.nights import with_all_causes
 from capgame.runtime.identity_cache import cached_by_identity
+from capgame.values.units import WHOLE_PPM
 from capgame.views.briefing.stand_in import with_stand_in
 from capgame.views.shift.budget_usage import uptime_units
 from capgame.views.wording.anomalies import anomaly_name
@@ -26,6 +28,8 @@ from capgame.views.wording.correctness import (
 )
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
+NEGLIGIBLE_PRICE_SHARE = Decimal("0.01")  # of the level's highest price
+
 
 @dataclass(frozen=True, slots=True)
 class LimitsView:
@@ -34,6 +38,7 @@ class LimitsView:
     uptime: str
     correctness: tuple[str, ...]  # wordings, longest first
     prices: str  # empty unless the player must weigh two harms
+    weights: str  # empty if every failed request counts as one
 
 
 def limits_view(level: Level, night: str, product: int) -> LimitsView:
@@ -51,6 +56,7 @@ def limits_view(level: Level, night: str, product: int) -> LimitsView:
         _describe_limit([uptime // 1 for uptime, _ in budgets]),
         wordings,
         "" if usages[0].unit else _list_prices(part.level),
+        _list_weights(part.level),
     )
 
 
@@ -80,11 +86,27 @@ def _budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:
         return [(tally.uptime.size, tally.truth.size) for tally in tallies]
 
 
+def _list_weights(level: Level) -> str:
+    """Return `a failed write counts as 3`."""
+    weights = parse_amounts(level.score.weights).items()
+    clauses = [
+        tr("chooser.weight", kind=tr_term(f), weight=format_cost(weight)) for f, weight in weights if weight != 1
+    ]
+    return join_names(clauses, "")
+
+
+def _is_negligible(level: Level, price: Decimal) -> bool:
+    """Return whether a price is tiny beside the highest, and would fit the budget even if every request paid it."""
+    highest = max(expected_prices(level).values())
+    budget_per_request = Decimal(WHOLE_PPM - level.score.truth_ppm) / WHOLE_PPM
+    return price <= highest * NEGLIGIBLE_PRICE_SHARE and price < budget_per_request
+
+
 def _list_prices(level: Level) -> str:
     """Return `4 per lost seat or ticket without a seat, 1 per refund`."""
     names: dict[Decimal, list[str]] = {}
     for kind, price in expected_prices(level).items():
-        if kind != ANY_KIND:
+        if kind != ANY_KIND and not _is_negligible(level, price):
             names.setdefault(price, []).append(anomaly_name(kind, 1))
     return join_names(
         [tr("harm.per", cost=format_cost(price), kind=join_names(kinds, "or")) for price, kinds in names.items()], ""

@@ -23,7 +23,7 @@ from capgame.views.shift.budgets import (
     product_views,
 )
 from capgame.views.shift.cluster_map import flight_views, long_round_trips
-from capgame.views.shift.controls import changed_knob_views, knob_views, shown_knob_views, verb_views
+from capgame.views.shift.controls import changed_knob_views, knob_views, knobs_in_words, shown_knob_views, verb_views
 from capgame.views.shift.copies.pictures import copy_pictures, reported_pictures
 from capgame.views.shift.copies.sight import Sight
 from capgame.views.shift.customer import harmed_customer
@@ -100,6 +100,7 @@ def build_shift_view(
         unseen=bool(visibility.unseen_faults),
         things=state.workload_panel,
         model=session.service.workload.checked_as(session.service.level.score.model),
+        knob_words=knobs_in_words(session),
         changed_knobs=changed_knob_views(session),
         aftermath=state.aftermath.text if state.aftermath else "",
         ledger=ledger,

@@ -22,22 +22,29 @@ from capgame.values.sequential import READ
 from capgame.views.shift.view import KnobView, NodeView, VerbView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import spare_share
+from capgame.views.wording.knobs import knob_in_words
 
 
 def shown_knob_names(config: RunConfig) -> list[str]:
-    """Return the knobs that the player may change or that the offer sets; none if the level doesn't list `knobs`.
+    """Return the knobs that the player may tune or plan; none if the level doesn't list `knobs`.
 
-    The first leader is on the map, and a feature that is switched off for good needs no mention.
+    The first leader is left to the map.
     """
     level = config.level
     if level.show is None or ScreenDetail.KNOBS not in level.show.details:
         return []
-    declared = config.strategy.knobs
-    fixed = [
-        name for name in dict(config.offer.presets) if not isinstance(declared[name], Switch) or config.knobs[name]
-    ]
-    named = {*level.moves.knobs, *level.plan_knobs, *fixed}
-    return [name for name, knob in declared.items() if name in named and not isinstance(knob, NodeName)]
+    named = {*level.moves.knobs, *level.plan_knobs}
+    return [name for name, knob in config.strategy.knobs.items() if name in named and not isinstance(knob, NodeName)]
+
+
+def knobs_in_words(session: Session) -> tuple[tuple[str, str], ...]:
+    """Return (name, what it does now) for each knob that the player may set. The playground has too many for that."""
+    if _is_playground(session):
+        return ()
+    config = session.service.config
+    named = {*config.level.moves.knobs, *config.level.plan_knobs}
+    values = session.cluster.knobs.items()
+    return tuple((name, knob_in_words(config, name, value)) for name, value in values if name in named)
 
 
 def describe_knob_range(config: RunConfig, name: str) -> str:

@@ -398,7 +398,7 @@ class DisplayOptions(NamedTuple):
     """What the screen of a level with `show` includes."""
 
     details: frozenset[str]  # values of `ScreenDetail`
-    knobs: tuple[KnobView, ...]  # those that the offer sets or the player may change
+    knobs: tuple[KnobView, ...]  # those that the player may tune or plan
 
 
 class RegionView(NamedTuple):
@@ -468,6 +468,7 @@ class ShiftView:
     most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
     round_trips: tuple[tuple[str, str, int], ...] = ()  # the two nodes and the time of each link to label
     stores: Mapping[str, StorePicture] = field(default_factory=dict)  # by node; empty unless they are to be drawn
+    knob_words: tuple[tuple[str, str], ...] = ()  # (name, what it does at its value) of those that the player sets
 
     @property
     def is_experiment(self) -> bool:
@@ -520,7 +521,7 @@ class ShiftView:
     @property
     def shown_knobs(self) -> tuple[KnobView, ...]:
         if self.display is None or self.shows_everything:
-            return self.knobs
+            return tuple(knob for knob in self.knobs if knob.live or self.is_playground)
         return self.display.knobs if self.shows(ScreenDetail.KNOBS) else ()
 
     @property
