@@ -24,10 +24,15 @@ class Gauge(NamedTuple):
     hatch: str = "╱"  # the glyph of `at_risk_ppm`
 
 
+def limit_offset(width: int) -> int:
+    """Return the number of cells before the limit, in a bar of this width."""
+    return width - 1 - width // _CELLS_PER_SPILL_CELL
+
+
 def draw_bar(canvas: Canvas, x: int, y: int, width: int, gauge: Gauge, colour: str) -> None:
     palette = canvas.palette
-    spill = width // _CELLS_PER_SPILL_CELL
-    size = width - 1 - spill  # the cells before the limit
+    size = limit_offset(width)
+    spill = width - 1 - size
 
     def cells(left_ppm: int) -> int:
         """A budget that is partly used looks neither empty nor full, and one that is overspent always spills."""

@@ -1,40 +1,45 @@
-"""A night's rows of meters, whose limits are its par.
+"""A night's costs, measured against its par.
 
 No single pair of limits describes par: the safe and the fast play each set one, and spare uptime pays for wrong
-answers. So the rows share the limit on unserved requests, and each has the limit on wrong answers that goes with its
-own uptime. A row then made par exactly if both its meters are within their limits, and it had no split brain.
+answers. So a row has one measure for both harms: the share of par that they use together. At 120%, par would have
+to be a fifth higher to allow them.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
-from decimal import Decimal
+from dataclasses import dataclass, replace
 
 from capgame.i18n import tr
-from capgame.views.debrief.rows import Reading, ResultRow, ResultTable
+from capgame.values.units import WHOLE_PPM
+from capgame.views.debrief.rows import Reading
 from capgame.views.rival import rival_label
-from capgame.views.wording.correctness import format_limit
-from capgame.week.lifecycle import NightCost, NightResult, raise_par, wrong_answers_allowed
+from capgame.week.lifecycle import REQUESTS_PER_WRONG_ANSWER, NightCost, NightResult, raise_par, wrong_answers_allowed
 from capgame.week.rival import WeekStanding
+from capgame.week.troubles import NightPar
 
 
-def par_table(night: NightResult, runbook: Sequence[tuple[str, NightCost]], rival: WeekStanding | None) -> ResultTable:
+@dataclass(frozen=True, slots=True)
+class ParRow:
+    name: str
+    cost: NightCost
+    left_ppm: int  # of par; negative exactly if the row missed it
+    verdict: str
+    is_own: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class ParTable:
+    players: tuple[ParRow, ...]  # the player, and any rival
+    runbook: tuple[ParRow, ...]
+
+
+def par_table(night: NightResult, runbook: Sequence[tuple[str, NightCost]], rival: WeekStanding | None) -> ParTable:
     """`runbook` has each play's name and cost. A rival is held to the player's par, which may differ from theirs."""
-    runs = [replace(_row(tr("week.row.you"), night.cost, night), is_own=True)]
+    players = [replace(_row(tr("week.row.you"), night.cost, night), is_own=True)]
     if rival and night.day < len(rival.nights):
-        runs.append(_row(rival_label(rival.who), rival.nights[night.day].cost, night))
-    limit_varies = par_limits(night, 0) != par_limits(night, _most_unserved(night))
-    wrong_limit: tuple[str, ...] = (format_limit(Decimal(par_limits(night, 0)[1])),)
-    if limit_varies:
-        wrong_limit = tr("week.row.limit-varies"), tr("week.row.limit-varies-short")
-    return ResultTable(
-        (format_limit(Decimal(_most_unserved(night))),),
-        wrong_limit,
-        tuple(runs),
-        tuple(_row(name, cost, night) for name, cost in runbook),
-        heading=tr("week.row.runbook"),
-    )
+        players.append(_row(rival_label(rival.who), rival.nights[night.day].cost, night))
+    return ParTable(tuple(players), tuple(_row(name, cost, night) for name, cost in runbook))
 
 
 def with_runbook_par(night: NightResult, costs: Sequence[NightCost]) -> NightResult:
@@ -53,21 +58,25 @@ def with_runbook_par(night: NightResult, costs: Sequence[NightCost]) -> NightRes
 
 def par_limits(night: NightResult, unserved: int) -> tuple[int, int]:
     """Return the most unserved requests that make par, and the most wrong answers that do with `unserved`."""
-    most = _most_unserved(night)
+    most = max(uptime for uptime, _ in night.par)
     return most, max(wrong_answers_allowed(night.par, min(unserved, most), trades=night.trades_uptime))
 
 
-def _most_unserved(night: NightResult) -> int:
-    return max(uptime for uptime, _ in night.par)
+def _row(name: str, cost: NightCost, night: NightResult) -> ParRow:
+    if cost.split:
+        return ParRow(name, cost, -WHOLE_PPM, tr("week.row.split-brain"))
+    left_ppm = max(_left_ppm(cost, par, trades=night.trades_uptime) for par in night.par)
+    return ParRow(name, cost, left_ppm, tr("week.row.made-par" if night.is_par(cost) else "week.row.over-par"))
 
 
-def _row(name: str, cost: NightCost, night: NightResult) -> ResultRow:
-    unserved, wrong = par_limits(night, cost.uptime)
-    return ResultRow(
-        name,
-        Reading.of(str(cost.uptime), cost.uptime, unserved),
-        Reading.of(tr("week.row.of", used=cost.truth, limit=wrong), cost.truth, wrong),
-        tr("week.row.made-par" if night.is_par(cost) else "week.row.over-par"),
-        is_lost=not night.is_par(cost),
-        note=tr("week.row.split-brain") if cost.split else "",
-    )
+def _left_ppm(cost: NightCost, par: NightPar, *, trades: bool) -> int:
+    """Return what is left of one play's par, by the tighter of its two limits."""
+    max_failed, max_wrong = par
+    uptime = Reading.of("", cost.uptime, max_failed)
+    if trades:
+        spent = cost.uptime + REQUESTS_PER_WRONG_ANSWER * cost.truth
+        allowed = max_failed + REQUESTS_PER_WRONG_ANSWER * max_wrong
+        correctness = Reading.of("", spent, allowed)
+    else:
+        correctness = Reading.of("", cost.truth, max_wrong)
+    return min(uptime.left_ppm, correctness.left_ppm)

@@ -83,12 +83,12 @@ COSTS = st.tuples(st.integers(0, 40), st.integers(0, 9))
 
 @given(st.lists(COSTS, min_size=1, max_size=2), st.lists(COSTS, min_size=3, max_size=4), st.booleans())
 @example([(228, 4), (106, 34)], [(170, 13), (170, 14), (106, 34), (107, 34), (228, 4), (229, 0)], True)
-def test_row_made_par_exactly_if_its_meters_are_within_their_limits(pars, pairs, trades):
+def test_row_made_par_exactly_if_its_bar_is_within_the_mark(pars, pairs, trades):
     own, theirs, *plays = costs = [NightCost(*pair) for pair in pairs]
     night = two_nights().results[0]._replace(cost=own, par=tuple(pars), trades_uptime=trades)
     table = par_table(night, [("fix", cost) for cost in plays], WeekStanding("Ada", (NightScore("✓", 1, theirs),)))
-    for row, cost in zip(table.rows, costs, strict=True):
-        is_within = row.uptime.left_ppm >= 0 and row.correctness.left_ppm >= 0
+    for row, cost in zip((*table.players, *table.runbook), costs, strict=True):
+        is_within = row.left_ppm >= 0
         assert is_within == night.is_par(cost) == (row.verdict == tr("week.row.made-par"))
 
 
@@ -102,9 +102,9 @@ def test_runbook_play_near_par_makes_it_unless_that_would_change_the_verdict(own
     assert (shown.is_par(NightCost(*fast)), shown.won) == (makes_par, night.won)
 
 
-def test_split_brain_takes_the_place_of_a_meter_that_is_within_par():
-    (row,) = par_table(two_nights().results[0]._replace(cost=NightCost(0, 0, 1)), [], None).rows
-    assert (row.is_lost, row.note) == (True, tr("week.row.split-brain"))
+def test_split_brain_is_beyond_the_mark_whatever_the_night_cost():
+    (row,) = par_table(two_nights().results[0]._replace(cost=NightCost(0, 0, 1)), [], None).players
+    assert (row.left_ppm < 0, row.verdict) == (True, tr("week.row.split-brain"))
 
 
 def test_rival_is_compared_on_the_nights_that_both_played():

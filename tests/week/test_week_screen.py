@@ -1,6 +1,7 @@
 """A week on the screen: it matches the headless run, saves continuously, and allows one coffee and one night a day."""
 
 import asyncio
+import re
 from datetime import date
 from functools import partial
 
@@ -82,6 +83,61 @@ def test_week_played_on_screen_matches_its_verified_code(nights, tmp_path):
     replayed = weeks.replay_week_code(weeks.encode_week(weeks.load_record(Progress(tmp_path), "KIWI")))
     again, record = replayed.week, replayed.record
     assert (again.digest, again.results, record.marks[0]) == (played.digest, played.results, weeks.WON_MARK)
+
+
+def line_with(player, words):
+    return next(line for line in player.text.splitlines() if words in line)
+
+
+def save_monday_failover(tmp_path, monkeypatch):
+    """Save a night that is well within the week's budgets, and between the safe and the fast par."""
+    monkeypatch.setattr(daily, "today", lambda: date(2027, 1, 2))
+    week = Week(weeks.week_seed("2026-12-28"))
+    week.begin_night()
+    week.play(((10_000_000, "route eu n2"), (10_000_000, "promote n2")))
+    week.end_night()
+    weeks.save_record(Progress(tmp_path), WeekRecord("2026-12-28").updated_from(week))
+
+
+@pytest.mark.slow
+async def test_par_is_introduced_before_monday_and_the_meters_are_the_weeks(tmp_path, monkeypatch):
+    monkeypatch.setattr(daily, "today", lambda: date(2027, 1, 2))
+    async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
+        assert quote("week.brief.par") in player.text
+        assert player.app.screen.scroll_area.max_scroll_y == 0
+        assert tr("week.budget-used", used=0, limit=59) in player.text
+        await player.press("enter")
+        for product in "12":
+            await player.press(product)
+            assert tr("chooser.max", limit=59) in line_with(player, tr("week.top.budget"))
+            assert tr("harm.wrong-answer.name", count=0).upper() in player.text
+
+
+@pytest.mark.slow
+async def test_dawn_measures_every_row_against_one_mark(tmp_path, monkeypatch):
+    save_monday_failover(tmp_path, monkeypatch)
+    async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
+        await player.until(lambda: tr("week.row.runbook") in player.text)
+        rows = [line_with(player, tr(name)) for name in ("week.row.you", "week.label.safe", "week.label.fast")]
+        assert [re.findall(r"\d+", row) for row in rows] == [["178", "18"], ["223", "2"], ["108", "32"]]
+        assert len({row.index("┃") for row in rows}) == 1
+        assert ["┃█" in row for row in rows] == [True, False, False]
+        assert tr("week.cost", uptime=228, truth=4) in player.text
+        assert tr("week.cost", uptime=113, truth=34) in player.text
+
+
+@pytest.mark.slow
+async def test_a_debt_says_to_wait_for_as_long_as_its_move_is_refused(tmp_path, monkeypatch):
+    save_monday_failover(tmp_path, monkeypatch)
+    async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
+        await player.press("enter", "enter")
+        week = player.app.screen.week_attempt.week
+        assert tr("week.top.later", fix="repair n4") in player.text
+        assert not week.submit("repair n4").accepted
+        await to_the_next_stop(player)
+        assert "repair n4" in line_with(player, tr("week.top.debts"))
+        assert quote("week.top.later") not in player.text
+        assert week.submit("repair n4").accepted
 
 
 @pytest.mark.slow

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from capgame.i18n import punctuate, tr
 from capgame.render.canvas import Canvas, Span, spans_width
+from capgame.render.shift.meters import METER_ROWS
 from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width
@@ -24,6 +25,7 @@ class NightStatus(NamedTuple):
 
     debts: tuple[tuple[Debt, bool], ...]  # with whether each is due tonight
     weather: str  # tonight's conditions, as one line of text
+    can_act: bool  # false until the first page
 
 
 def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, night: NightStatus) -> None:
@@ -36,6 +38,7 @@ def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, nigh
     draw_top_bar(budgets, replace(view, products=()), state if fits else replace(state, pause_reason=""))
     canvas.paste(0, 0, budgets)
     canvas.fill(canvas.width - _SCORE_WIDTH, 0, _SCORE_WIDTH, 1, palette.panel)
+    canvas.put(1, METER_ROWS, tr("week.top.budget"), palette.text)  # beside the bars
     x = 1
     for index, product in enumerate(view.products, 1):
         meta = ("product", product.name)
@@ -54,12 +57,7 @@ def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, nigh
     weather = Span(night.weather, palette.unanswered)
     max_width = canvas.width - x - spans_width([weather]) - 4
     label = f"{tr('week.top.debts')} "
-    debts = sorted(night.debts, key=lambda entry: not entry[1])
-    candidates = (
-        tr("words.semicolon").join(punctuate("{} ({})", debt_text(debt, due=due), debt.fix) for debt, due in debts),
-        ", ".join(tr("week.top.due", fix=debt.fix) if due else debt.fix for debt, due in debts),
-        *(debt.fix for debt, _ in debts[:1]),  # the one that is due, if any is
-    )
+    candidates = _debt_wordings(night)
     text = next((candidate for candidate in candidates if text_width(label + candidate) <= max_width), candidates[-1])
     if text:
         canvas.put_spans(
@@ -73,3 +71,16 @@ def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, nigh
 
 def debt_text(debt: Debt, *, due: bool) -> str:
     return tr("week.due", debt=debt.description) if due else debt.description
+
+
+def _debt_wordings(night: NightStatus) -> tuple[str, ...]:
+    """Return the wordings, longest first. While moves are refused, none names a move without saying when to make it."""
+    if not night.debts:
+        return ("",)
+    debts = sorted(night.debts, key=lambda entry: not entry[1])
+    most_urgent, _ = debts[0]
+    fixes = ", ".join(tr("week.top.due", fix=debt.fix) if due else debt.fix for debt, due in debts)
+    if not night.can_act:
+        return tr("week.top.later", fix=fixes), tr("week.top.later", fix=most_urgent.fix), most_urgent.node
+    described = (punctuate("{} ({})", debt_text(debt, due=due), debt.fix) for debt, due in debts)
+    return tr("words.semicolon").join(described), fixes, most_urgent.fix

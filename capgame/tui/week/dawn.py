@@ -10,8 +10,8 @@ from textual.app import ComposeResult
 from capgame import week as weeks
 from capgame.i18n import join_sentences, punctuate, tr
 from capgame.render.canvas import Span
-from capgame.render.debrief.rows import draw_rows
 from capgame.render.flow import COLUMN, StyledText
+from capgame.render.week.par_rows import draw_par_rows
 from capgame.tui.week.reference import play_labels
 from capgame.tui.week.status import mark_span
 from capgame.tui.widgets.drawing import Drawing
@@ -30,17 +30,18 @@ def compose_dawn(week: Week, record: WeekRecord, plays: RunbookCosts, rival: Wee
     night = with_runbook_par(week.results[-1], [cost for _, cost in plays])
     named = [(name, cost) for (name, _), (_, cost) in zip(play_labels(len(plays)), plays, strict=True)]
     yield Text(_verdict_tag(night), COLUMN, Span(weeks.describe_causes(night), bold=True), id="verdict")
-    yield Drawing(partial(draw_rows, table=par_table(night, named, rival)), id="rows")
+    yield Drawing(partial(draw_par_rows, table=par_table(night, named, rival)), id="rows")
     yield Text(describe_dawn(week, record, plays))
 
 
 def describe_dawn(week: Week, record: WeekRecord, plays: RunbookCosts) -> StyledText:
-    """Describe what the last night leaves behind."""
+    """Describe the last night's par, and what it leaves behind."""
     night = with_runbook_par(week.results[-1], [cost for _, cost in plays])
     could_do_better = bool(plays) and not night.won and (night.cost.split or not _is_out_of_reach(night, plays))
     evidence = night.split_brain_evidence
     debts = tr("words.semicolon").join(debt.description for debt in night.debts)
     return _notes(
+        (tr("week.label.par"), _describe_par(night), "text"),
         *(_runbook_moves(plays) if night.won else ()),
         (tr("week.label.never"), evidence and tr("week.order-gone", sentence=evidence), "wrong"),
         (tr("week.label.called"), weeks.describe_called_debt(night), "fault"),

@@ -26,7 +26,9 @@ from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import advance_frame
 from capgame.views.shift.quiet import QUIET_AFTER_MOVE_US
-from capgame.views.shift.view import Headline, ShiftView
+from capgame.views.shift.view import BudgetView, Headline, ShiftView
+from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.correctness import ANY_KIND
 from capgame.week import Week, day_name
 
 
@@ -91,9 +93,11 @@ class NightView(LiveView):
         week = self._week
         view = weeks.as_night_view(weeks.label_boots_as_restarts(super()._build_view(session), week), week.day)
         self.top = NightStatus(
-            tuple((debt, week.is_due(debt)) for debt in week.debts), " · ".join(_night_conditions(week))
+            debts=tuple((debt, week.is_due(debt)) for debt in week.debts),
+            weather=" · ".join(_night_conditions(week)),
+            can_act=not session.operator.too_soon(session.now),
         )
-        return replace(view, headline=self._headline(view))
+        return replace(view, headline=self._headline(view), truth=_in_wrong_answers(view.truth))
 
     def _headline(self, view: ShiftView) -> Headline:
         week = self._week
@@ -113,6 +117,12 @@ class NightView(LiveView):
         if view.headline.hopeless:
             return view.headline._replace(tag=tr("week.spent"), sentence=tr("week.half"))
         return view.headline
+
+
+def _in_wrong_answers(budget: BudgetView) -> BudgetView:
+    """Name the correctness budget's unit as the week's other pages do, whichever product is shown."""
+    label = budget.usage.label._replace(units=(anomaly_name(ANY_KIND, 2),), singular=anomaly_name(ANY_KIND, 1))
+    return replace(budget, usage=budget.usage._replace(label=label))
 
 
 def _night_conditions(week: Week) -> tuple[str, ...]:

@@ -46,6 +46,7 @@ def compose_briefing(week: Week, record: WeekRecord, separator: str) -> ComposeR
             tr("week.label.budgets"),
             tr("week.brief.budgets", uptime=int(tally.uptime.size), truth=int(tally.truth.size)),
         ),
+        (tr("week.label.par"), tr("week.brief.par")),
         (tr("week.label.never"), tr("week.brief.never")),
         (tr("week.label.nights"), tr("week.brief.nights")),
         (tr("week.label.calendar"), calendar_text(week)),

@@ -12,7 +12,7 @@ from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
 from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text
-from capgame.views.wording.correctness import displayed_budget, usage_wordings
+from capgame.views.wording.correctness import displayed_budget, format_total
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 from capgame.week import Week, WeekRecord, day_name
 
@@ -47,7 +47,9 @@ def calendar_text(week: Week) -> str:
 
 
 def _meter(name: MeterName, budget: ErrorBudget) -> Meter:
-    return Meter(name, budget.left_ppm, usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size)))
+    limit = displayed_budget(budget.spent, budget.size)
+    usage = tr("week.budget-used", used=format_total(budget.spent), limit=format_total(limit))
+    return Meter(name, budget.left_ppm, (usage,))
 
 
 def _day(week: Week, record: WeekRecord, day: int) -> StyledText:
