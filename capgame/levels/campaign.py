@@ -1,6 +1,6 @@
 """The acts, main line and side levels of a campaign, and which of its levels are unlocked.
 
-1. The first level of every pack, and of every act of On Call, is unlocked.
+1. The first level of every pack is unlocked.
 2. Every other level of the main line unlocks when the one before it is won.
 3. A side level unlocks together with the level that it builds on, and itself unlocks nothing.
 4. A level that was played, or was unlocked in an earlier release, stays unlocked even if it has moved.
@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from capgame.i18n import tr, tr_prose
+from capgame.i18n import tr
 from capgame.levels.index import find_enclosing_pack, index_levels, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
@@ -46,39 +46,38 @@ def in_map_order(levels: Sequence[Level]) -> list[Level]:
 
 
 def _map_position(level: Level) -> tuple[int, int, str]:
+    if not is_in_pack(level):
+        return level.act, level.number, ""  # after the pack's levels, since acts start at 1
     if level.branch:
         return 0, level.branch.number, level.branch.letter
-    return *position_in_campaign(level), ""
+    return 0, level.number, ""
 
 
 def levels_leading_to(level: Level, levels: Sequence[Level]) -> list[Level]:
-    """Return the levels of its pack's main line that come before `level`."""
-    line = main_line(levels_in_campaign(levels, level.campaign))
+    """Return the levels of the main line that come before `level`; outside any pack, those of earlier acts."""
+    line = [other for other in main_line(levels_in_campaign(levels, level.campaign)) if is_in_pack(other)]
+    if not is_in_pack(level):
+        return [other for other in line if other.act < level.act]
     position = _map_position(level), level.id
-    return [other for other in line if is_in_pack(other) and (_map_position(other), other.id) < position]
+    return [other for other in line if (_map_position(other), other.id) < position]
 
 
-def has_acts(campaign: str) -> bool:
-    """Return whether a campaign is divided into acts. Any other is one numbered list."""
-    return campaign == ON_CALL_CAMPAIGN
+def levels_in_ending(level: Level, levels: Sequence[Level]) -> list[Level]:
+    """Return the levels that share an ending with `level`, in map order; empty if it has no ending.
+
+    Each act of the main campaign has one, and so has On Call as a whole.
+    """
+    if not level.shipped or level.campaign not in (MAIN_CAMPAIGN, ON_CALL_CAMPAIGN):
+        return []
+    members = [other for other in levels_in_campaign(levels, level.campaign) if other.shipped]
+    if is_main_level(level):
+        members = [other for other in members if other.act == level.act]
+    return in_map_order(members)
 
 
 def is_in_pack(level: Level) -> bool:
     """Return False for a user's level that has no manifest, and so is only listed with On Call."""
     return level.shipped or level.campaign != ON_CALL_CAMPAIGN
-
-
-def position_in_campaign(level: Level) -> tuple[int, int]:
-    """Return a level's act, or 0 in a campaign without acts, and its number."""
-    return level.act if has_acts(level.campaign) else 0, level.number
-
-
-def act_for_level(level: Level, packs: Sequence[Pack] = ()) -> Act:
-    """Return the act that a level is listed under; a pack without acts is a single one. `packs` are the user's."""
-    if has_acts(level.campaign):
-        return act_by_number(level.act)
-    pack = pack_for_level(level, packs)
-    return Act("", tr_prose(pack.title), tr_prose(pack.description))
 
 
 def pack_for_level(level: Level, packs: Sequence[Pack] = ()) -> Pack:
@@ -97,7 +96,7 @@ def is_main_level(level: Level) -> bool:
 
 
 def act_by_number(number: int) -> Act:
-    """Return an act's heading. A user's level may be in an act after the last one, which gets a generic name."""
+    """Return the topic that `act` stands for in On Call. A user's level may have a later act, with a generic name."""
     if number > len(_NUMERALS):
         return Act(str(number), tr("screens.act", number=number), "")
     return Act(_NUMERALS[number - 1], tr(f"screens.act-{number}-name"), tr(f"screens.act-{number}-trouble"))
@@ -119,8 +118,6 @@ def required_level(level: Level, levels: Sequence[Level], past: CampaignRecord) 
     earlier = levels_leading_to(level, levels)
     if level.branch and earlier:
         return required_level(earlier[-1], levels, past)
-    if has_acts(level.campaign):
-        earlier = [other for other in earlier if other.act == level.act]
     return earlier[-1] if earlier and not past.stars.get(level_key(earlier[-1])) else None
 
 
@@ -147,12 +144,16 @@ def side_levels_to_offer(level: Level, levels: Sequence[Level], past: CampaignRe
 def level_to_resume(levels: Sequence[Level], past: CampaignRecord) -> Level:
     """Return the first unlocked level that is not won yet, or else the last one played.
 
-    A main line comes before its side levels. Without any, the search starts at the last level played and wraps around.
+    A main line comes before its side levels. Without any, or if the last level played is in no pack, the search starts
+    at that level and wraps around.
     """
     keys = [level_key(level) for level in levels]
     last_index = keys.index(past.last) if past.last in keys else 0
     sides = [level for level in levels if level.branch]
-    candidates = [*main_line(levels), *sides] if sides else [*levels[last_index:], *levels[:last_index]]
+    if sides and is_in_pack(levels[last_index]):
+        candidates = [*main_line(levels), *sides]
+    else:
+        candidates = [*levels[last_index:], *levels[:last_index]]
     return next(_left_to_win(candidates, levels, past), levels[last_index])
 
 
@@ -162,9 +163,7 @@ def _left_to_win(candidates: Sequence[Level], levels: Sequence[Level], past: Cam
 
 
 def position_label(level: Level) -> str:
-    """Return `2` in a pack, `2a` for a side level, act and number (`1·2`) in On Call, and "" outside any pack."""
+    """Return `2` in a pack, `2a` for a side level, and "" outside any pack."""
     if level.branch:
         return f"{level.branch.number}{level.branch.letter}"
-    if not has_acts(level.campaign):
-        return str(level.number)
-    return f"{level.act}·{level.number}" if level.shipped else ""
+    return str(level.number) if is_in_pack(level) else ""

@@ -2,7 +2,7 @@
 
 1. A level's file is named after its id: `1-copies/first-cut.yaml`. A user's level outside any pack hides a shipped
    level with the same id. A level in a pack hides nothing, and `PACK/ID` selects it.
-2. Every campaign is a pack (see `packs.py`). On Call is sorted by act, `number` and id; the others by their `order`.
+2. Every campaign is a pack (see `packs.py`), sorted by its manifest. Levels outside any pack follow On Call's.
 3. Earlier editions of shipped levels are in `earlier/`, named by id and hash. `first-cut@2` selects one.
 4. Puzzles are in a `chair` folder. They can be found by id but belong to no campaign.
 """
@@ -18,6 +18,7 @@ from pathlib import Path
 
 from capgame.errors import BadInput, Problem, list_choices, sanitize, suggest_name
 from capgame.i18n import tr
+from capgame.levels.campaign import is_in_pack
 from capgame.levels.discovery import (
     EARLIER_EDITIONS_FOLDER,
     EDITION_INDEX_FILE,
@@ -159,7 +160,7 @@ def find_edition(level: str, level_hash: str) -> Level | None:
         path = shipped_folder() / EARLIER_EDITIONS_FOLDER / f"{level}.{level_hash}.level"
         if not path.is_file():
             return None
-        edition = load_file(path, shipped=True)
+        edition = replace(load_file(path, shipped=True), number=edition.number, branch=edition.branch)
     _loaded_editions[level, level_hash] = edition
     return edition
 
@@ -229,13 +230,13 @@ def _in_menu_order(index: LevelIndex) -> tuple[Pack, ...]:
 
 
 def _in_pack_order(pack: Pack, levels: Sequence[Level]) -> list[Level]:
-    """Sort a pack's levels, and number those that its `order` leaves out. On Call keeps its acts and numbers."""
+    """Sort a pack's levels, and number those that its manifest leaves out. A level in no pack keeps its number."""
     by_act = sorted(levels, key=lambda level: (level.act, level.number, level.id))
-    if pack.id == ON_CALL_CAMPAIGN:
-        return by_act
-    listed = sorted((level for level in levels if level.id in pack.listed), key=lambda level: level.number)
-    others = (level for level in by_act if level.id not in pack.listed)
-    return [*listed, *(replace(level, number=number) for number, level in enumerate(others, len(pack.listed) + 1))]
+    members = [level for level in by_act if is_in_pack(level)]
+    listed = sorted((level for level in members if level.id in pack.listed), key=lambda level: level.number)
+    unlisted = [level for level in members if level.id not in pack.listed]
+    numbered = [replace(level, number=number) for number, level in enumerate(unlisted, len(pack.listed) + 1)]
+    return [*listed, *numbered, *(level for level in by_act if not is_in_pack(level))]
 
 
 def _load_files(

@@ -1,16 +1,19 @@
-"""Keeps unlocked what earlier releases, with other orders of the main campaign, had unlocked.
+"""Keeps unlocked what earlier releases, with other orders of the campaigns, had unlocked.
 
-A save is stamped with its order and its wins whenever it is written. Older releases keep the stamp as it is, so a win
-that the stamp lacks was made in one of them, and unlocks what it did there.
+A save is stamped with its order and its wins whenever it is written. The oldest releases keep the stamp as it is, so a
+win that the stamp lacks was made in one of them, and unlocks what it did there. Later ones, in which On Call still had
+acts, rewrite the stamped wins, and so give themselves away by dropping `ON_CALL_LINE_MARK`.
 """
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any
 
 OPENED_KEY, ORDER_KEY, STAMPED_WINS_KEY = "opened", "campaign-order", "campaign-wins"
-CAMPAIGN_ORDER = 3
+CAMPAIGN_ORDER = 3  # of the main campaign
+ON_CALL_LINE_MARK = "on-call/line"  # listed among the stamped wins
 LEGACY_OPENED_LEVELS = ("two-rooms", "odd-one-out")  # unlocked, or possibly so, in saves that predate OPENED_KEY
 # The acts of each earlier order. The first level of each was unlocked, and each win unlocked the next.
 _ORDER_1 = (
@@ -34,23 +37,35 @@ _ORDER_2 = (
     ("two-box-offices", "cash-in-hand", "volunteers-wanted", "closing-night"),
     ("rain-or-shine", "skeleton-crew", "any-port"),
 )  # fmt: skip
+_ON_CALL_ACTS = (
+    ("first-cut", "two-rooms", "the-last-two-seconds", "43-seconds", "shoot-the-other-node"),
+    ("odd-one-out", "speed-of-light", "the-king-who-did-not-know", "chain-gang"),
+    ("r-plus-w", "the-cart-that-came-back", "somebody-elses-disk", "ten-million-likes", "unfriend-then-post"),
+    ("the-last-seat", "stand-in", "the-undead-leader", "tomorrows-writes"),
+    ("one-bad-port", "your-monitor-is-lying", "stampede", "the-leap", "the-long-night"),
+)
 
 
 def with_opened_levels(document: dict[str, Any]) -> dict[str, Any]:
     """Return a valid save in which the levels that earlier releases had unlocked are listed under `OPENED_KEY`."""
     opened = _as_list(document.get(OPENED_KEY, list(LEGACY_OPENED_LEVELS)))
     stamped = _as_list(document.get(STAMPED_WINS_KEY))
-    wins = [name for name in _wins(document) if name not in stamped]
-    if _order(document) >= CAMPAIGN_ORDER and not wins:
+    main_wins = [name for name in _wins(document, _ORDER_2) if name not in stamped]
+    on_call_wins = _wins(document, _ON_CALL_ACTS)
+    unlocked = []
+    if _order(document) < CAMPAIGN_ORDER or main_wins:
+        acts = _ORDER_2 if _order(document) == 2 else (*_ORDER_1, *_ORDER_2)
+        unlocked += _unlocked_in(acts, main_wins)
+    if any(entry not in stamped for entry in _stamped_wins(document)):
+        unlocked += _unlocked_in(_ON_CALL_ACTS, on_call_wins)
+    if not unlocked:
         return document | {OPENED_KEY: opened}
-    acts = _ORDER_2 if _order(document) == 2 else (*_ORDER_1, *_ORDER_2)
-    unlocked = [act[0] for act in acts] + [later for act in acts for earlier, later in pairwise(act) if earlier in wins]
     added = [name for name in dict.fromkeys(unlocked) if name not in opened]
     return with_order_stamp(document | {OPENED_KEY: [*opened, *added]})
 
 
 def with_order_stamp(document: dict[str, Any]) -> dict[str, Any]:
-    stamp = {ORDER_KEY: max(CAMPAIGN_ORDER, _order(document)), STAMPED_WINS_KEY: _wins(document)}
+    stamp = {ORDER_KEY: max(CAMPAIGN_ORDER, _order(document)), STAMPED_WINS_KEY: _stamped_wins(document)}
     return {OPENED_KEY: [], **document, **stamp}
 
 
@@ -59,9 +74,18 @@ def _order(document: dict[str, Any]) -> int:
     return order if isinstance(order, int) else 1
 
 
-def _wins(document: dict[str, Any]) -> list[str]:
+def _unlocked_in(acts: Sequence[Sequence[str]], wins: Sequence[str]) -> list[str]:
+    after_wins = [later for act in acts for earlier, later in pairwise(act) if earlier in wins]
+    return [act[0] for act in acts] + after_wins
+
+
+def _stamped_wins(document: dict[str, Any]) -> list[str]:
+    return [*_wins(document, _ORDER_2), ON_CALL_LINE_MARK, *_wins(document, _ON_CALL_ACTS)]
+
+
+def _wins(document: dict[str, Any], acts: Sequence[Sequence[str]]) -> list[str]:
     levels = document.get("levels", {})
-    return [name for act in _ORDER_2 for name in act if levels.get(name, {}).get("stars")]
+    return [name for act in acts for name in act if levels.get(name, {}).get("stars")]
 
 
 def _as_list(value: object) -> list[Any]:

@@ -1,4 +1,4 @@
-"""The ending of an act of the main campaign: the player's best run and a takeaway for each level."""
+"""The ending of an act of the main campaign, or of On Call: the player's best run and a takeaway for each level."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.i18n import join_sentences, tr, tr_prose
-from capgame.levels.campaign import main_act, position_label
+from capgame.levels.campaign import is_main_level, main_act, position_label
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.strategies.cap import CapLabel
@@ -49,9 +49,8 @@ def ending_view(
     following: Level | None,
     on_call: Level | None = None,
 ) -> EndingView:
-    """Build the ending of the act that consists of `levels`. `records` and the best `runs` are by level key."""
+    """Build the ending that sums up `levels`. `records` and the best `runs` are by level key."""
     choices = tuple(_choice(level, records.get(level_key(level)), runs.get(level_key(level))) for level in levels)
-    act = main_act(levels[-1].act)
     labels = Counter(choice.label for choice in choices if choice.stars)
     stars = sum(choice.stars for choice in choices)
     summary = tr(
@@ -62,12 +61,9 @@ def ending_view(
         ap=labels[CapLabel.AP],
         neither=labels[CapLabel.NEITHER],
     )
-    next_steps = tr("ending.next-on-call") if following else ""
-    if following is not None and following.campaign == levels[-1].campaign:
-        next_act = main_act(following.act)
-        next_steps = tr("ending.next-act", act=next_act.name, about=next_act.trouble)
+    next_steps = _describe_next(levels[-1], following) if following else ""
     return EndingView(
-        tr("ending.title", numeral=act.numeral, act=act.name),
+        _title(levels[-1]),
         choices,
         summary,
         join_sentences(next_steps, tr("ending.or-on-call") if following and on_call else "", tr("ending.also")),
@@ -75,6 +71,22 @@ def ending_view(
         tr_prose(following.title) if following else "",
         level_key(on_call) if on_call else "",
     )
+
+
+def _title(last: Level) -> str:
+    if not is_main_level(last):
+        return tr("ending.on-call-title")
+    act = main_act(last.act)
+    return tr("ending.title", numeral=act.numeral, act=act.name)
+
+
+def _describe_next(last: Level, following: Level) -> str:
+    if not is_main_level(last):
+        return tr("ending.more-on-call")
+    if not is_main_level(following):
+        return tr("ending.next-on-call")
+    act = main_act(following.act)
+    return tr("ending.next-act", act=act.name, about=act.trouble)
 
 
 def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) -> LevelChoice:

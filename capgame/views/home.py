@@ -10,17 +10,15 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cache
 
-from capgame.i18n import join_names, tr, tr_prose
+from capgame.i18n import tr, tr_prose
 from capgame.levels.campaign import (
     CampaignRecord,
-    has_acts,
     in_map_order,
     level_to_resume,
     pack_for_level,
     position_label,
     required_level,
 )
-from capgame.levels.features import FeatureKind, introduced_features
 from capgame.levels.index import level_key
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
@@ -66,6 +64,7 @@ def daily_shift_views(progress: Progress, count: int, until: date) -> tuple[Dail
 
 
 MAX_STARS = 3
+LONG_LEVEL_MOVES = 9  # a side level is long if its reference play takes this many, which no shipped main line does
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,7 +93,7 @@ class StationView:
     id: str  # the level's key
     title: str
     act: int
-    level_number: str  # "1·1"
+    level_number: str  # "2" or "2a"; empty outside any pack
     stars: int
     is_selected: bool
     open: bool = True  # unlocked
@@ -103,6 +102,7 @@ class StationView:
     hollow_stars: int = 0
     has_distinction: bool = False
     builds_on: str = ""  # for a side level, the `level_number` of the level that it hangs off
+    is_long: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +134,7 @@ class HomeView:
     advice: str = ""  # what to play next, and why
     campaign: str = ON_CALL_CAMPAIGN  # the id of the pack on screen
     packs: tuple[PackView, ...] = ()  # in menu order
+    long_moves: int | None = None  # the most moves that the reference play takes, if this is a long side level
 
     @property
     def pack_index(self) -> int:
@@ -159,7 +160,7 @@ class HomeView:
     @property
     def finished(self) -> bool:
         """Whether the main line is won."""
-        return all(station.stars or station.builds_on for station in self.stations)
+        return all(station.stars or station.builds_on for station in self.stations if station.level_number)
 
 
 def home_view(
@@ -182,6 +183,7 @@ def home_view(
         campaign=level.campaign,
         packs=tuple(PackView(pack.id, tr_prose(pack.title), tr_prose(pack.description)) for pack in menu),
         best=best,
+        long_moves=par_moves(level) if _is_long(level) else None,
         par=par_moves(level) if best and best.stars == MAX_STARS else None,
         unlocked_by=tr_prose(prerequisite.title) if prerequisite else "",
         unlocks=next((tr_prose(other.title) for other in levels if required_level(other, levels, career) is level), ""),
@@ -194,31 +196,21 @@ def home_view(
 
 
 def suggest_next_level(
-    levels: Sequence[Level], records: Mapping[str, LevelRecord], career: CampaignRecord, chosen: Level,
-    played: Sequence[Level] = (),
-) -> str:  # fmt: skip
+    levels: Sequence[Level], records: Mapping[str, LevelRecord], career: CampaignRecord, chosen: Level
+) -> str:
     """Return a sentence on what to play next, or "" if there is nothing to suggest."""
     level = level_to_resume(levels, career)
     if career.stars.get(level_key(level)):
         return ""
-    is_other_act = has_acts(level.campaign) and level.act != chosen.act
-    if is_other_act and not (career.stars.get(level_key(chosen)) or required_level(chosen, levels, career)):
-        return ""  # the player is starting another act
     if level.id != chosen.id:
         return tr("verdict.next-elsewhere", level=tr_prose(level.title))
     if level_key(level) in records:
         return tr("verdict.next-unwon")
-    if not has_acts(level.campaign):
-        return tr("verdict.next-plain")
-    new = [
-        feature.name
-        for feature in introduced_features(level, levels, played)
-        if feature.sort in (FeatureKind.SETTING, FeatureKind.MOVE)
-    ]
-    if new:
-        return tr("verdict.next-brings", things=join_names(new[:2]))
-    opens = next((tr_prose(other.title) for other in levels if required_level(other, levels, career) is level), "")
-    return tr("verdict.next-opens", level=opens) if opens else tr("verdict.next-plain")
+    return tr("verdict.next-plain")
+
+
+def _is_long(level: Level) -> bool:
+    return level.branch is not None and (par_moves(level) or 0) >= LONG_LEVEL_MOVES
 
 
 def _offers_without_win(level: Level, record: LevelRecord | None) -> tuple[str, ...]:
@@ -236,7 +228,7 @@ def _station_view(
         is_selected, open=not required_level(level, levels, career), score=record.score if record else None,
         fewest_moves=record.fewest_moves if record else None, hollow_stars=record.hollow_stars if record else 0,
         has_distinction=bool(record and record.distinction),
-        builds_on=str(level.branch.number) if level.branch else "",
+        builds_on=str(level.branch.number) if level.branch else "", is_long=_is_long(level),
     )  # fmt: skip
 
 

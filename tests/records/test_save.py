@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,7 @@ from capgame.records.progress import BestRun, LevelStats, Progress
 from capgame.records.save_file import COUNTER_KEYS, SAVE_BYTES_MAX, SAVE_FILE_NAME
 from capgame.runtime import files
 from capgame.runtime.files import saves_folder
-from tests.released.unlock_rules import FIRST_ORDER, SECOND_ORDER
+from tests.released.unlock_rules import FIRST_ORDER, ON_CALL_ACTS, SECOND_ORDER
 
 
 def ending(
@@ -255,8 +256,10 @@ def test_released_save_opens_with_all_its_progress(tmp_path: Path, commit: str, 
     progress, levels = Progress(tmp_path), json.loads(text)["levels"]
     before_acts = {"two-rooms", "odd-one-out"} if "two-rooms" in levels else {}  # one win opened the next level then
     assert (progress.warning, progress.played, len(levels)) == ("", played, known)
-    began_an_act = {act.split()[0] for act in (*FIRST_ORDER, *SECOND_ORDER)}
-    assert progress.opened == set(json.loads(text).get("opened", before_acts)) | began_an_act
+    began_an_act = {act.split()[0] for act in (*FIRST_ORDER, *SECOND_ORDER, *ON_CALL_ACTS)}
+    pairs = [pair for act in ON_CALL_ACTS for pair in pairwise(act.split())]
+    after_a_win = {later for earlier, later in pairs if levels.get(earlier, {}).get("stars")}
+    assert progress.opened == set(json.loads(text).get("opened", before_acts)) | began_an_act | after_a_win
     assert set(progress.deeds) == set(json.loads(text).get("deeds", {}))
     for level, entry in levels.items():
         assert progress.best(level) == LevelStats(*(entry[name] for name in COUNTER_KEYS))

@@ -8,15 +8,16 @@ from pathlib import Path
 import pytest
 from results import make_result
 
-from capgame.levels.catalogue import find_level, load_main_campaign
+from capgame.levels.catalogue import find_level, load_catalogue
 from capgame.records.progress import Progress
 from capgame.tui.progress.campaign import Campaign
-from tests.released.unlock_rules import RELEASES, SECOND_ORDER, open_in_release
+from tests.released.unlock_rules import ON_CALL_ACTS, RELEASES, SECOND_ORDER, open_in_release
 
 pytestmark = pytest.mark.slow
 
 WON, LOST = {"played": 3, "won": 1, "stars": 2, "score": 700}, {"played": 1, "won": 0, "stars": 0, "score": 90}
 ALL = set(" ".join(SECOND_ORDER).split())
+ON_CALL = set(" ".join(ON_CALL_ACTS).split())
 # Saves from after the campaign got its present order, with what their own release opened.
 OPENED = {
     "854b686b": {
@@ -30,11 +31,11 @@ OPENED = {
         "man-overboard",
     }
 }
-load_once = cache(load_main_campaign)
+load_once = cache(load_catalogue)
 
 
-def open_today(folder):
-    home = Campaign(find_level("sold-out"), Progress(folder), load_once).home()
+def open_today(folder, first="sold-out"):
+    home = Campaign(find_level(first), Progress(folder), load_once).home()
     return {station.id for station in home.stations if station.open}
 
 
@@ -53,9 +54,9 @@ def test_a_save_keeps_its_stars_and_open_levels_when_opened_imported_or_played_o
         (tmp_path / "progress.json").write_text(json.dumps(save))
         Progress(tmp_path / str(index)).take_in(save)
         for folder in (tmp_path, tmp_path / str(index)):
-            assert open_in_release(acts, save) <= open_today(folder)
-            win(folder, "first-cut")
-            assert open_in_release(acts, save) <= open_today(folder)
+            assert open_in_release(acts, save) <= open_today(folder, names[0])
+            win(folder, "still-in-charge")
+            assert open_in_release(acts, save) <= open_today(folder, names[0])
             assert all(Progress(folder).best(name).stars == entry["stars"] for name, entry in levels.items())
 
 
@@ -63,6 +64,7 @@ def test_a_save_keeps_its_stars_and_open_levels_when_opened_imported_or_played_o
 def test_a_released_save_keeps_what_the_last_release_opened_for_it(folder):
     save = {"levels": {}} | json.loads((folder / "progress.json").read_text())
     assert OPENED.get(folder.parent.name, open_in_release(SECOND_ORDER, save) & ALL) <= open_today(folder)
+    assert open_in_release(ON_CALL_ACTS, save) & ON_CALL <= open_today(folder, "first-cut")
 
 
 def test_a_win_that_an_older_release_adds_to_a_new_save_keeps_what_it_unlocked_there(tmp_path):
@@ -80,6 +82,31 @@ def test_a_new_save_gets_nothing_from_the_earlier_orders(tmp_path):
     Progress(tmp_path / "copy").take_in(json.loads((tmp_path / "progress.json").read_text()))
     expected = {"sold-out", "the-like-button", "nothing-is-broken", "just-looking", "not-for-the-boss", "overbooked"}
     assert open_today(tmp_path) == open_today(tmp_path / "copy") == expected | {"one-cart-two-phones"}
+
+
+def test_a_new_save_follows_on_calls_line(tmp_path):
+    win(tmp_path, "two-rooms")
+    assert open_today(tmp_path, "first-cut") == {"first-cut", "two-rooms"}
+    win(tmp_path, "first-cut")
+    Progress(tmp_path / "copy").take_in(json.loads((tmp_path / "progress.json").read_text()))
+    for folder in (tmp_path, tmp_path / "copy"):
+        assert open_today(folder, "first-cut") == {"first-cut", "two-rooms", "the-last-two-seconds"}
+
+
+@pytest.mark.parametrize(
+    "written",
+    [{"campaign-wins": []}, {"levels": {"stand-in": WON, "r-plus-w": WON}}],
+    ids=["rewrites the stamp", "keeps the stamp and adds a win"],
+)
+def test_on_call_keeps_what_an_older_release_opened_in_a_new_save(tmp_path, written):
+    win(tmp_path, "r-plus-w")
+    save = json.loads((tmp_path / "progress.json").read_text()) | written
+    (tmp_path / "progress.json").write_text(json.dumps(save))
+    win(tmp_path / "merged", "first-cut")
+    Progress(tmp_path / "merged").take_in(save)
+    for folder in (tmp_path, tmp_path / "merged"):
+        assert open_in_release(ON_CALL_ACTS, save) <= open_today(folder, "first-cut")
+        assert "two-out-of-three" not in open_today(folder)
 
 
 def test_new_wins_in_an_old_save_follow_todays_order(tmp_path):

@@ -1,4 +1,4 @@
-"""The main campaign's acts in each release, as its level files had them, and the rule that all of them used."""
+"""The campaigns' acts in each release, as its level files had them, and the rule that all of them used."""
 
 FIRST_ORDER = (
     (
@@ -14,12 +14,21 @@ SECOND_ORDER = (
     "two-box-offices cash-in-hand volunteers-wanted closing-night",
     "rain-or-shine skeleton-crew any-port",
 )
+ON_CALL_ACTS = (
+    "first-cut two-rooms the-last-two-seconds 43-seconds shoot-the-other-node",
+    "odd-one-out speed-of-light the-king-who-did-not-know chain-gang",
+    "r-plus-w the-cart-that-came-back somebody-elses-disk ten-million-likes unfriend-then-post",
+    "the-last-seat stand-in the-undead-leader tomorrows-writes",
+    "one-bad-port your-monitor-is-lying stampede the-leap the-long-night",
+)
 # The acts, and what the release wrote into a new save.
 RELEASES = {
     "1cb4d8e6": (FIRST_ORDER[:1], {"opened": []}),
     "0cbf77f6": (FIRST_ORDER, {"opened": []}),
     "4264cd94": (SECOND_ORDER[:4], {"opened": [], "campaign-order": 2}),
     "c9090b4c": (SECOND_ORDER, {"opened": [], "campaign-order": 2}),
+    "1f3bce3e": (ON_CALL_ACTS, {"opened": []}),
+    "b8a2705f": (ON_CALL_ACTS, {"opened": [], "campaign-order": 3, "campaign-wins": []}),
 }
 
 

@@ -1,4 +1,4 @@
-"""The home screen: its acts, the selected level, the other modes and the achievements."""
+"""The home screen: its levels, the selected level, the other modes and the achievements."""
 
 from __future__ import annotations
 
@@ -38,11 +38,12 @@ async def show(player, **changes):
     await player.look()
 
 
-async def test_the_arrows_reach_every_level_and_bring_it_into_view(tmp_path, size):
-    async with playing(tmp_path, size=size, home=True, level=SOLD_OUT) as player:
+@pytest.mark.parametrize("first", ["sold-out", "first-cut"])
+async def test_the_arrows_reach_every_level_and_bring_it_into_view(tmp_path, size, first):
+    async with playing(tmp_path, size=size, home=True, level=find_level(first)) as player:
         campaign, screen = player.app.campaign, player.app.screen
         titles = {station.id: station.title for station in campaign.home().stations}
-        reached, waiting = {SOLD_OUT.id}, [SOLD_OUT.id]
+        reached, waiting = {first}, [first]
         while waiting:
             start = waiting.pop()
             for move in (screen.action_move_vertically, screen.action_move_sideways):
@@ -75,11 +76,11 @@ async def test_the_arrows_reach_every_mode_and_key_hint(tmp_path, size):
         assert isinstance(player.app.screen, PlaygroundScreen)
 
 
-async def test_any_number_of_acts_is_laid_out(tmp_path, size):
+async def test_any_number_of_levels_is_laid_out(tmp_path, size):
     async with playing(tmp_path, size=size, home=True) as player:
         first = player.app.campaign.home().stations[0]
         others = (
-            replace(first, id=f"{act}-{number}", title=f"Night {act}-{number}", act=act, is_selected=False)
+            replace(first, id=f"{act}-{number}", title=f"Night {act}-{number}", level_number="", is_selected=False)
             for act in range(2, 9)
             for number in range(9)
         )
@@ -91,11 +92,11 @@ async def test_any_number_of_acts_is_laid_out(tmp_path, size):
 
 async def test_a_completed_campaign_suggests_what_to_do_next(tmp_path, size):
     levels, progress = levels_in_campaign(load_all_levels(), ON_CALL_CAMPAIGN), Progress(tmp_path)
-    for level in levels[1:]:
+    for level in levels[:-1]:
         progress.record(won(level))
     async with playing(tmp_path, size=size, home=True) as player:
         assert quote("screens.all-won") not in player.text
-    progress.record(won(levels[0], stars=3))
+    progress.record(won(levels[-1], stars=3))
     async with playing(tmp_path, size=size, home=True) as player:
         assert quote("screens.stars-left", count=len(levels) - 1) in player.text
         assert all(command in player.text for command in ("capgame new", "capgame soak", "capgame check"))
@@ -109,7 +110,7 @@ async def test_the_weeks_progress_own_levels_and_stars_won_by_rewinding_are_show
         stations = replace(first, stars=3, hollow_stars=2, score=900), *others
         await show(player, week="✓✗", stations=stations, own_levels=("Mine",))
         assert "★ 1 + ✧ 2 " in player.text
-        assert "★✧✧ 900" in player.text
+        assert ("★✧✧ 900" if player.app.screen.is_wide else "★✧✧") in player.text
         await player.press("tab")
         assert "✓✗·····" in player.text
         assert "Mine" in player.text
@@ -134,4 +135,4 @@ async def test_level_text_stays_text_and_ascii_ink_marks_the_selection(tmp_path,
         assert "[red]" in player.text
         assert player.text.replace("\n", "").isprintable()
         assert player.text.isascii()
-        assert "@ The First Cut" in player.text
+        assert "@  1>The First Cut" in player.text

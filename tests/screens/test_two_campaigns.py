@@ -8,13 +8,14 @@ from players import playing, winning_result
 from results import make_result
 
 from capgame.i18n import using_language
-from capgame.levels.campaign import CampaignRecord, levels_in_campaign, required_level
+from capgame.levels.campaign import CampaignRecord, levels_in_campaign, position_label, required_level
 from capgame.levels.catalogue import find_level, load_all_levels, load_catalogue
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN
 from capgame.records.progress import Progress
 from capgame.tui.home.manual_screen import MANUAL_PAGES, page_text
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.progress.way_on import find_way_on
 
 
 def win(progress, level):
@@ -34,7 +35,35 @@ def test_each_campaign_unlocks_its_own_levels():
     on_call_won = CampaignRecord({level.id: 3 for level in levels_in_campaign(levels, ON_CALL_CAMPAIGN)})
     assert required_level(first, levels, CampaignRecord()) is None
     assert required_level(second, levels, on_call_won) == first
-    assert required_level(find_level("two-rooms"), levels, CampaignRecord({first.id: 3})) == find_level("first-cut")
+    assert required_level(find_level("the-last-two-seconds"), levels, CampaignRecord({first.id: 3})) == find_level(
+        "first-cut"
+    )
+
+
+def test_wins_lead_along_on_calls_line_to_its_ending_and_offer_every_side_level(tmp_path):
+    progress = Progress(tmp_path)
+    campaign = Campaign(find_level("first-cut"), progress, load_catalogue)
+    assert not campaign.has_ending
+    offered = []
+    for number in range(1, 9):
+        assert position_label(campaign.level) == str(number)
+        win(progress, campaign.level)
+        way_on = find_way_on(campaign, owes_tutorial=False)
+        assert way_on.ends_act == (number == 8)
+        offered += way_on.side_levels
+        campaign.select_level(way_on.next_level)
+    assert len({level.id for level in offered}) == 15
+    ending = campaign.ending()
+    assert (len(ending.choices), ending.next_level, ending.on_call_level) == (8, "two-rooms", "")
+    for level in offered:
+        win(progress, level)
+    ending = campaign.ending()
+    assert (len(ending.choices), ending.next_level) == (23, "")
+
+
+@pytest.mark.parametrize(("name", "label"), [("one-bad-port@1", "8"), ("two-rooms@1", "1a")])
+def test_an_earlier_edition_has_its_levels_place(name, label):
+    assert position_label(find_level(name)) == label
 
 
 def test_home_opens_on_the_main_campaign_until_it_is_tried_and_then_on_the_last_one_played(tmp_path):
@@ -43,7 +72,7 @@ def test_home_opens_on_the_main_campaign_until_it_is_tried_and_then_on_the_last_
     for level, then in (
         (find_level("first-cut"), main[0]),
         (main[0], main[1]),
-        (find_level("first-cut"), find_level("two-rooms")),
+        (find_level("first-cut"), find_level("the-last-two-seconds")),
     ):
         win(progress, level)
         campaign.select_where_left_off()

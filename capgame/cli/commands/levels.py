@@ -4,19 +4,25 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import groupby
 
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand, level_folders
 from capgame.cli.catalogue import load_and_warn
 from capgame.cli.output import column_headings, print_entry, print_json, print_message, print_table
 from capgame.errors import BadInput, Problem
-from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
-from capgame.levels.campaign import Act, act_for_level, in_map_order, is_in_pack, levels_in_campaign, position_label
+from capgame.i18n import tr, tr_lazy, tr_prose
+from capgame.levels.campaign import (
+    act_by_number,
+    in_map_order,
+    is_in_pack,
+    levels_in_campaign,
+    pack_for_level,
+    position_label,
+)
 from capgame.levels.catalogue import Catalogue, find_level, load_edition, load_puzzles, shipped_editions
 from capgame.levels.editions import Edition
 from capgame.levels.index import level_key
-from capgame.levels.level import Level
+from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.real import SIMULATOR, find_backend, supported_offers
 from capgame.render.text import text_width
@@ -75,7 +81,7 @@ LEVELS_EXAMPLES = ("capgame levels first-cut", "capgame levels --levels my-level
 
 
 def run_levels(options: argparse.Namespace) -> int:
-    """List each campaign, and On Call by act. The table omits what each level teaches, to avoid spoilers."""
+    """List each campaign. The table omits what each level teaches, to avoid spoilers."""
     folders = level_folders(options)
     if options.backend not in (None, SIMULATOR):
         list_real_levels(options)
@@ -115,21 +121,24 @@ def _row_name(level: Level) -> str:
 
 
 def _sections(catalogue: Catalogue) -> Iterator[tuple[str, Iterable[Level]]]:
-    """Yield the heading and the levels of each pack or act, and last the user's levels that are in no pack."""
+    """Yield the heading and the levels of each pack, and last the user's levels that are in no pack."""
     packed = [level for level in catalogue.levels if is_in_pack(level)]
     for pack in catalogue.packs:
-        members = in_map_order(levels_in_campaign(packed, pack.id))
-        for act, levels in groupby(members, key=lambda level: act_for_level(level, catalogue.packs)):
-            yield _heading(pack, act), levels
+        yield _heading(pack), in_map_order(levels_in_campaign(packed, pack.id))
     if loose := [level for level in catalogue.levels if not is_in_pack(level)]:
         yield tr("cli.your-levels"), in_map_order(loose)
 
 
-def _heading(pack: Pack, act: Act) -> str:
-    name = act.name
-    if act.numeral:
-        name = punctuate("{}: {}", f"{tr_prose(pack.title)} {act.numeral}", name)
-    return f"{name} · {act.trouble}" if act.trouble else name
+def _heading(pack: Pack) -> str:
+    title = tr_prose(pack.title)
+    return f"{title} · {tr_prose(pack.description)}" if pack.description else title
+
+
+def _act_name(level: Level, packs: Sequence[Pack]) -> str:
+    """Return the level's topic in On Call, and elsewhere the title of its pack."""
+    if level.campaign == ON_CALL_CAMPAIGN:
+        return act_by_number(level.act).name
+    return tr_prose(pack_for_level(level, packs).title)
 
 
 def _pack_json(pack: Pack, levels: Sequence[Level]) -> dict[str, object]:
@@ -178,7 +187,7 @@ def _level_json(level: Level, packs: Sequence[Pack] = ()) -> dict[str, object]:
         "id": level.id,
         "title": level.title,
         "act": level.act,
-        "act_name": act_for_level(level, packs).name,
+        "act_name": _act_name(level, packs),
         "number": level.number,
         "teaches": level.teaches,
         "strategies": [offer.name for offer in level.offers],

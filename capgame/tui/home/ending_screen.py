@@ -1,4 +1,4 @@
-"""The ending of an act of the main campaign: each level with what the player chose and what it teaches."""
+"""The ending of an act, or of On Call: each level with what the player chose and what it teaches."""
 
 from __future__ import annotations
 

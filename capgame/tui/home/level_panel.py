@@ -18,7 +18,8 @@ SUGGESTED_COMMANDS = (
 
 def describe_level(home: HomeView, *paragraphs: str, share_hint: StyledText) -> StyledText:
     """Return the level's title, the `paragraphs`, its best results, and what it unlocks or is unlocked by."""
-    title = heading(home.title.upper(), f"{home.advice}   {home.level_number}".strip())
+    note = tr("home.long-moves", moves=home.long_moves) if home.long_moves else home.advice
+    title = heading(home.title.upper(), f"{note}   {home.level_number}".strip())
     texts = [" ".join(text.split()) for text in paragraphs if text]
     prose = (Span(text, "data" if index else None) for index, text in enumerate(texts))
     if home.unlocked_by:

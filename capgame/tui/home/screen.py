@@ -6,27 +6,23 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.i18n import NO_WORDS, tr, tr_lazy
-from capgame.levels.campaign import has_acts, is_main_level
-from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN
 from capgame.render.actions import SHARE
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, flatten, join_styled
-from capgame.tui.home.acts import LevelList, group_by_act, line_rows, list_rows, path_rows
 from capgame.tui.home.arrows import step_sideways, step_vertically
+from capgame.tui.home.level_list import LevelList, line_rows
 from capgame.tui.home.level_panel import describe_level, describe_remaining_goals, describe_unwon_strategies
 from capgame.tui.home.masthead import campaign_tabs, large_masthead, logo_rows, small_masthead
 from capgame.tui.home.modes import Mode, front_modes, mode_rows, other_modes
 from capgame.tui.messages import OpenBriefing, OpenEnding
 from capgame.tui.preferences.keys import SETTINGS_KEY, KeyHints, bind, key_for_label
 from capgame.tui.progress.campaign import Campaign
-from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.scrolling import ScrollArea
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.home import HomeView
 
-# How many acts stand side by side: as lists on a narrow and on a wide screen, and as paths on a large one.
-NARROW_COLUMNS, WIDE_COLUMNS, PATH_COLUMNS = 2, 3, 5
 ACT_HEADINGS_ROWS = 39  # from this height on, the main line fits with the headings of its acts
 
 
@@ -50,8 +46,8 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     BINDINGS = [
         Binding("enter,p", "play", tr_lazy("keys.play"), id="home.play"),
-        Binding("left,h", "move_sideways(-1)", tr_lazy("keys.previous-act"), show=False, id="home.previous"),
-        Binding("right,l", "move_sideways(1)", tr_lazy("keys.next-act"), show=False, id="home.next"),
+        Binding("left,h", "move_sideways(-1)", tr_lazy("home.previous-in-row"), show=False, id="home.previous"),
+        Binding("right,l", "move_sideways(1)", tr_lazy("home.next-in-row"), show=False, id="home.next"),
         Binding("up,k", "move_vertically(-1)", tr_lazy("keys.previous-level"), show=False, id="home.up"),
         Binding("down,j", "move_vertically(1)", tr_lazy("keys.next-level"), id="home.down"),
         Binding("tab", "more", tr_lazy("home.more-key"), show=False, id="home.more"),
@@ -78,7 +74,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self._campaign = campaign
         self._home: HomeView = campaign.home()
         self.focused_key = ""  # of the mode or key hint that the arrows have reached; empty while they are on a level
-        self._level_lists: list[LevelList] = []
+        self._level_list: LevelList | None = None
         self._shows_more = False
         self._more = Text()
         self._level, self._modes = Text(), Text(id="modes", classes="pinned")
@@ -91,12 +87,10 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         return [masthead, "\n", campaign_tabs(home)] if has_tabs else masthead
 
     def compose_body(self) -> ComposeResult:
-        count = len(group_by_act(self._home)) if has_acts(self._home.campaign) else 1
-        self._level_lists, self._more = [LevelList() for _ in range(count)], Text(id="more")
-        acts = Group(*self._level_lists, id="acts")
-        acts.styles.grid_size_columns = min(count, self._columns)
+        self._level_list = LevelList(id="levels")
+        self._more = Text(id="more")
         self._show()
-        yield from (self._more, acts)
+        yield from (self._more, self._level_list)
         if self._has_won_on_call:
             yield Text(describe_unwon_strategies(self._home), classes="section")
 
@@ -135,7 +129,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self.repaint()
 
     def repaint(self) -> None:
-        self._level_lists = []  # until the body has been composed again
+        self._level_list = None  # until the body has been composed again
         super().repaint()
 
     def select_level(self, level: str) -> None:
@@ -152,18 +146,12 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         return self.is_wide and self.is_tall
 
     @property
-    def _columns(self) -> int:
-        most = WIDE_COLUMNS if self.is_wide else NARROW_COLUMNS
-        return min(PATH_COLUMNS if self._is_large else most, len(group_by_act(self._home)))
-
-    @property
     def _has_won_on_call(self) -> bool:
-        return has_acts(self._home.campaign) and self._home.finished
+        return self._home.campaign == ON_CALL_CAMPAIGN and all(station.stars for station in self._home.stations)
 
     def _show(self) -> None:
         """Bring the widgets up to date with the selection."""
         self.set_class(self._shows_more, "-more")
-        self.set_class(not has_acts(self._home.campaign), "-line")
         modes = mode_rows(self._listed_modes, self.focused_key, self.game.appearance.key_labels)
         if self._shows_more:
             self._more.update(join_styled("\n\n", modes))
@@ -174,13 +162,10 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self.repaint_frame()
 
     def _show_levels(self) -> None:
-        home, acts = self._home, group_by_act(self._home)
+        if self._level_list is None:
+            return
         has_room = self.app.size.height >= ACT_HEADINGS_ROWS
-        for level_list, act in zip(self._level_lists, acts, strict=False):
-            if has_acts(home.campaign):
-                level_list.show(path_rows(act) if self._is_large else list_rows(act), act.stations)
-            else:
-                level_list.show(line_rows(home, is_wide=self.is_wide, with_acts=has_room), home.stations)
+        self._level_list.show(line_rows(self._home, is_wide=self.is_wide, with_acts=has_room), self._home.stations)
 
     @property
     def _listed_modes(self) -> list[Mode]:
@@ -265,10 +250,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     @property
     def _has_ending(self) -> bool:
-        """Whether the selected level is in an act of the main campaign in which something is won."""
-        level = self._campaign.level
-        has_win = any(station.stars for station in self._home.stations if station.act == level.act)
-        return is_main_level(level) and has_win and not self._shows_more
+        return self._campaign.has_ending and not self._shows_more
 
     def action_achievements(self) -> None:
         from capgame.tui.home.achievements_screen import AchievementsScreen
@@ -276,8 +258,8 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self.app.push_screen(AchievementsScreen())
 
     def action_move_vertically(self, delta: int) -> None:
-        """Move along the main line or the acts, and then to the modes."""
-        station = None if self.focused_key else step_vertically(self._home, delta, self._columns)
+        """Move along the main line, and then to the modes."""
+        station = None if self.focused_key else step_vertically(self._home, delta)
         if station is None:
             self._move_focus_by(delta)
         else:

@@ -374,7 +374,7 @@ class Campaign:
         home, achievements = home_view(levels, records, career, chosen=self.key, packs=self.packs), self.achievements()
         week = find_record_to_resume(self.progress, this_week())
         done = sum(achievement.done for achievement in achievements)
-        home = replace(home, advice=suggest_next_level(levels, records, career, self.level, self._played_levels))
+        home = replace(home, advice=suggest_next_level(levels, records, career, self.level))
         return replace(
             home,
             achievements=(done, len(achievements)),
@@ -458,33 +458,47 @@ class Campaign:
         return frozenset(novelty.name for novelty in self._introduced if novelty.sort.value in {"move", "knob"})
 
     @property
-    def ends_act(self) -> bool:
-        """Whether the selected level is the last of an act of the main campaign."""
-        from capgame.levels.campaign import is_main_level, main_line
+    def _ending_levels(self) -> list[Level]:
+        from capgame.levels.campaign import levels_in_ending
 
-        line = main_line(self.catalogue.levels)
-        act = [level.id for level in line if is_main_level(level) and level.act == self.level.act]
-        return is_main_level(self.level) and act[-1:] == [self.level.id]
+        return levels_in_ending(self.level, self._known_levels)
+
+    @property
+    def has_ending(self) -> bool:
+        """Whether the selected level has an ending in which something is won."""
+        return any(self.progress.best(level.id).stars for level in self._ending_levels)
+
+    @property
+    def ends_act(self) -> bool:
+        """Whether the selected level is the last of the main line before an ending."""
+        from capgame.levels.campaign import levels_in_ending, main_line
+
+        line = main_line(levels_in_ending(self.level, self.catalogue.levels))
+        return bool(line) and line[-1].id == self.level.id
 
     def ending(self) -> EndingView:
-        """Return the ending of the selected level's act. It leads to the next act; the last two offer On Call."""
-        from capgame.levels.campaign import FINALE_ACT, in_map_order, level_to_resume
+        """Return the selected level's ending. It leads to the next act, or to what is left of On Call."""
+        from capgame.levels.campaign import FINALE_ACT, is_main_level, level_to_resume
         from capgame.views.ending import ending_view
 
-        main, career = in_map_order(self._levels_in(MAIN_CAMPAIGN)), self._campaign_progress
-        act = [level for level in main if level.act == self.level.act]
-        played = [level for level in act if not level.branch or level.id in career.stars]
+        career = self._campaign_progress
+        played = [level for level in self._ending_levels if not level.branch or level.id in career.stars]
         runs = {level_key(level): run.choices for level in played if (run := _saved_best_run(self.progress, level))}
         following = self._level_after_act()
-        others = self._levels_in(ON_CALL_CAMPAIGN) if self.level.act == FINALE_ACT else ()
+        is_finale = is_main_level(self.level) and self.level.act == FINALE_ACT
+        others = self._levels_in(ON_CALL_CAMPAIGN) if is_finale else ()
         on_call = level_to_resume(others, career) if others else None
         return ending_view(played, self._records, runs, following, on_call)
 
     def _level_after_act(self) -> Level | None:
-        """Return the level to continue with in a later act or in On Call; None if it is still locked."""
+        """Return the level to continue with in a later act or in On Call; None if it is locked or none is left."""
         from capgame.levels.campaign import level_to_resume, main_line, required_level
 
-        line, career = main_line(self._levels_in(MAIN_CAMPAIGN)), self._campaign_progress
+        career = self._campaign_progress
+        if self.level.campaign == ON_CALL_CAMPAIGN:
+            resumed = level_to_resume(self._levels_in(ON_CALL_CAMPAIGN), career)
+            return None if career.stars.get(level_key(resumed)) else resumed
+        line = main_line(self._levels_in(MAIN_CAMPAIGN))
         later = [level for level in line if level.act > self.level.act] or self._levels_in(ON_CALL_CAMPAIGN)
         following = level_to_resume(later, career) if later else None
         return None if following is None or required_level(following, self.levels, career) else following

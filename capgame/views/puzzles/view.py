@@ -268,7 +268,7 @@ def puzzle_list_entries(
 
     def unlock_hint(level: Level) -> str:
         is_open = level.id in won or level.id in next_unsolved or level.act in met
-        return "" if is_open else tr("puzzles.closed", act=level.act)
+        return "" if is_open else tr("puzzles.closed")
 
     return tuple(
         PuzzleListEntry(

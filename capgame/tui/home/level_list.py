@@ -1,4 +1,4 @@
-"""The levels on the home screen: the acts of On Call, or a main line with its side levels.
+"""The levels on the home screen: a main line with its side levels.
 
 `●` is won, `○` is open (locked if dim) and `◉` is selected. `▲` gives the fewest moves that earned three stars.
 """
@@ -10,13 +10,15 @@ from itertools import groupby
 from typing import NamedTuple
 
 from capgame.i18n import tr
-from capgame.levels.campaign import Act, act_by_number, has_acts, main_act
+from capgame.levels.campaign import Act, main_act
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.records.best_known import BEST_KNOWN_MARK
 from capgame.render.canvas import Span
-from capgame.render.flow import COLUMN, SPACER, StyledText, join_styled, unbroken
+from capgame.render.flow import COLUMN, StyledText, join_styled, unbroken
 from capgame.tui.widgets.text import Text, stars
 from capgame.views.home import MAX_STARS, HomeView, StationView
+
+NARROW_HEADING_LEVELS_MAX = 16  # with more, a line and its side levels need the rows of the pack's heading
 
 
 class ActLevels(NamedTuple):
@@ -27,7 +29,7 @@ class ActLevels(NamedTuple):
 class LevelList(Text):
     """Rows of levels, which keeps the selected one in view."""
 
-    _selected = ""  # the selected level, if it is in this list
+    _selected = ""  # its key
 
     def show(self, rows: Iterable[StyledText], stations: Iterable[StationView]) -> None:
         self.update(join_styled("\n", rows))
@@ -39,50 +41,40 @@ class LevelList(Text):
             self.scroll_to_target(("level", self._selected))
 
 
-def group_by_act(home: HomeView) -> list[ActLevels]:
-    if home.campaign != MAIN_CAMPAIGN and not has_acts(home.campaign):
+def _group_by_act(home: HomeView) -> list[ActLevels]:
+    if home.campaign != MAIN_CAMPAIGN:
         pack = home.packs[home.pack_index]
         return [ActLevels(Act("", pack.title, pack.description), home.stations)]
-    name_act = main_act if home.campaign == MAIN_CAMPAIGN else act_by_number
     return [
-        ActLevels(name_act(number), tuple(station for station in home.stations if station.act == number))
+        ActLevels(main_act(number), tuple(station for station in home.stations if station.act == number))
         for number in sorted({station.act for station in home.stations})
     ]
 
 
 def group_by_row(stations: Iterable[StationView]) -> list[tuple[StationView, ...]]:
     """Return each level of the main line together with its side levels."""
-    return [tuple(row) for _, row in groupby(stations, lambda station: station.builds_on or station.level_number)]
+    return [tuple(row) for _, row in groupby(stations, _row_key)]
 
 
 def line_rows(home: HomeView, *, is_wide: bool, with_acts: bool) -> Iterator[StyledText]:
     """Yield a row for each level of the main line. On a narrow screen, side levels take the place of the scores."""
     with_scores = is_wide or not any(station.builds_on for station in home.stations)
-    for index, levels in enumerate(group_by_act(home)):
-        if not levels.act.numeral:
+    is_crowded = not with_scores and len(home.stations) > NARROW_HEADING_LEVELS_MAX
+    for index, levels in enumerate(_group_by_act(home)):
+        if not levels.act.numeral and not is_crowded:
             yield from (_heading(levels), Span(levels.act.trouble, "muted"))
         elif with_acts:
             yield ["\n" if index else "", _heading(levels), Span(f"  {levels.act.trouble}", "muted")]
         for station, *sides in group_by_row(levels.stations):
             title = _name(station, f" {station.level_number:>2}{_pointer(station)}{station.title}")
-            score = _score(station, in_words=False) if with_scores else _stars(station)
+            score = _score(station) if with_scores else _stars(station)
             yield [_glyph(station), title, COLUMN, score, COLUMN, join_styled(" ", map(_side_level, sides))]
 
 
-def list_rows(levels: ActLevels) -> Iterator[StyledText]:
-    yield _heading(levels)
-    for station in levels.stations:
-        yield [_title(station), SPACER, _score(station, in_words=False)]
-
-
-def path_rows(levels: ActLevels) -> Iterator[StyledText]:
-    """Join an act's levels by a line, with their scores below them."""
-    yield _heading(levels)
-    yield Span(levels.act.trouble + "\n", "muted")
-    for station, following in zip(levels.stations, (*levels.stations[1:], None), strict=True):
-        yield _title(station)
-        if following or station.score is not None:
-            yield [_connector(station, following), COLUMN, _score(station, in_words=True)]
+def _row_key(station: StationView) -> tuple[str, str]:
+    if not station.level_number:
+        return "", station.id  # a level in no pack has a row to itself
+    return station.builds_on or station.level_number, ""
 
 
 def _heading(levels: ActLevels) -> StyledText:
@@ -92,16 +84,13 @@ def _heading(levels: ActLevels) -> StyledText:
     return [numeral, name, Span(f"  {earned}/{most}" if earned else "", "ok" if earned == most else "muted")]
 
 
-def _title(station: StationView) -> StyledText:
-    return [_glyph(station), COLUMN, _name(station, station.title)]
-
-
 def _side_level(station: StationView) -> StyledText:
     """Its stars take the place of its glyph and of a part of the line, so that selecting it moves nothing."""
     mark: StyledText = [Span("──", "dim"), _glyph(station), _name(station, _pointer(station))]
     if station.stars and not station.is_selected:
         mark = _stars(station)
-    return unbroken([Span("─", "dim"), mark, _name(station, station.title)])
+    note = Span(f" {tr('home.long')}", "muted") if station.is_long else ""
+    return unbroken([Span("─", "dim"), mark, _name(station, station.title), note])
 
 
 def _pointer(station: StationView) -> str:
@@ -127,16 +116,10 @@ def _stars(station: StationView) -> StyledText:
     return [stars(station.stars, station.hollow_stars), crown]
 
 
-def _score(station: StationView, *, in_words: bool) -> StyledText:
+def _score(station: StationView) -> StyledText:
     if station.score is None:
         return ""
     score = [_stars(station), Span(str(station.score), "data" if station.stars else "muted")]
     if (fewest := station.fewest_moves) is not None:
-        score += [Span(" ▲", "you"), Span(tr("screens.moves", count=fewest) if in_words else str(fewest), "data")]
+        score += [Span(" ▲", "you"), Span(str(fewest), "data")]
     return unbroken(score)
-
-
-def _connector(station: StationView, following: StationView | None) -> Span:
-    if following is None:
-        return Span(" ")
-    return Span("┃", "ok_fill") if station.stars else Span("╎", "muted" if following.open else "dim")
