@@ -23,6 +23,7 @@ CLEAR_PLAN = Action("0", tr_lazy("planner.key-clear"))
 WATCH = Action("v", tr_lazy("keys.watch"))
 GO_ON = Action(ENTER, tr_lazy("keys.go-on"))  # a hint may say where it leads instead
 INSPECT = Action("i", tr_lazy("keys.inspect"))
+PAGER = Action("g", tr_lazy("keys.pager"))
 WHAT_IF = Action("w", tr_lazy("whatif.key"))
 SHARE = Action("y", tr_lazy("keys.share"))
 EXPLAIN = Action("e", tr_lazy("tradeoff.what-happened"))

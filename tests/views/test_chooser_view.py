@@ -15,7 +15,7 @@ from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.history.operation import OK
-from capgame.i18n import tr
+from capgame.i18n import tr, tr_prose, using_language
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.nights import cause_for_seed
 from capgame.levels.reference_plays import winning_offers
@@ -23,6 +23,7 @@ from capgame.levels.sections.offers import Offer
 from capgame.render.briefing.start_map import draw_start_map
 from capgame.render.canvas import Canvas
 from capgame.render.state import RenderState
+from capgame.render.text import wrap
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.registry import BUILTIN_STRATEGIES
@@ -30,6 +31,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.views.briefing.cards import DESCRIBERS, offer_names_by_product, strategy_card
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.briefing.details import briefing_view
+from capgame.views.wording.knobs import knob_in_words
 
 LEVELS = load_all_levels()
 
@@ -67,7 +69,54 @@ def test_no_two_cards_of_a_level_read_the_same():
 def test_offers_that_differ_in_a_knob_that_no_text_covers_name_it():
     offers = Offer("quick", "raft", (("election-timeout", "300ms"),)), Offer("slow", "raft")
     shown = {card.name: card.differences for card in cards(replace(find_level("first-cut"), offers=offers, plays=()))}
-    assert shown == {"quick": "election-timeout 300ms", "slow": "election-timeout 1s"}
+    assert shown == {"quick": "Elections wait at least 300ms.", "slow": "Elections wait at least 1s."}
+
+
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+def test_every_story_fits_three_lines_at_80_columns(language):
+    with using_language(language):
+        stories = {level.id: " ".join(tr_prose(level.story).split()) for level in LEVELS}
+    assert [name for name, story in stories.items() if len(wrap(story, 78)) > 3] == []
+
+
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+def test_the_fullest_page_shows_its_story_offers_and_moves_at_80x24(language):
+    level = find_level("the-cart-that-came-back")
+    with using_language(language):
+        text = "".join(page(level, (80, 24)).split())
+        assert "".join(tr_prose(level.story).split()) in text
+    for expected in ("14s", "(ap)", "dynamo-lww", "reconcile", "tune"):
+        assert expected in text
+    assert "0.001" not in text
+
+
+@pytest.mark.parametrize("strategy", BUILTIN_STRATEGIES)
+def test_each_value_of_a_built_in_knob_has_its_own_words(strategy):
+    config = replace(configure_run(find_level("first-cut")), strategy=STRATEGIES[strategy])
+    for name, knob in config.strategy.knobs.items():
+        values = {knob.parse(text) for text in (knob.default, *knob.steps(("n1", "n2")))}
+        words = {knob_in_words(config, name, value) for value in values}
+        assert len(words) == len(values), name
+        assert not any("knobs." in text for text in words), name
+
+
+def test_a_lone_offer_has_no_key_and_says_what_is_unusual_about_it():
+    text = page(find_level("the-undead-leader"), (80, 24))
+    assert "\n raft  CP  A majority answers, through one leader. Locks expire after 8s.\n" in text
+
+
+def test_weights_are_stated_only_where_they_count():
+    assert choice("chain-gang").limits.weights == "a failed write counts as 11"
+    assert choice("first-cut").limits.weights == ""
+
+
+@pytest.mark.parametrize(
+    ("highest", "price", "is_shown"), [("0.5", "0.005", False), ("0.5", "0.006", True), ("8", "0.01", True)]
+)
+def test_a_price_is_left_out_if_it_is_tiny_and_cannot_exhaust_the_budget(highest, price, is_shown):
+    level = find_level("first-cut")
+    rules = replace(level.score, truth_ppm=990_000, prices=(("lost-write", highest), ("stale-read", price)))
+    assert (price in choice(replace(level, score=rules)).limits.prices) == is_shown
 
 
 def test_changing_a_knob_changes_the_card():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from capgame.game.session import Session
 from capgame.i18n import tr_lazy
-from capgame.render.actions import CLEAR_PLAN, INSPECT, RETRY, RUN_PLAN, SKIP, STEP
+from capgame.render.actions import CLEAR_PLAN, INSPECT, PAGER, RETRY, RUN_PLAN, SKIP, STEP
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.views.shift.decisions import is_only_watching, may_skip, timing_matters
@@ -53,11 +53,14 @@ def pace_keys(session: Session, view: ShiftView) -> KeyHints:
     if view.display is None:
         return SKIP, INSPECT
     keys = []
-    knows_something = view.forecast or session.pages_between(-1, session.now)
+    pages = session.pages_between(-1, session.now)
+    knows_something = view.forecast or pages
     if knows_something and may_skip(session, view):
         keys.append(SKIP)
     if timing_matters(session):
         keys.append(STEP)
+    elif len(pages) > 1 and not view.has_forecast:  # an earlier page may hold a clue
+        keys.append(PAGER)
     return tuple(keys)
 
 

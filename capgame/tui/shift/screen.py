@@ -27,7 +27,7 @@ from capgame.levels.level import Level
 from capgame.levels.nights import hides_cause
 from capgame.moves import VERBS
 from capgame.moves.plan import MovePlan
-from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, RETRY, RUN_PLAN, SKIP, STEP
+from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, PAGER, RETRY, RUN_PLAN, SKIP, STEP
 from capgame.render.canvas import ClickTarget
 from capgame.render.timeline.axis import marker_time
 from capgame.rewind.past import Moment
@@ -134,7 +134,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("tab", "look('next')", tr_lazy("keys.focus"), tooltip=tr_lazy("keyhelp.select"), id="shift.next"),
         Binding("shift+tab", "look('previous')", tr_lazy("keys.previous-focus"), id="shift.previous"),
         bind(INSPECT, "look('node')", "shift.inspect", tooltip=tr_lazy("keyhelp.inspect")),
-        Binding("g", "look('pager')", tr_lazy("keys.pager"), tooltip=tr_lazy("keyhelp.pager"), id="shift.pager"),
+        bind(PAGER, "look('pager')", "shift.pager", tooltip=tr_lazy("keyhelp.pager")),
         Binding(
             _RECALL_KEY,
             "recall_page",
