@@ -99,7 +99,7 @@ def test_many_cheap_anomalies_are_said_to_cost_little(price: str, little: bool):
     view = main_view(load_text(text))
     assert view.item.kind == "stale-read"
     assert (view.item.share < 0.01) is little
-    assert view.harm == quote("account.counted-as")
+    assert view.harm == quote("account.nearly-free" if little else "account.counted-as")
 
 
 BOOTS = """

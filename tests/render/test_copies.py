@@ -11,6 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import capgame
+from capgame.i18n import tr
 from capgame.render.canvas import Rect
 from capgame.render.copies.cells import fit_picture
 from capgame.render.copies.drawing import MARK_STYLES, draw_picture
@@ -101,7 +102,7 @@ def test_the_value_remains_where_the_picture_does_not_fit():
 
 def test_a_small_chip_keeps_its_queue():
     (view,) = views("stampede", (5,), strategy="pb-async")
-    assert f"q{view.nodes[0].waiting}" in draw_shift((80, 24), view, RenderState()).text()
+    assert tr("screens.queued", waiting=view.nodes[0].waiting) in draw_shift((80, 24), view, RenderState()).text()
 
 
 @given(st.lists(st.integers(1, 3), min_size=1, max_size=4), st.integers(80, 240), st.integers(0, 50))

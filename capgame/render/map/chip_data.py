@@ -20,7 +20,7 @@ from capgame.render.copies.merge import MergeFrame
 from capgame.render.map.store_rows import LogLayout
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import format_seconds
-from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark
+from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark, Scale
 from capgame.views.shift.view import NodeView, ShiftView
 
 ROWS_WITH_COUNTS = 3  # below the name
@@ -57,9 +57,14 @@ def value_span(
     if picture is None:
         return Span(clip(node.meter or node.holds, max_width), canvas.palette.muted)
     texts = picture.values
-    if before is not None and before.values[-1] != texts[-1]:
+    if before is not None and before.values[-1] != texts[-1] and not _counts_keys(picture):
         texts = (f"{before.values[0]} → {texts[0]}", f"{before.values[-1]} → {texts[-1]}", *texts)
     return Span(first_that_fits(max_width, *texts) or clip(texts[-1], max_width), canvas.palette.text, bold=True)
+
+
+def _counts_keys(picture: CopyPicture) -> bool:
+    """Return whether the value is a tally such as "7 of 10 up to date", rather than data that a merge changes."""
+    return picture.scale in (Scale.KEYS, Scale.NAMED_KEYS) and not (picture.large or picture.name)
 
 
 def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, options: PictureOptions) -> None:
@@ -130,23 +135,28 @@ def _draw_value_row(
     return counts, details
 
 
-def urgent_details(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool = False) -> list[Span]:
-    """Return the queue and the term, for which even the smallest chip makes room."""
-    palette, spans = canvas.palette, []
-    if node.waiting and view.shows(ScreenDetail.LOAD):
-        spans.append(Span(f" q{node.waiting}", palette.unanswered, bold=True))
-    if node.epoch_letter and view.shows(ScreenDetail.TERMS):
-        colour = palette.unanswered if node.role == "candidate" else palette.muted
-        word = tr_term("term" if node.epoch_letter == "t" else "epoch") + " "
-        spans.append(
-            Span(f" {word if is_wide and not view.shows_everything else node.epoch_letter}{node.epoch}", colour)
-        )
-    return spans
+def queue_spans(canvas: Canvas, node: NodeView, view: ShiftView, separator: str = " ") -> list[Span]:
+    """Return the length of the node's queue, if it has one and the view shows it."""
+    if not (node.waiting and view.shows(ScreenDetail.LOAD)):
+        return []
+    return [Span(separator + tr("screens.queued", waiting=node.waiting), canvas.palette.unanswered, bold=True)]
+
+
+def term_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool = False) -> list[Span]:
+    """Return the node's term or epoch, if it has one and the view shows it."""
+    if not (node.epoch_letter and view.shows(ScreenDetail.TERMS)):
+        return []
+    colour = canvas.palette.unanswered if node.role == "candidate" else canvas.palette.muted
+    if is_wide and not view.shows_everything:
+        word = tr_term("term" if node.epoch_letter == "t" else "epoch")
+        return [Span(f" {word} {node.epoch}", colour)]
+    return [Span(f" {node.epoch_letter}{node.epoch}", colour)]
 
 
 def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool) -> list[Span]:
     """Return the details in order of importance."""
-    palette, spans = canvas.palette, urgent_details(canvas, node, view, is_wide=is_wide)
+    palette = canvas.palette
+    spans = queue_spans(canvas, node, view) + term_spans(canvas, node, view, is_wide=is_wide)
     if node.newest is not None and not node.own_count and view.shows(ScreenDetail.LOG):
         colour = palette.unanswered if node.lag else palette.data
         lag = f" {node.lag:+d}" if node.lag else ""

@@ -20,8 +20,9 @@ from capgame.render.map.chip_data import (
     chain_position,
     draw_data_rows,
     is_value_beside_name,
+    queue_spans,
     spans_that_fit,
-    urgent_details,
+    term_spans,
     value_span,
 )
 from capgame.render.map.chip_rows import divide_rows
@@ -54,6 +55,11 @@ HEALTHY_STATUSES = (ReplicaStatus.IDLE, ReplicaStatus.ANSWERING)
 SPARKLINE_BLOCKS = "▁▂▃▄▅▆▇█"
 _ROLE_WIDTH, _VALUE_WIDTH = 9, 6  # "candidate", and "x = 7" with a gap
 _SHORT_STATUS_WORDS = {"catching-up": "syncing", "stale-ok": "stale", "disk-full": "disk"}
+_STATUSES_THAT_REPEAT = {  # a node's condition, as in "slow, slow reads"
+    "stale": (ReplicaStatus.STALE,),
+    "stale-ok": (ReplicaStatus.STALE,),
+    "slow": (ReplicaStatus.LATE, ReplicaStatus.READS_LATE, ReplicaStatus.WRITES_LATE),
+}
 
 
 def draw_chips(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
@@ -167,11 +173,13 @@ def _draw_value_beside_name(
     """Return the status that goes at the end of the row."""
     picture, room = view.copy_at(node.name), row.width
     least = text_width(picture.values[-1]) + 1 if picture else 0
-    details = spans_that_fit(urgent_details(canvas, node, view), room - least)
+    details = spans_that_fit(term_spans(canvas, node, view), room - least)
     is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
     reserved = (0 if has_picture else least) + is_well * spans_width(details)
     with_role = view.is_experiment and node.name in view.stores and room >= _ROLE_WIDTH + _VALUE_WIDTH
     status = _status_spans(canvas, node, picture, room - reserved, with_role=with_role)
+    queue = queue_spans(canvas, node, view, tr("screens.comma") if status else "")
+    status += spans_that_fit(queue, room - spans_width([*status, *details]))
     status += spans_that_fit(details, room - spans_width(status))
     if picture and view.is_experiment and not has_picture:
         spare = room - spans_width(status) - text_width(picture.values[0]) - 2
@@ -247,8 +255,11 @@ def _condition_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_rol
     if node.status not in HEALTHY_STATUSES:
         colour = palette.wrong if node.status.is_incorrect else palette.unanswered
         problem = Span(first_that_fits(max_width, tr(f"display.status-{node.status}")), colour, bold=True)
-    if text and problem.text and spans_width([condition, problem]) < max_width:
-        return [condition, Span(" "), problem]
+    if problem.text and node.status in _STATUSES_THAT_REPEAT.get(word, ()):
+        return [condition if word == NodeState.SLOW else problem]
+    both = [condition, Span(tr("screens.comma"), palette.muted), problem]
+    if text and problem.text and spans_width(both) <= max_width:
+        return both
     return [span for span in ((problem, condition) if is_role else (condition, problem)) if span.text][:1]
 
 

@@ -138,7 +138,7 @@ def _group_label(canvas: Canvas, group: GroupView, max_width: int) -> Span:
 
 
 def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool, with_rate: bool) -> None:
-    label = _group_name(group) if simple else _rate(group)
+    label = _group_name(group) if simple else f"{_rate(group)}/s"
     if simple and with_rate:  # to compare with the forecast, or with the nodes' load
         label = f"{_rate(group)}/s {label}" if group.routable and group.not_answered else f"{_rate(group)}/s"
     end = canvas.put(rect.x, rect.y, f"⌂ {label}", bold=not simple)

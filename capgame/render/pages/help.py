@@ -35,7 +35,6 @@ LEGEND = (
             HelpEntry("t4 e7", tr_lazy("help.epoch"), "muted"),
             HelpEntry("#88 -17", tr_lazy("help.lag"), "data"),
             HelpEntry("#71 +9", tr_lazy("help.fork"), "wrong"),
-            HelpEntry("q12", tr_lazy("help.queue"), "unanswered"),
         ),
     ),
     HelpSection(

@@ -91,10 +91,12 @@ def count_harm(item: Item) -> str:
 
 
 def describe_harm(item: Item, unit_price: Decimal = ONE) -> str:
-    """Count an item. If weights or prices make its meter show another figure, add that."""
+    """Count an item. If weights or prices make its meter show another figure, add that unless it is negligible."""
     on_meter = item.cost if item.meter is Meter.UPTIME else item.cost / unit_price
     if on_meter == item.count:
         return count_harm(item)
+    if on_meter < ONE and item.share < NOTABLE_SHARE and not item.broken_contracts:  # the details have the sum
+        return tr("account.nearly-free", harm=count_harm(item))
     return tr("account.counted-as", harm=count_harm(item), cost=format_cost(on_meter))
 
 

@@ -6,7 +6,6 @@ subject is an answer, a request or a promise.
 
 from __future__ import annotations
 
-from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.game.config import product_level
@@ -21,9 +20,9 @@ from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, 
 from capgame.levels.level import Level
 from capgame.values.units import format_amount, format_seconds
 from capgame.views.analysis.claims import ChargedTotal, Statement, UnservedTotal, join_statements
+from capgame.views.shift.budget_usage import request_weights
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import CorrectnessUsage, format_total, result_correctness
-from capgame.workloads import WORKLOADS
 
 NEAR_PERFECT_POINTS = 990  # a budget with this many points lost next to nothing
 
@@ -80,10 +79,8 @@ def describe_weights(level: Level, result: RunResult) -> str:
     """Return "Failed writes count 3x.", or "" if the uptime meter shows the plain number of failed requests."""
     if not _is_weighted(result):
         return ""
-    product = weakest_product_level(level, result)
-    workload = WORKLOADS[product.workload.kind]
-    weights = [(f, weight) for f, weight in product.score.weights if Decimal(weight) != 1]
-    return join_sentences(*(tr("summary.weight", what=workload.plural(f), weight=weight) for f, weight in weights))
+    weights = request_weights(weakest_product_level(level, result))
+    return join_sentences(*(tr("summary.weight", what=requests, weight=weight) for requests, weight in weights))
 
 
 def _is_weighted(result: RunResult) -> bool:

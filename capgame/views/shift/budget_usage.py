@@ -27,6 +27,7 @@ from capgame.views.wording.correctness import (
     measure_correctness,
     usage_wordings,
 )
+from capgame.workloads import WORKLOADS
 
 
 def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
@@ -37,16 +38,24 @@ def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
 
 
 def uptime_units(level: Level) -> tuple[str, ...]:
-    """Return the names of what the uptime budget counts, longest first."""
-    if _has_weights(level):
-        return tr("display.unit-weighted"), tr("display.unit-weighted-brief")
+    """Return the names of what the uptime budget counts, longest first, with any weights: `failed, writes ×3`."""
+    if weights := request_weights(level):
+        factors = [f"{requests} ×{weight}" for requests, weight in weights]
+        return (tr("display.unit-with-weights", weights=join_names(factors, "")),)
     return tr("display.unit-unanswered"), tr("display.unit-unanswered-brief")
+
+
+def request_weights(level: Level) -> list[tuple[str, str]]:
+    """Return the plural name and the weight of each kind of request that doesn't count as one."""
+    workload = WORKLOADS[level.workload.kind]
+    return [(workload.plural(f), weight) for f, weight in level.score.weights if Decimal(weight) != 1]
 
 
 def uptime_label(level: Level, budget: ErrorBudget) -> MeterLabel:
     limits = (format_limit(displayed_budget(budget.spent, budget.size)),)
-    singular = tr("outlook.one-weighted" if _has_weights(level) else "outlook.one-failed")
-    return MeterLabel(format_total(budget.spent), uptime_units(level), singular, limits, limits)
+    units = uptime_units(level)
+    singular = units[0] if request_weights(level) else tr("outlook.one-failed")
+    return MeterLabel(format_total(budget.spent), units, singular, limits, limits)
 
 
 def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> MeterLabel:
@@ -156,13 +165,9 @@ def _with_contracts(counts: tuple[str, ...], contracts: list[str]) -> tuple[str,
 
 def _describe_allowance(service: Service, budget: ErrorBudget) -> str:
     return tr(
-        "display.allowance-weighted" if _has_weights(service.level) else "display.allowance",
+        "display.allowance-weighted" if request_weights(service.level) else "display.allowance",
         promised=format_share(budget.slo_ppm),
         share=format_share(WHOLE_PPM - budget.slo_ppm),
         offered=format_cost(budget.offered),
-        allowed=int(budget.size),
+        allowed=format_cost(budget.size // 1),
     )
-
-
-def _has_weights(level: Level) -> bool:
-    return any(Decimal(weight) != 1 for _, weight in level.score.weights)

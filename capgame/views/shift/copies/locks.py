@@ -29,7 +29,8 @@ def lock_pictures(sight: Sight) -> Iterator[CopyPicture]:
             for row, holder in zip(marks, holders, strict=True)
         )
         held = sum(bool(lock.worker) for lock in locks)
-        values = holders if len(keys) == 1 else [tr("copies.locks", held=held, total=len(keys)), f"{held}/{len(keys)}"]
+        counts = [tr("copies.locks", held=held, total=len(keys)), tr("copies.locks-short", held=held)]
+        values = holders if len(keys) == 1 else counts
         yield CopyPicture(node, tuple(values), Scale.NAMED_KEYS, parts, counts=count_parts(parts))
 
 

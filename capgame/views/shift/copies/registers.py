@@ -67,7 +67,7 @@ def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
         )
         stored = sum(part.mark is not Mark.ABSENT for part in parts)
         current = sum(part.mark in (Mark.SHARED, Mark.AHEAD, Mark.LEAKED) for part in parts)
-        values = tr("copies.current", current=current, total=stored), f"{current}/{stored}"
+        values = _describe_freshness(current, stored)
         if sight.hidden or not stored:  # what is up to date isn't known
             values = tr("copies.keys", count=stored), str(stored)
         picture = CopyPicture(node, values, scale, parts, counts=count_parts(parts))
@@ -90,6 +90,16 @@ def with_named_value(sight: Sight, picture: CopyPicture, key: str) -> CopyPictur
         return picture._replace(values=values, foreign_key=key) if is_elsewhere else picture
     large = str(value) if picture.large and sight.keys == [key] else ""
     return picture._replace(values=(f"{key} = {value}", str(value)), large=large, name=key)
+
+
+def _describe_freshness(current: int, stored: int) -> tuple[str, ...]:
+    """Return the wordings for how many keys are up to date, longest first. A bare `60/60` would read as a load."""
+    briefest = tr("copies.all-current") if current == stored else tr("copies.not-current", number=stored - current)
+    return (
+        tr("copies.current", current=current, total=stored),
+        tr("copies.current-short", current=current, total=stored),
+        briefest,
+    )
 
 
 def _without_number(count: Count) -> Count:

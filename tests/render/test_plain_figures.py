@@ -1,0 +1,77 @@
+"""The shift's figures say what they count."""
+
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from capgame.game.headless import run_level
+from capgame.i18n import tr
+from capgame.levels.loader import load_text
+from capgame.render.map.chip_data import value_span
+from capgame.render.shift.screen import draw_shift
+from capgame.render.state import RenderState
+from capgame.views.copy_picture import CopyPicture, Scale
+from capgame.views.debrief.meters import final_meters
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.view import ReplicaStatus
+
+LEVEL = """
+capgame: 1
+id: weighted
+cluster:
+  regions: {us: {nodes: n1 n2, clients: 9/s}, eu: {nodes: n3, clients: 9/s}}
+strategies: [quorum]
+workload: {kind: register, keys: 10, reads: 50%}
+duration: 5s
+faults: [{at: 1s, for: 2s, cut: us | eu}]
+score: {uptime: 10%, weights: {write: 7, read: 1}}
+"""
+
+
+@cache
+def shift_view():
+    return build_shift_view(run_level(load_text(LEVEL), until_us=500_000).session)
+
+
+def screen_with(**changes):
+    """Return the detailed screen, with these changes to n3."""
+    view = shift_view()
+    *others, last = view.nodes
+    view = replace(view, nodes=(*others, replace(last, **changes)), shows_everything=True)
+    return draw_shift((160, 40), view, RenderState()).text()
+
+
+def test_a_queue_is_counted_in_words():
+    assert tr("screens.queued", waiting=13) in screen_with(waiting=13)
+
+
+@pytest.mark.parametrize(
+    ("word", "changes"),
+    [
+        ("stale", {"flags": ("stale",), "status": ReplicaStatus.STALE}),
+        ("slow", {"state": "slow", "status": ReplicaStatus.READS_LATE}),
+    ],
+)
+def test_a_chip_does_not_repeat_its_condition(word, changes):
+    assert screen_with(**changes).count(word) == screen_with().count(word) + 1
+
+
+@pytest.mark.parametrize(
+    ("scale", "old", "new", "shown"), [(Scale.KEYS, "9/10", "7/10", "7/10"), (Scale.GROWING, "9", "12", "9 → 12")]
+)
+def test_a_merge_shows_how_data_changed_but_not_a_tally_of_keys(scale, old, new, shown):
+    before = CopyPicture("n1", (old,), scale)
+    after = CopyPicture("n1", (new,), scale)
+    assert value_span(RenderState().canvas(80, 1), shift_view().nodes[0], after, 30, before).text == shown
+
+
+def test_the_uptime_meter_states_its_weights_during_and_after_the_shift():
+    name = tr("display.unit-with-weights", weights="writes ×7").upper()
+    assert name in draw_shift((80, 24), shift_view(), RenderState()).text()
+    level = load_text(LEVEL)
+    run = run_level(level)
+    failed = [op.f for op in run.session.judge.history.operations if not op.in_time]
+    uptime, _ = final_meters(level, run.result)
+    assert uptime.name.harm == name
+    assert int(uptime.reading.figure) == 7 * failed.count("write") + failed.count("read") > len(failed)
