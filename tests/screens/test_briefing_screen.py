@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from players import FIRST_CUT, Player, idle_result, playing
 from quotes import quote
+from results import make_result
 from sampling import few_levels
 
 from capgame.game.scoring.budgets import RunOutcome
@@ -71,7 +72,7 @@ async def test_level_named_on_the_command_line_opens_its_briefing(tmp_path: Path
         await player.press("enter")
         assert screen_of(player) is ShiftScreen
     async with playing(tmp_path / "c", level=find_level("two-rooms")) as player:
-        assert "Two Rooms  1·2" in player.text
+        assert "Two Rooms  1a" in player.text
 
 
 @pytest.mark.slow
@@ -94,6 +95,7 @@ async def test_enter_after_a_loss_retries_with_the_same_plan(tmp_path: Path) -> 
 async def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> None:
     """So does `n` after any outcome; `p` reopens the briefing."""
     async with playing(tmp_path, won=True) as player:
+        player.app.progress.record(make_result(level={"id": "chain-gang", "hash": "", "title": ""}, stars=0))
         await player.press("enter", "enter")
         await finish(player, outcome=RunOutcome.WON, stars=2)
         assert quote("keys.next-level") in player.text
@@ -103,40 +105,40 @@ async def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> No
         await finish(player, outcome=RunOutcome.WON, stars=2)
         await player.press("enter")
         assert screen_of(player) is BriefingScreen
-        assert "Two Rooms" in player.text
+        assert "The Last Two Seconds" in player.text
         await player.press("2", "enter")
-        assert player.shift.config.level.id == "two-rooms"
+        assert player.shift.config.level.id == "the-last-two-seconds"
         await finish(player, outcome=RunOutcome.LOST, stars=0)
-        await player.press("n")  # what comes next in this act is not open yet; the next act is
-        assert "Odd One Out  2·1" in player.text
+        await player.press("n")  # level 3 is still locked
+        assert "Chain Gang  4" in player.text
 
 
 @pytest.mark.slow
 async def test_arrow_keys_select_levels_and_a_locked_one_cannot_be_started(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("escape", "y", "down")
-        assert "TWO ROOMS" in player.text
+        assert "THE LAST TWO SECONDS" in player.text
         assert quote("screens.locked", level="The First Cut") in player.text
         await player.press("enter")
         assert screen_of(player) is HomeScreen
         await player.press("up", "right")
-        assert "ODD ONE OUT" in player.text
+        assert "TWO ROOMS" in player.text
         await player.press("left", "right", "enter")
-        assert "Odd One Out  2·1" in player.text
+        assert "Two Rooms  1a" in player.text
 
 
 @pytest.mark.slow
 async def test_home_selects_the_level_last_lost_or_newly_unlocked(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.press("down", "enter", "2", "enter")
-        assert player.shift.config.level.id == "two-rooms"
+        assert player.shift.config.level.id == "the-last-two-seconds"
         await finish(player, outcome=RunOutcome.LOST, stars=0)
         await player.press("escape")
-        assert "◉ Two Rooms" in player.text
+        assert "▸The Last Two Seconds" in player.text
         await player.press("up", "enter", "enter")
         await finish(player, outcome=RunOutcome.WON, stars=3)
         await player.press("escape")
-        assert "◉ Two Rooms" in player.text
+        assert "▸The Last Two Seconds" in player.text
 
 
 @pytest.mark.slow
@@ -144,14 +146,14 @@ async def test_home_shows_the_record_and_other_levels_after_a_lost_first_shift(t
     async with playing(tmp_path) as player:
         await player.press("escape", "y")
         await player.press("right")
-        assert "ODD ONE OUT" in player.text
+        assert "TWO ROOMS" in player.text
         await player.press("left", "enter", "enter")
         await finish(player)
         await player.press("escape")
         assert screen_of(player) is HomeScreen
         assert quote("screens.played", count=1) in player.text
         await player.press("down")
-        assert "TWO ROOMS" in player.text
+        assert "THE LAST TWO SECONDS" in player.text
 
 
 @pytest.mark.slow

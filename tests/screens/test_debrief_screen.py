@@ -109,7 +109,7 @@ async def test_late_retry_key_does_not_override_going_to_the_next_level(tmp_path
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         await player.look()
         assert isinstance(player.app.screen, BriefingScreen)
-        assert "Two Rooms" in player.text
+        assert "The Last Two Seconds" in player.text
 
 
 @pytest.mark.slow

@@ -35,9 +35,8 @@ def test_each_campaign_unlocks_its_own_levels():
     on_call_won = CampaignRecord({level.id: 3 for level in levels_in_campaign(levels, ON_CALL_CAMPAIGN)})
     assert required_level(first, levels, CampaignRecord()) is None
     assert required_level(second, levels, on_call_won) == first
-    assert required_level(find_level("the-last-two-seconds"), levels, CampaignRecord({first.id: 3})) == find_level(
-        "first-cut"
-    )
+    required = required_level(find_level("the-last-two-seconds"), levels, CampaignRecord({first.id: 3}))
+    assert required == find_level("first-cut")
 
 
 def test_wins_lead_along_on_calls_line_to_its_ending_and_offer_every_side_level(tmp_path):

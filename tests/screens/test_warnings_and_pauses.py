@@ -179,11 +179,11 @@ def test_share_text_says_whether_rewind_was_used(went_back, expected):
 @pytest.mark.slow
 async def test_briefing_shows_par_and_home_previews_the_next_level(tmp_path):
     async with playing(tmp_path, won=True) as player:
-        assert tr("verdict.next-elsewhere", level="Two Rooms") in player.text
+        assert tr("verdict.next-elsewhere", level="The Last Two Seconds") in player.text
         await player.press("enter", "d")
         await player.until(lambda: quote("verdict.par", count=1) in player.text)
         await player.press("escape", "escape", "down")
-        await player.until(lambda: quote("verdict.next-brings", things="promote…") in player.text)
+        await player.until(lambda: quote("verdict.next-plain") in player.text)
 
 
 @pytest.mark.slow

@@ -10,7 +10,7 @@ from capgame.levels.features import introduced_features
 from capgame.moves import VERBS
 from capgame.views.briefing.details import MAX_NOVELTIES, briefing_view
 
-FIRST, ROOMS, ODD = (replace(find_level(name), shipped=True) for name in ("first-cut", "two-rooms", "odd-one-out"))
+FIRST, ROOMS, ODD = (replace(find_level(name), branch=None) for name in ("first-cut", "two-rooms", "odd-one-out"))
 CAMPAIGN = (FIRST, ROOMS, ODD)
 
 
@@ -19,7 +19,7 @@ def test_feature_is_introduced_by_its_first_level_in_campaign_order() -> None:
     assert [thing.name for thing in introduced_features(FIRST, CAMPAIGN)] == ["route", "Raft"]
     assert [thing.name for thing in introduced_features(ROOMS, CAMPAIGN)] == ["promote", "freeze", "Primary-backup"]
     assert "route" not in {thing.name for thing in introduced_features(ODD, CAMPAIGN)}
-    foggy = replace(ODD, act=3, cluster=replace(ODD.cluster, fog=True))
+    foggy = replace(ODD, number=ODD.number + 1, cluster=replace(ODD.cluster, fog=True))
     assert [thing.name for thing in introduced_features(foggy, CAMPAIGN)] == [tr("screens.fog")]
 
 
