@@ -276,6 +276,8 @@ class CachingPool(Pool):
 
 SHARED_POOL: Pool = CachingPool()
 FIRST_CUT = find_level("first-cut")
+# The same level on the full screen, which a level without `show` gets.
+FULL_SCREEN = replace(FIRST_CUT, show=None)
 # The same level, with the console open from the start.
 CONSOLE_OPEN = replace(FIRST_CUT, moves=replace(FIRST_CUT.moves, from_page=False))
 

@@ -54,7 +54,7 @@ def test_slow_and_drained_leader_shows_both_states(size):
 @pytest.mark.parametrize("level", ["the-king-who-did-not-know", "the-cart-that-came-back", "the-long-night"])
 @pytest.mark.parametrize("width", [100, 120])
 def test_long_title_leaves_room_for_the_seed(level, width):
-    seen = replace(calm(level), seed="MOSA7")
+    seen = replace(calm(level), seed="MOSA7", shows_everything=True)
     top = draw_shift((width, 40), seen, RenderState()).text().splitlines()[0]
     assert seen.title in top
     assert "MOSA7" in top

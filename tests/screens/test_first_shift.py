@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from players import CONSOLE_OPEN, Player, idle_result, playing
+from players import CONSOLE_OPEN, FULL_SCREEN, Player, idle_result, playing
 from quotes import quote, verbatim
 
 from capgame.game.results.schema import RunResult
@@ -35,7 +35,7 @@ def result_of(player: Player) -> RunResult:
 
 @pytest.mark.slow
 async def test_shift_paused_at_its_start_has_key_hints(tmp_path: Path) -> None:
-    async with playing(tmp_path) as player:
+    async with playing(tmp_path, level=FULL_SCREEN) as player:
         await player.frames(10)
         assert player.shift.live.session.now == 0
         assert quote("game.on-call") in player.text
@@ -60,15 +60,15 @@ async def test_automatic_pause_shows_its_reason_in_place_of_the_speed(tmp_path: 
     async with playing(tmp_path, size=(80, 24), level=CONSOLE_OPEN, options=options) as player:
         await player.press("space")
         await player.until_it_stops()
-        assert "/ 0:46  " + tr("game.stop-fall", who="EU") + "  " in player.text
+        assert "/ 0:46  " + tr("game.stop-fall", who="EU") + "\n" in player.text
         await player.press("space", "space")
-        assert "/ 0:46  1×  " in player.text
+        assert "/ 0:46  1×\n" in player.text
         await player.press("space")
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=True, stop_at_falls=False)
     async with playing(tmp_path, size=(80, 24), options=options) as player:
         await player.press("space")
         await player.until_it_stops()
-        assert "/ 0:46  " + tr("game.stop-page") + "  " in player.text
+        assert "/ 0:46  " + tr("game.stop-page") + "\n" in player.text
 
 
 @pytest.mark.slow
@@ -126,7 +126,7 @@ async def test_arrows_and_enter_alone_make_a_move(tmp_path: Path) -> None:
 @pytest.mark.slow
 async def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
-        await player.click(quote("game.coach-start"))
+        await player.click(quote("game.start-clock"))
         assert player.shift.live.running
         await player.until_it_stops()
         await player.click("r  route ◆")

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 from every_verb import run_until
-from players import idle_result, playing
+from players import FULL_SCREEN, idle_result, playing
 from quotes import quote
 
 from capgame.i18n import tr
@@ -112,14 +112,14 @@ def test_a_move_from_a_played_level_of_another_campaign_is_not_new():
 
 def test_a_detail_is_unseen_until_a_played_level_has_shown_it():
     assert unseen_details([find_level("keep-the-receipt")]) == {"log", "knobs", "load", "pager", "score"}
-    assert not unseen_details([find_level("first-cut")])
+    assert not unseen_details([FULL_SCREEN])
 
 
 @pytest.mark.slow
-async def test_on_call_introduces_the_score_and_counts_budgets_as_the_main_campaign_does(tmp_path):
+async def test_the_full_screen_introduces_the_score_and_counts_budgets_as_the_main_campaign_does(tmp_path):
     Progress(tmp_path).record(idle_result("sold-out", strategy="raft"))
     async with playing(tmp_path, size=SMALL, home=True) as player:
-        await player.app.switch_screen(ShiftScreen(find_level("first-cut")))
+        await player.app.switch_screen(ShiftScreen(FULL_SCREEN))
         await player.look()
         await player.press("exclamation_mark")
         assert quote("display.about-score") in player.text

@@ -27,7 +27,7 @@ async def test_shift_shows_its_essentials_at_80x24(tmp_path: Path) -> None:
             quote("game.page"),
             quote("common.of-uptime"),
             quote("common.of-correctness"),
-            "⌂ 10",
+            "⌂ " + tr("terms.routable"),
             quote("screens.attention-head"),
             quote("screens.wall-cut"),
             "┃",
@@ -46,7 +46,7 @@ async def test_shift_shows_its_essentials_at_80x24(tmp_path: Path) -> None:
 async def test_shift_survives_resizing(tmp_path: Path) -> None:
     """A terminal that is too small shows the required size."""
     async with playing(tmp_path, size=(80, 24)) as player:
-        await player.press("space")
+        await player.press("asterisk", "space")
         await player.frames(20)
         for width, height in ((200, 60), (120, 40), (100, 24), (80, 40), (79, 24), (20, 5), (1, 1), (120, 40)):
             await player.resize(width, height)

@@ -103,7 +103,14 @@ def breaks(shift: Shift) -> None:
 
 def moves(shift: Shift, text: str = "route eu n1") -> None:
     shift.operator.records.append(
-        SimpleNamespace(accepted=True, pending=False, due=shift.now + S // 10, move=parse_immediate_move(text))
+        SimpleNamespace(
+            accepted=True,
+            pending=False,
+            done=True,
+            at=shift.now,
+            due=shift.now + S // 10,
+            move=parse_immediate_move(text),
+        )
     )
 
 

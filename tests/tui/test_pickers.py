@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from every_verb import run_until
 from previews import input_state, instant_preview
@@ -85,6 +87,7 @@ def test_tune_is_previewed_in_the_words_of_the_level():
 
 def test_home_does_not_share_a_key_with_a_group():
     state, _ = begin("shoot-the-other-node", "pb-async", 12, "route")
+    state.draft = replace(state.draft, reserved="")  # as on the full screen, where `h` may pick a target
     assert state.draft.shortcuts["hall"] == "h"
     press(state, "h")
     assert state.draft.shortcuts["home"] == "0"

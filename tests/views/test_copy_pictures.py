@@ -10,6 +10,7 @@ import capgame
 from capgame.game.headless import run_level
 from capgame.game.holdings import Gap
 from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.loader import load_text
 from capgame.strategies.crdt import Crdt
 from capgame.strategies.gossip.inspector import GossipInspector
@@ -290,10 +291,10 @@ def test_a_scripted_run_and_its_observations_keep_no_records():
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "level",
-    [level for level in load_all_levels() if level.show and level.id not in LAGGING],
+    [level for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN and level.id not in LAGGING],
     ids=lambda level: level.id,
 )
-def test_no_offer_of_a_shipped_level_shows_a_gap_before_the_first_fault(level):
+def test_no_offer_of_a_main_level_shows_a_gap_before_the_first_fault(level):
     until_s = min((fault.at for fault in level.faults), default=level.duration_us) / 1e6
     for offer in level.offers:
         game = capgame.start(level, strategy=offer.name)

@@ -119,6 +119,7 @@ def test_help_explains_the_knobs_on_the_screen(name, offer):
 
 def test_a_switch_that_is_on_is_shown_and_explained():
     level = find_level("scan-now-ask-later")
+    level = replace(level, moves=replace(level.moves, knobs=()))  # or only those would be shown
     offer = level.offers[0]
     presets = tuple((name, "on" if name == "sloppy" else value) for name, value in offer.presets)
     setting = configure_run(replace(level, offers=(replace(offer, presets=presets),)), offer=offer.name)

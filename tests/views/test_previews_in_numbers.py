@@ -33,7 +33,7 @@ def test_route_gets_no_check_mark_without_an_outlook():
         draw_shift(
             (120, 40),
             build_shift_view(session),
-            RenderState(targets={"us-lists": TargetHint("1", "x" * 30, True, unsure)}),
+            RenderState(targets={"us-lists": TargetHint("1", "x" * 60, True, unsure)}),
         ).text()
         for unsure in (False, True)
     ]

@@ -82,7 +82,7 @@ def test_an_unknown_detail_is_refused_and_a_value_that_fits_no_workload_is_repor
     [
         ("terms", r"\bterm 1\b"),
         ("log", r"#\d+"),
-        ("knobs", "election-timeout"),
+        ("knobs", "elections wait at least 1s"),
         ("attention", "ATTENTION"),
         ("load", r"answering +\d+/s|\$\d+ +\d+/s"),
         ("pager", "PAGER"),
@@ -96,11 +96,24 @@ def test_a_detail_is_drawn_only_if_the_level_lists_it(detail, pattern):
     assert not re.search(pattern, screen(run(prices(*knob), "strong", 1.5)))
 
 
+def test_on_call_keeps_its_panels_for_the_details_and_lists_only_tunable_knobs_in_words():
+    session = run(find_level("one-bad-port"), "raft", 1)
+    assert not any(word in screen(session) for word in ("PAGER", "KNOBS"))
+    view = replace(build_shift_view(session), shows_everything=True)
+    detailed = draw_shift((120, 40), view, RenderState()).text()
+    assert all(word in detailed for word in ("PAGER", "pre-vote", "any node can force an election"))
+    assert "election-timeout" not in detailed
+
+
+def test_load_shows_the_request_rate_on_a_small_screen():
+    assert "⌂ 92/s" in screen(run(find_level("stampede"), "pb-async", 1), (80, 24))
+
+
 def test_a_level_without_the_key_shows_all_but_terms_and_logs_until_asked():
     session = run(prices(SHOW, ""), "strong", 1.5)
     text = screen(session)
-    assert all(word in text for word in ("ATTENTION", "PAGER", "KNOBS", "KIWI", "so far"))
-    assert not any(word in text for word in ("$", "t1", "#", "¹"))
+    assert all(word in text for word in ("ATTENTION", "PAGER", "KIWI", "so far"))
+    assert not any(word in text for word in ("$", "t1", "#", "¹", "KNOBS"))
     view = with_stores(replace(build_shift_view(session), shows_everything=True), session)
     detailed = draw_shift((120, 40), view, RenderState()).text()
     assert all(word in detailed for word in ("t1", "#", "¹"))

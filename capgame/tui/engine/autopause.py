@@ -244,7 +244,7 @@ def _failing_product(session: Session) -> int | None:
 
 def _refuses_by_choice(session: Session) -> bool:
     """Return whether the latest event of a level with `show` is a move that changed what the nodes answer."""
-    if session.level.show is None:
+    if session.level.show is None or MoveKind.PROBE in session.level.moves.allow:  # there, it may be a wrong diagnosis
         return False
     last = next((record for record in reversed(session.operator.records) if record.done), None)
     if last is None or (last.move.row.duty is not NodeDuty.ANSWERS and last.move.verb != MoveKind.TUNE):

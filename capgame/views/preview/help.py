@@ -8,7 +8,7 @@ from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy
 from capgame.moves import MoveKind, Verb
 from capgame.moves.verbs import MoveArgument
 from capgame.strategies.knob import ANY_VALUE
-from capgame.views.shift.controls import describe_knob_range
+from capgame.views.shift.controls import describe_knob_range, shown_knob_names
 
 EXTRA_VERB_HELP: dict[str, str] = {
     MoveKind.FENCE: tr_lazy("help.more-fence"),
@@ -38,7 +38,7 @@ def describe_verbs(config: RunConfig) -> list[tuple[Verb, str]]:
 
 
 def describe_knobs(config: RunConfig) -> list[tuple[str, str]]:
-    """Return (label, text) rows for the knobs that can be planned or tuned.
+    """Return (label, text) rows for the knobs that can be planned, tuned or seen on screen.
 
     Each row says what the knob controls and where it is set. Indented rows below it explain its values.
     """
@@ -50,6 +50,8 @@ def describe_knobs(config: RunConfig) -> list[tuple[str, str]]:
             tuned = MoveKind.TUNE in legal_moves.allow and full_name in legal_moves.knobs
             planned = name in part.level.plan_knobs
             if not tuned and not planned:
+                if name in shown_knob_names(part):
+                    rows.append((full_name, as_sentence(knob.help)))
                 continue
             values = "|".join(legal_moves.knobs.get(full_name, ())) or MoveArgument.VALUE.value
             sentences = [

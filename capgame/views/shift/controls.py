@@ -28,21 +28,26 @@ from capgame.views.wording.knobs import knob_in_words
 def shown_knob_names(config: RunConfig) -> list[str]:
     """Return the knobs that the player may tune or plan; none if the level doesn't list `knobs`.
 
-    The first leader is left to the map.
+    If there are none, the level must mean those that the offer sets. The first leader is on the map, and a feature
+    that is switched off for good needs no mention.
     """
     level = config.level
     if level.show is None or ScreenDetail.KNOBS not in level.show.details:
         return []
+    declared = config.strategy.knobs
     named = {*level.moves.knobs, *level.plan_knobs}
-    return [name for name, knob in config.strategy.knobs.items() if name in named and not isinstance(knob, NodeName)]
+    if not named:
+        presets = dict(config.offer.presets)
+        named = {name for name in presets if not isinstance(declared[name], Switch) or config.knobs[name]}
+    return [name for name, knob in declared.items() if name in named and not isinstance(knob, NodeName)]
 
 
 def knobs_in_words(session: Session) -> tuple[tuple[str, str], ...]:
-    """Return (name, what it does now) for each knob that the player may set. The playground has too many for that."""
+    """Return (name, what it does now) for each knob that may be on screen. The playground has too many for that."""
     if _is_playground(session):
         return ()
     config = session.service.config
-    named = {*config.level.moves.knobs, *config.level.plan_knobs}
+    named = {*config.level.moves.knobs, *shown_knob_names(config)}
     values = session.cluster.knobs.items()
     return tuple((name, knob_in_words(config, name, value)) for name, value in values if name in named)
 

@@ -398,7 +398,7 @@ class DisplayOptions(NamedTuple):
     """What the screen of a level with `show` includes."""
 
     details: frozenset[str]  # values of `ScreenDetail`
-    knobs: tuple[KnobView, ...]  # those that the player may tune or plan
+    knobs: tuple[KnobView, ...]  # those that the player may change, or else those that the offer sets
 
 
 class RegionView(NamedTuple):
@@ -468,7 +468,7 @@ class ShiftView:
     most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
     round_trips: tuple[tuple[str, str, int], ...] = ()  # the two nodes and the time of each link to label
     stores: Mapping[str, StorePicture] = field(default_factory=dict)  # by node; empty unless they are to be drawn
-    knob_words: tuple[tuple[str, str], ...] = ()  # (name, what it does at its value) of those that the player sets
+    knob_words: tuple[tuple[str, str], ...] = ()  # (name, what it does at its value) for `shown_knobs`
 
     @property
     def is_experiment(self) -> bool:
@@ -520,9 +520,11 @@ class ShiftView:
 
     @property
     def shown_knobs(self) -> tuple[KnobView, ...]:
-        if self.display is None or self.shows_everything:
-            return tuple(knob for knob in self.knobs if knob.live or self.is_playground)
-        return self.display.knobs if self.shows(ScreenDetail.KNOBS) else ()
+        if self.display is not None and ScreenDetail.KNOBS in self.display.details:
+            return self.display.knobs
+        if self.is_simple:
+            return ()
+        return tuple(knob for knob in self.knobs if knob.live or self.is_playground)
 
     @property
     def unknown(self) -> str:
