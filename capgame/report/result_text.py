@@ -17,7 +17,7 @@ from capgame.values.units import WHOLE_PPM
 from capgame.views.account.items import describe_theorem
 from capgame.views.debrief.ending import describe_broken_limits
 from capgame.views.debrief.meters import FinalMeter, final_meters
-from capgame.views.debrief.notes import describe_first_case, result_items
+from capgame.views.debrief.notes import describe_first_case, names_sessions, result_items
 
 PAGE_WIDTH = 80
 MAX_ITEMS = 3
@@ -76,7 +76,7 @@ def item_lines(level: Level, result: RunResult, account: Account, max_items: int
     lines = []
     for view in views[:max_items]:
         detail = join_sentences(punctuate("{}.", view.place), view.detail)
-        if view is first_wrong and level.show is None:
+        if view is first_wrong and names_sessions(level):
             detail = join_sentences(detail, describe_first_case(level, result, view.item))
         lines += hanging_indent(f"{view.mark} ", view.heading, PAGE_WIDTH)
         lines += hanging_indent("  ", detail, PAGE_WIDTH)

@@ -48,8 +48,11 @@ def limits_view(level: Level, night: str, product: int) -> LimitsView:
     usages = [measure_correctness(part.level, (), correctness) for _, correctness in budgets]
     limit = _describe_limit([usage.allowed for usage in usages])
     wordings: tuple[str, ...] = (limit,)
-    if contracts := join_names([tr_term(name.replace("-", " ")) for name in part.level.score.contracts]):
+    if names := [tr_term(name.replace("-", " ")) for name in part.level.score.contracts]:
+        contracts = join_names(names)
         wordings = tr("chooser.beside-contracts", contracts=contracts, limit=limit), contracts
+        if len(names) > 1:
+            wordings += (join_names(names, ""),)
     return LimitsView(
         uptime_name(uptime_units(part.level)[0]),
         correctness_name(usages[0]),

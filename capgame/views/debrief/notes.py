@@ -7,7 +7,7 @@ from capgame.account.reasons import DirtyReads
 from capgame.game.results.schema import RunResult, standing_anomalies
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
-from capgame.levels.level import Level
+from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.views.account.items import ItemView, item_views
 from capgame.views.debrief.ending import correctness_usage, describe_weights, weakest_product_level
 from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_incident
@@ -35,13 +35,18 @@ def count_harms(level: Level, result: RunResult) -> str:
     return join_names(counts) if counts else ""
 
 
+def names_sessions(level: Level) -> bool:
+    """Return whether details may name sessions and keys. A level with `show` hides them, except in On Call."""
+    return level.show is None or (level.shipped and level.campaign == ON_CALL_CAMPAIGN)
+
+
 @in_level_words
 def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
     """Return what the details add to an item: what it meant to customers, and the checker's words."""
     meanings = WORKLOADS[weakest_product_level(level, result).workload.kind].words.harms
     message_id = meanings.get(item.kind) if item.kind else None
     meaning = punctuate("{}.", tr(message_id, count=item.count)) if message_id else ""
-    if level.show is not None:  # the checker names sessions and keys, which the simpler levels hide
+    if not names_sessions(level):
         return meaning
     example = _quote_checker(result, item) if can_quote_checker(level) else describe_first_case(level, result, item)
     return join_sentences(meaning, example)

@@ -130,16 +130,15 @@ def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) ->
 
 
 def compared_plays(
-    level: Level, own: RunChoices, product: str, offers: Sequence[str], measured: Measurements, winning_score: int = 0
+    level: Level, seed: str, product: str, offers: Sequence[str], measured: Measurements, winning_score: int = 0
 ) -> Iterator[RunChoices]:
     """Yield the plays that a result is compared with. The caller adds each to `measured` before asking for the next.
 
-    Only the offer and the seed of `own` count. The winning plays of other `offers` are worth the wait only if the
-    player's `winning_score` is still unbeaten, or if no play has three stars yet. With several products, each of them
-    belongs to some row.
+    The winning plays of other `offers` are worth the wait only if the player's `winning_score` is still unbeaten, or
+    if no play has three stars yet. With several products, each of them belongs to some row.
     """
-    winners = list(plays_on_night(level, winning_plays(level), own.seed))
-    plays = known_plays(level, own.seed, product, offers)
+    winners = list(plays_on_night(level, winning_plays(level), seed))
+    plays = known_plays(level, seed, product, offers)
     plays += [play for play in winners if product or play.offer in offers]
     yield from plays
     if (best := best_of(plays, measured)) is None:
@@ -150,22 +149,35 @@ def compared_plays(
     prompt = with_prompt_recovery(level, best.choices)
     yield prompt
     best = best_of([best.choices, prompt], measured) or best
-    yield from _borrowed_plays(level, best.choices, [own.offer, *_offers_without_best_play(level, offers)])
+    yield from _with_exact_refund(level, best.choices, measured)
+    yield from _borrowed_plays(level, best.choices, offers)
+
+
+def _with_exact_refund(level: Level, play: RunChoices, measured: Measurements) -> Iterator[RunChoices]:
+    """Yield the play without its closing refund, and then with one for just the tickets that this left unhonoured.
+
+    A written play has one amount for all nights, whereas a player sees tonight's. That is not so in a level whose
+    refunds close early.
+    """
+    moves = timed_moves(play)
+    if not moves or not moves[-1].row.compensates or level.moves.refund_window:
+        return
+    without = replace(play, moves=play.moves[:-1])
+    yield without
+    point = measured[without]
+    if point and (count := sum(part.ledger.refundable for part in point.products)):
+        refund = replace(moves[-1], args=(*moves[-1].args[:-1], str(count)))
+        yield replace(play, moves=(*without.moves, refund.line))
 
 
 def _borrowed_plays(level: Level, play: RunChoices, offers: Sequence[str]) -> Iterator[RunChoices]:
     """Yield each other offer with those of the play's moves that it has."""
     space = PlaySpace(level, play.seed)
     model = Candidate(play.offer, moves=timed_moves(play))
-    for offer in dict.fromkeys(offers):
+    for offer in offers:
         if offer != play.offer:
             borrowed = space.with_offer(model, offer)
             yield RunChoices(offer, play.seed, moves=tuple(move.line for move in borrowed.moves))
-
-
-def _offers_without_best_play(level: Level, offers: Sequence[str]) -> list[str]:
-    covered = {offer_of_play(level, play) for play in named_best_plays(level)}
-    return [offer for offer in offers if offer not in covered]
 
 
 def best_of(plays: Iterable[RunChoices], measured: Measurements) -> PlayPoint | None:

@@ -61,7 +61,8 @@ def describe_third_star(view: TradeOffView, needed: int) -> str:
     if view.yours.won and view.yours.stars == 3:
         return ""
     plays = [play for play in view.compared if play.stars == 3]
-    if not plays and _has_run_all_known_plays(view):
+    is_advised = view.advised is not None and view.advised.stars == 3
+    if not (plays or is_advised) and _has_run_all_known_plays(view):
         return tr("result.needs-unknown", score=needed)
     if not plays or view.yours.result.stopped_us is not None:
         return tr("result.needs", score=needed)
