@@ -25,7 +25,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import WRITE
 from capgame.values.units import SECOND_US
 from capgame.views.shift.pager import read_page
-from capgame.week.debts import CLOCK_DEBT, HINTS_DEBT, Debt, count_hints_by_holder, find_debts, queue_hints
+from capgame.week.debts import BEHIND_DEBT, CLOCK_DEBT, HINTS_DEBT, Debt, count_hints_by_holder, find_debts, queue_hints
 from capgame.week.editions import KIT_FIELDS, TROUBLE_ENDED_BY, improvement_effects
 from capgame.week.fault_origins import NightFaults, Origin, SideEffect, TroublePart
 from capgame.week.session import WeekSession
@@ -93,6 +93,7 @@ class LiveNight:
             session.profiles.cluster.turn(knob, value)
         session.lag_us.update(self.lags_us)
         session.extra_page_lines = self._extra_page_lines
+        session.operator.boot_us = self.boot_us
         session.operator.on_done = self._on_move_done
         for at, trouble in night.troubles:
             if trouble is night.troubles[0][1].follow_up:
@@ -411,7 +412,7 @@ class LiveNight:
             self.par = tuple((uptime + session.edition.debt_par_allowance, truth) for uptime, truth in self.par)
             text = tr(f"week.called.{debt.kind}", node=debt.node, whom=victim)
             if any(record.done and record.move.text == debt.fix for record in session.operator.records):
-                text = join_sentences(text, tr("week.called.despite-repair", node=debt.node))
+                text = join_sentences(text, _describe_failed_repair(session, debt))
             self._add_page(self.now + self._page_delay_us, "debt", text)
             return
 
@@ -423,6 +424,13 @@ def due_repairs(session: WeekSession, night: NightPlan) -> list[str]:
     debts = [debt for debt in find_debts(session.profiles) if debt.kind != CLOCK_DEBT]
     callable_fixes = {debt.node: debt.fix for debt in debts if _debt_victim(session, debt) != session.primary}
     return [callable_fixes[node] for node in night.debt_call_order if node in callable_fixes][:1]
+
+
+def _describe_failed_repair(session: WeekSession, debt: Debt) -> str:
+    """Say that a repair has not paid the debt. Call this before the debt itself slows the node."""
+    if debt.kind == BEHIND_DEBT and session.profiles.cluster.machines[debt.node].slowness > 1:
+        return tr("week.called.too-slow", node=debt.node)
+    return tr("week.called.despite-repair", node=debt.node)
 
 
 def _debt_victim(session: WeekSession, debt: Debt) -> str:

@@ -7,17 +7,19 @@ from dataclasses import replace
 
 from capgame.game.config import configure_run
 from capgame.game.events import Event, NodeBooted, Notice
-from capgame.game.fog import DelayedTallies
+from capgame.game.fog import DelayedTallies, FaultDiscovery
 from capgame.game.operator.console import TOO_SOON, MoveRecord, Operator
 from capgame.game.operator.rules import offered_moves
 from capgame.game.scoring.budgets import Tally
 from capgame.game.session import Session
 from capgame.levels.paging import PageCall
-from capgame.moves import Attention, Move
+from capgame.moves import Attention, Move, MoveKind
 from capgame.moves.parser import parse_immediate_move
+from capgame.moves.verbs import Verb
 from capgame.nemesis.kinds import FaultKind
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.clients import RequestClients
+from capgame.values.units import SECOND_US
 from capgame.week.editions import Edition, edition_of, strip_edition
 from capgame.week.troubles import NIGHT_US, ORDERS, PROFILES, base_level, week_level
 from capgame.workloads.register import RegisterWorkload
@@ -29,7 +31,14 @@ class NightOperator(Operator):
     """An operator that accepts moves only from each night's first page, and reports completed moves to the night."""
 
     opens_at = 0
+    boot_us = 0  # how long a restarted machine replays its log tonight
     on_done: Callable[[Move], None]
+
+    def duration_us(self, verb: Verb) -> int:
+        """Include the log replay in a restart, to the nearest second."""
+        if verb.name != MoveKind.RESTART:
+            return verb.takes_us
+        return round((verb.takes_us + self.boot_us) / SECOND_US) * SECOND_US
 
     def too_soon(self, now: int) -> str:  # noqa: ARG002 (a screen counts from dusk)
         return "" if self._timeline.now >= self.opens_at else TOO_SOON
@@ -54,6 +63,7 @@ class WeekSession(Session):
         level = week_level(strip_edition(seed), self.edition.budgets)
         super().__init__(configure_run(level, seed=strip_edition(seed)), traced=False, watched=watched)
         self.operator = NightOperator(self.config, self.services, self.nemesis, self._on_move_finished)
+        self.discovery = FaultDiscovery(self.nemesis, self.operator)  # it must see this operator's probes
         self.orders = self.services[ORDERS]
         self.profiles = self.services[PROFILES]
         assert isinstance(self.orders.judge.workload, RegisterWorkload)

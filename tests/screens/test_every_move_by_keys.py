@@ -119,11 +119,11 @@ def at_the_console(offer: str, of: Callable[[str], Session] = only_looked_at) ->
 def test_risky_move_needs_confirmation_and_shows_its_warning() -> None:
     session, console = at_the_console("prices=pb")
     assert press(console, session, ["w", "1"]) is None
-    assert draft_command_row(console.draft).text == tr("game.confirm", move="replace n1")
+    assert draft_command_row(console.draft, 8).text == tr("game.confirm", move="replace n1")
     assert console.current_preview is not None
     assert tr("preview.risk-only-copy", node="n1", updates="writes") in console.current_preview.sentence
     assert press(console, session, ["w", "2"]) is None
-    assert draft_command_row(console.draft).note == tr("game.price", price="◆◆◆", seconds=8.0)
+    assert draft_command_row(console.draft, 8).note == tr("game.price", price="◆◆◆", seconds=8.0)
 
 
 def press(console: InputState, session: Session, keys: list[str]) -> Move | None:

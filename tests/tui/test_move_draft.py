@@ -23,6 +23,6 @@ def test_back_removes_one_argument() -> None:
 
 def test_incomplete_move_is_shown_with_an_ellipsis():
     half = begin_draft("route", BOARD, {})
-    assert [draft_command_row(each).completion for each in (half, half.choose("south"))] == ["…", "…"]
-    assert draft_command_row(half.move_mark(1)).completion == "north …"
+    assert [draft_command_row(each, 0.5).completion for each in (half, half.choose("south"))] == ["…", "…"]
+    assert draft_command_row(half.move_mark(1), 0.5).completion == "north …"
     assert picking_keys(half)[0] == ("↵", tr("keys.choose"))

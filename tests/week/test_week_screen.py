@@ -114,6 +114,33 @@ async def test_par_is_introduced_before_monday_and_the_meters_are_the_weeks(tmp_
 
 
 @pytest.mark.slow
+async def test_a_restart_is_offered_with_the_time_that_dusk_announced(tmp_path, monkeypatch):
+    monkeypatch.setattr(daily, "today", lambda: date(2027, 1, 2))
+    async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
+        await player.press("enter")
+        assert tr("week.dusk.primary", primary="n4", seconds=14) in player.text
+        await to_the_next_stop(player)
+        await player.press("b", "4")
+        assert tr("game.price", price="◆◆", seconds=14) in player.text
+
+
+@pytest.mark.slow
+async def test_skipping_stops_at_a_probes_finding(tmp_path, monkeypatch):
+    monkeypatch.setattr(daily, "today", lambda: date(2027, 1, 2))
+    a_week_of(tmp_path, "2026-12-28", 2)
+    async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
+        await player.press("enter", "enter")
+        await to_the_next_stop(player)
+        live = player.app.screen.live
+        probed_at = live.session.now
+        await player.app.screen.move_input.submit(parse_immediate_move("probe n1"))
+        await player.press("j")
+        while live.running:
+            await player.app.clock.tick(FRAME_US)
+        assert (live.pause_reason.kind, live.session.now) == ("found", probed_at + 1_000_000)
+
+
+@pytest.mark.slow
 async def test_dawn_measures_every_row_against_one_mark(tmp_path, monkeypatch):
     save_monday_failover(tmp_path, monkeypatch)
     async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
@@ -124,19 +151,20 @@ async def test_dawn_measures_every_row_against_one_mark(tmp_path, monkeypatch):
         assert ["┃█" in row for row in rows] == [True, False, False]
         assert tr("week.cost", uptime=228, truth=4) in player.text
         assert tr("week.cost", uptime=113, truth=34) in player.text
+        assert tr("week.chart.served") in line_with(player, tr("week.chart"))
 
 
 @pytest.mark.slow
-async def test_a_debt_says_to_wait_for_as_long_as_its_move_is_refused(tmp_path, monkeypatch):
+async def test_a_debt_names_no_move_for_as_long_as_it_is_refused(tmp_path, monkeypatch):
     save_monday_failover(tmp_path, monkeypatch)
     async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
         await player.press("enter", "enter")
         week = player.app.screen.week_attempt.week
-        assert tr("week.top.later", fix="repair n4") in player.text
+        assert tr("week.debt.behind", node="n4", count=19) in line_with(player, tr("week.top.debts"))
+        assert "repair n4" not in player.text
         assert not week.submit("repair n4").accepted
         await to_the_next_stop(player)
         assert "repair n4" in line_with(player, tr("week.top.debts"))
-        assert quote("week.top.later") not in player.text
         assert week.submit("repair n4").accepted
 
 

@@ -59,7 +59,7 @@ def test_a_repair_that_finishes_for_one_product_is_reported_by_product():
     pager = pager_text(week)
     assert "orders: " + quote("console.repair-caught-up", node="n4") in pager
     assert "profiles: " + quote("console.move-unfinished") in pager
-    assert quote("week.called.despite-repair", node="n4") in pager
+    assert quote("week.called.too-slow", node="n4") in pager
     assert not re.search(r"\d:\d\d", pager), "the session's clock counts from Monday, and the screen's from dusk"
     assert "profiles" in weeks.describe_called_debt(week.end_night())
 
@@ -70,6 +70,17 @@ def test_a_debt_mentions_no_earlier_repair_if_another_node_was_repaired():
     week.play([(week.tonight.first_page_us, "repair n3")], NIGHT_US)
     assert quote("week.called.behind", node="n4") in pager_text(week)
     assert quote("week.called.despite-repair") not in pager_text(week)
+    assert quote("week.called.too-slow") not in pager_text(week)
+
+
+def test_the_same_repair_pays_the_debt_if_the_drained_node_is_not_slow():
+    week = after_failover()
+    week.begin_night()
+    week.play([(week.tonight.first_page_us, "drain n4")])
+    (slowdown,) = (active.fault for active in week.session.nemesis.active if active.fault.word == "slow")
+    week.session.nemesis.lift(slowdown)
+    week.play([(week.tonight.now, "repair n4")], NIGHT_US)
+    assert week.tonight.called_debt is None
 
 
 def test_the_runbook_advises_a_probe_only_on_nights_that_offer_one():

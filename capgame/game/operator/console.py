@@ -172,6 +172,10 @@ class Operator:
             return tr("console.too-late", verb=move.verb, takes=format_duration(move.row.takes_us))
         return ""
 
+    def duration_us(self, verb: Verb) -> int:
+        """Return how long the player is told that a move takes."""
+        return verb.takes_us
+
     def too_soon(self, now: int) -> str:
         """Return a refusal if the console is not open yet, else an empty string.
 

@@ -74,13 +74,14 @@ def debt_text(debt: Debt, *, due: bool) -> str:
 
 
 def _debt_wordings(night: NightStatus) -> tuple[str, ...]:
-    """Return the wordings, longest first. While moves are refused, none names a move without saying when to make it."""
+    """Return the wordings, longest first. While moves are refused, none names a move."""
     if not night.debts:
         return ("",)
     debts = sorted(night.debts, key=lambda entry: not entry[1])
-    most_urgent, _ = debts[0]
+    most_urgent, is_due = debts[0]
     fixes = ", ".join(tr("week.top.due", fix=debt.fix) if due else debt.fix for debt, due in debts)
     if not night.can_act:
-        return tr("week.top.later", fix=fixes), tr("week.top.later", fix=most_urgent.fix), most_urgent.node
+        all_debts = tr("words.semicolon").join(debt_text(debt, due=due) for debt, due in debts)
+        return all_debts, debt_text(most_urgent, due=is_due), most_urgent.description, most_urgent.node
     described = (punctuate("{} ({})", debt_text(debt, due=due), debt.fix) for debt, due in debts)
     return tr("words.semicolon").join(described), fixes, most_urgent.fix

@@ -13,8 +13,8 @@ from capgame.i18n import tr, tr_lazy
 from capgame.moves import LegalMoves, Move
 from capgame.moves.parser import split_time
 from capgame.moves.validation import complete_command
+from capgame.moves.verbs import Verb
 from capgame.tui.messages import CodePasted
-from capgame.values.units import SECOND_US
 
 
 def complete_line(text: str, legal_moves: LegalMoves) -> list[str]:
@@ -53,13 +53,14 @@ class MoveCommandLine(Input, inherit_bindings=True):
 
     def __init__(
         self, legal_moves: LegalMoves, *, parse: Callable[[str], Move | None], on_text: Callable[[str], None],
-        on_run: Callable[[str], Awaitable[None]], on_close: Callable[[], None],
+        on_run: Callable[[str], Awaitable[None]], on_close: Callable[[], None], duration_s: Callable[[Verb], float],
     ) -> None:  # fmt: skip
         super().__init__(
             id="line", compact=True, suggester=MoveSuggester(lambda: self.legal_moves), select_on_focus=False
         )
         self.legal_moves, self._parse = legal_moves, parse
         self._on_text, self._on_run, self._on_close = on_text, on_run, on_close
+        self._duration_s = duration_s
         self._history: list[str] = []
         self._history_index = 0
 
@@ -83,7 +84,7 @@ class MoveCommandLine(Input, inherit_bindings=True):
         """The legal next words or, for a complete move, its cost."""
         move = self._parse(self.value)
         if move is not None:
-            return tr("game.price", price="◆" * move.cost or tr("game.nothing"), seconds=move.row.takes_us / SECOND_US)
+            return tr("game.price", price="◆" * move.cost or tr("game.nothing"), seconds=self._duration_s(move.row))
         return " · ".join(line.rpartition(" ")[2] for line in complete_line(self.value, self.legal_moves))
 
     def on_paste(self, event: events.Paste) -> None:

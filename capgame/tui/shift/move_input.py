@@ -10,7 +10,7 @@ from capgame.game.operator.console import TOO_SOON
 from capgame.i18n import as_sentence, tr
 from capgame.moves import VERBS, Move
 from capgame.moves.parser import parse_immediate_move, parse_move, split_command
-from capgame.moves.verbs import MoveArgument
+from capgame.moves.verbs import MoveArgument, Verb
 from capgame.render.canvas import ClickTarget
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.extras import Extra, contain_errors
@@ -70,7 +70,12 @@ class MoveInput:
             on_text=self.update_text,
             on_run=self.run_command,
             on_close=self.close_command_line,
+            duration_s=self.duration_s,
         )
+
+    def duration_s(self, verb: Verb) -> float:
+        """Return how long a move takes in this shift."""
+        return self._attempt.live.session.operator.duration_us(verb) / SECOND_US
 
     def _preview(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
         draft = self.state.draft
@@ -325,7 +330,7 @@ class MoveInput:
             self.set_note(tr("evidence.accepted-standing", move=move.text), follows_clock=True)
         elif response.accepted:
             caution = tr("screens.semicolon") + response.why if response.why else ""
-            self.set_note(tr("game.accepted", caution=caution, move=move.text, seconds=move.row.takes_us / SECOND_US))
+            self.set_note(tr("game.accepted", caution=caution, move=move.text, seconds=self.duration_s(move.row)))
         else:
             self.set_note(response.why, refused=True, advice=response.advice)
         self.update_hold()

@@ -312,12 +312,13 @@ def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> Comm
     """Return the command row: the draft, the typed text or the last note, or else `idle_note`."""
     input_state, line = move_input.state, move_input.line
     if input_state.draft is not None:
-        shown = draft_command_row(input_state.draft, is_valid=input_state.draft_problem is None)
+        duration_s = move_input.duration_s(input_state.draft.verb)
+        shown = draft_command_row(input_state.draft, duration_s, is_valid=input_state.draft_problem is None)
         if entered := input_state.timed_move:
             shown = replace(shown, text=f"{input_state.time.typed or format_duration(entered[0])} {entered[1].text}")
         if view.shows(ScreenDetail.ATTENTION) and not view.is_playground:
             return shown
-        takes = tr("display.takes", seconds=input_state.draft.verb.takes_us / 1_000_000)
+        takes = tr("display.takes", seconds=duration_s)
         return replace(shown, note=takes, short_note="")
     if input_state.mode is InputMode.TYPING:
         # Blanks keep the note clear of the input that lies over this row.
@@ -327,14 +328,14 @@ def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> Comm
     return CommandLineState(note=input_state.note or idle_note, refused=input_state.refused)
 
 
-def draft_command_row(draft: MoveDraft, *, is_valid: bool = True) -> CommandLineState:
+def draft_command_row(draft: MoveDraft, duration_s: float, *, is_valid: bool = True) -> CommandLineState:
     """Return the command row for a draft: its text, the marked candidate and its cost."""
     price = (
         tr("game.nothing")
         if draft.verb.free_reset and draft.marked_candidate == draft.verb.resets
         else "◆" * draft.effective_verb.cost or tr("game.nothing")
     )
-    note = tr("game.price", price=price, seconds=draft.verb.takes_us / 1_000_000)
+    note = tr("game.price", price=price, seconds=duration_s)
     if draft.ready_move is not None and is_valid:
         return CommandLineState(text=tr("game.confirm", move=draft.ready_move.text), note=note, short_note=price)
     ghost = "" if draft.typed else f"{draft.marked_candidate} …".lstrip()

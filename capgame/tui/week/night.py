@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from capgame import week as weeks
@@ -125,14 +125,16 @@ def _in_wrong_answers(budget: BudgetView) -> BudgetView:
     return replace(budget, usage=budget.usage._replace(label=label))
 
 
-def _night_conditions(week: Week) -> tuple[str, ...]:
+def _night_conditions(week: Week) -> Iterator[str]:
     replication = week.session.orders.cluster.knobs["replication"]
-    restart = tr("week.top.restart", seconds=_restart_time_s(week))
-    return (*(tr("week.top.fog"),) * week.tonight.fog, *(replication,) * (replication != "semi-sync"), restart)
+    if week.tonight.fog:
+        yield tr("week.top.fog")
+    if replication != "semi-sync":
+        yield tr("week.top.replication", mode=replication)
 
 
 def _restart_time_s(week: Week) -> int:
-    return round((VERBS[MoveKind.RESTART].takes_us + week.tonight.boot_us) / SECOND_US)
+    return week.session.operator.duration_us(VERBS[MoveKind.RESTART]) // SECOND_US
 
 
 class NightPlayback(PlaybackControls):

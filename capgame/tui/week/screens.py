@@ -27,7 +27,7 @@ from capgame.render.actions import DETAILS, GO_ON, SHARE
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.text import pad
-from capgame.render.timeline.shift import draw_timeline
+from capgame.render.week.night_chart import draw_night_chart
 from capgame.render.week.top_bar import draw_night_top_bar
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.projector import Projector
@@ -431,7 +431,7 @@ class DayScreen(WidgetScreen):
             yield Text(describe_rival(week, self._rival))
         if self._shows_dawn and (last_night := self._last_night):
             yield from compose_dawn(week, record, self._runbook_costs, self._rival)
-            yield Drawing(lambda canvas: draw_timeline(canvas, last_night, self.render_state()), id="timeline")
+            yield Drawing(lambda canvas: draw_night_chart(canvas, last_night, self.render_state()), id="timeline")
         elif week.over:
             yield Text(describe_end(week), classes="section")
             yield from compose_standings(week, self._policies, self._rival)
