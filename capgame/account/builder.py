@@ -8,11 +8,11 @@ from dataclasses import replace
 
 from capgame.account import reasons
 from capgame.account.attribution import POOLED_PART, Finding
-from capgame.account.causes import FaultCause, MoveCause
+from capgame.account.causes import Causes, FaultCause, MoveCause
 from capgame.account.comparison import CHANCE_COUNT
 from capgame.account.evidence import RunEvidence
 from capgame.account.failovers import find_failover
-from capgame.account.harms import Harm, total_cost, total_share
+from capgame.account.harms import AFTER_SETTLING, Harm, total_cost, total_share
 from capgame.account.items import Account, Basis, Item, Meter
 from capgame.account.obstacles import ObstacleKind
 from capgame.account.recording import Recording
@@ -27,7 +27,8 @@ PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEE
 
 
 class AccountBuilder:
-    def __init__(self, recording: Recording) -> None:
+    def __init__(self, recording: Recording, suspects: Causes = ()) -> None:
+        self._calm_until_us = min((suspect.at_us for suspect in suspects), default=AFTER_SETTLING)
         self._recording = recording
         self._services = {service.name: service for service in recording.session.services}
         self._evidence: dict[str, RunEvidence] = {}
@@ -92,6 +93,7 @@ class AccountBuilder:
             basis=finding.basis,
             alternatives=finding.alternatives,
             is_exhaustive=finding.is_exhaustive,
+            began_in_calm=first.key.sent_us < self._calm_until_us,
             anomalies=tuple(harm.anomaly for harm in harms if harm.anomaly),
             broken_contracts=tuple(dict.fromkeys(name for harm in harms for name in harm.broken_contracts)),
         )
@@ -111,7 +113,7 @@ class AccountBuilder:
     def _explain(self, item: Item, harms: Sequence[Harm]) -> reasons.Explanation | None:
         if item.meter is Meter.UPTIME:
             operations = [harm.operation for harm in harms]
-            return self._recording.failures.explain(item, operations)
+            return self._recording.failures.explain(item, operations, self._calm_until_us)
         if item.product not in self._evidence:
             service = self._services[item.product]
             self._evidence[item.product] = RunEvidence(self._recording.session, service, self._recording.shift.start)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import statistics
 from collections import Counter, defaultdict
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Container, Hashable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from capgame.account import reasons
@@ -60,12 +60,17 @@ class FailureLog:
             except Exception as error:  # the hooks of a user's strategy may raise, and a reason is optional
                 print_notice(tr("account.no-reasons", why=repr(error)))
 
-    def explain(self, item: Item, operations: Sequence[Operation]) -> Explanation | None:
-        """Return the commonest reason, if it is common enough and agrees with the item's causes."""
+    def explain(self, item: Item, operations: Sequence[Operation], calm_until_us: int) -> Explanation | None:
+        """Return the commonest reason, if it is common enough and agrees with the item's causes.
+
+        `calm_until_us` is the time of the night's first fault or move.
+        """
+        calm = [op for op in operations if op.at + op.deadline_us < calm_until_us]
+        calm_symptoms = {self.symptom(item.product, op) for op in calm}
         alike = defaultdict[Hashable, dict[int, Reason]](dict)
         for op in operations:
             for reason in self._candidates(item.product, op):
-                if not _is_ruled_out(reason, item):
+                if not _is_ruled_out(reason, item, calm_symptoms):
                     alike[_likeness(reason)][op.id] = reason
                     break
         commonest = max(alike.values(), key=len, default={})
@@ -213,10 +218,11 @@ def _silent_peer(state: ClusterState, op: Operation) -> Iterator[Reason]:
         yield reasons.Blocked(Obstacle(ObstacleKind.AWAITED_PEERS, (op.asked,), ((peer, trouble),)))
 
 
-def _is_ruled_out(reason: Reason, item: Item) -> bool:
+def _is_ruled_out(reason: Reason, item: Item, calm_symptoms: Container[Hashable]) -> bool:
     """Return whether the reruns showed that a request only happened to meet this."""
     if item.basis is Basis.STRATEGY:
-        return _takes_a_cause(reason)
+        is_unproven = _may_take_a_cause(reason) and _likeness(reason) not in calm_symptoms
+        return is_unproven or _takes_a_cause(reason)
     if not item.causes or not isinstance(reason, reasons.Blocked):
         return False
     # A slow node may still be quick enough.
@@ -234,6 +240,13 @@ def _takes_a_cause(reason: Reason) -> bool:
     if reason.obstacle.troubles:
         return any(trouble is not Trouble.BACKLOG for _, trouble in reason.obstacle.troubles)
     return reason.obstacle.kind not in (ObstacleKind.LEADER_CHANGES, ObstacleKind.NO_LEADER)
+
+
+def _may_take_a_cause(reason: Reason) -> bool:
+    """Return whether a fault or a move may have left it behind, like a missing leader. Overload needs only a crowd."""
+    if isinstance(reason, reasons.Refusal):
+        return reason_code(reason.error) is not ReasonCode.OVERLOADED
+    return isinstance(reason, reasons.Blocked) and not reason.obstacle.troubles
 
 
 def _likeness(reason: Reason) -> Hashable:

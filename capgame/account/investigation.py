@@ -91,9 +91,9 @@ class Investigation:
         self._recording = recording
         self._play_again = play_again
         self._events = events
-        self._builder = AccountBuilder(recording)
         begun = recording.session.nemesis.begun if faults is None else faults
         self._suspects = list_suspects(recording.session, recording.shift, begun)
+        self._builder = AccountBuilder(recording, self._suspects)
         self._omissions = list_omissions(recording.session, recording.shift, self._suspects)
         harms = read_harms(recording.session, recording.shift)
         boundaries = [at for suspect in self._suspects for at in (suspect.at_us, suspect.until_us)]

@@ -49,6 +49,7 @@ class Item:
     failover: Takeover | NoFailover | None = None  # what the cluster did by itself, or declined to do
     needs_partition: bool = False  # replicas that were cut off from each other refused, or answered wrongly
     first_operation: Operation | None = field(default=None, compare=False, repr=False)
+    began_in_calm: bool = True  # before the night's first fault or move
 
     @property
     def count(self) -> int:

@@ -47,7 +47,8 @@ def describe_probe(service: ServiceState, name: str, faults: Sequence[ActiveFaul
     problems += [links.clause for links in degraded if links.reading not in service.reported_links]
     known_problems = [links.briefly for links in degraded if links.reading in service.reported_links]
 
-    report = _summarize_problems(name, status.role, problems, known_problems)
+    role = "replica" if status.role == "holder" else status.role  # every escrow node holds a share
+    report = _summarize_problems(name, role, problems, known_problems)
     if capacity and not partly_loaded:
         report = tr("console.can-do", found=report, rate=_format_rate(capacity))
     is_replica = name in service.cluster.copies

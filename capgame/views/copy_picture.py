@@ -71,6 +71,7 @@ class CopyPicture(NamedTuple):
     name: str = ""  # that key's, if the player chose it
     foreign_key: str = ""  # the key that the player chose, if it belongs on other nodes
     serves_stale: bool = False  # reads get this outdated copy, and the level allows that
+    lacks: int | None = None  # acknowledged writes that another copy has, however recent; None if they aren't counted
 
     def number(self, mark: Mark) -> int:
         return next((count.number for count in self.counts if count.mark is mark), 0)

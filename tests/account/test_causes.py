@@ -179,3 +179,26 @@ def test_a_late_route_across_a_cut_is_named_for_the_failures_that_it_adds():
     assert of_cut.cost == without.result.uptime.spent
     assert of_route.cost == run.result.uptime.spent - without.result.uptime.spent
     assert [cause.at_us for cause in of_route.causes] == [3 * S, 8 * S]
+
+
+CROWD = """
+capgame: 1
+id: crowd
+title: Crowd
+cluster:
+  regions: {a: {nodes: n1 n2, clients: {0s: 2/s, 3s: 80/s}}}
+  capacity: 10/s
+  queue: 1s
+strategies: {primary-backup: {replication: async}}
+workload: {kind: register, keys: 5, reads: 50%}
+deadline: 250ms
+duration: 6s
+faults: [{at: 2s, for: 4s, crash: n1}]
+score: {uptime: 70%}
+"""
+
+
+def test_what_would_have_failed_anyway_is_not_explained_by_the_crash():
+    view = main_view(load_text(CROWD))
+    assert view.item.basis is Basis.STRATEGY
+    assert view.why in ("", tr("account.overload"))

@@ -13,11 +13,13 @@ from players import FIRST_CUT, SHARED_POOL, idle_result, playing
 from quotes import quote
 from result_screen import result_on_screen
 
+from capgame.account.causes import MoveCause
 from capgame.account.items import Account, Basis
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.nights import cause_for_seed
+from capgame.moves import parse_move
 from capgame.runtime.pools.base import Pool
 from capgame.tui.debrief.preparation import take_account_turn
 from capgame.tui.debrief.screen import DebriefScreen
@@ -205,3 +207,11 @@ async def test_an_account_prepared_during_the_shift_needs_no_turn_at_the_result(
         assert [move.label for move in player.app.screen.report.moves] == ["route eu n1"]
         assert quote("account.fault", fault=quote("faults.cut-label")) in words(text_of(player, "#account"))
         assert not pool.turns
+
+
+def test_a_long_formula_of_causes_is_left_to_the_details():
+    a, b, c, d = (MoveCause(index, 9, parse_move(f"restart n{index}"), index) for index in range(1, 5))
+    item = failed_item(90, "no share", basis=Basis.ENOUGH, alternatives=((a, b), (b, c), (d,)))
+    view = debrief_view(idle_result(), FIRST_CUT, account=Account((item,)))
+    assert tr("account.several-moves") in debrief_text(view, SMALL)
+    assert view.items[0].cause in words(debrief_text(view, LARGE, "d"))

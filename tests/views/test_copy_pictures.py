@@ -5,10 +5,12 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from previews import known_state
 
 import capgame
 from capgame.game.headless import run_level
 from capgame.game.holdings import Gap
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.loader import load_text
@@ -16,6 +18,7 @@ from capgame.strategies.crdt import Crdt
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.views.copy_picture import HARM_MARKS, Mark
 from capgame.views.debrief.outcome import read_outcome
+from capgame.views.preview.leadership import preview_promote
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.copies import sight
 from capgame.views.shift.copies.amounts import Block, Standing, Totals, compose
@@ -74,6 +77,10 @@ def numbers(picture):
 
 def copy_of(game, node, key):
     return game._session.cluster.machines[node].node.copy_of(key)
+
+
+def promotion_tag(game, node):
+    return preview_promote(known_state(game._session), (node,))[0]
 
 
 def history(game):
@@ -340,3 +347,30 @@ def test_a_logged_update_counts_as_held_only_within_reach_of_a_replica_that_appl
 def test_only_oversold_seats_are_drawn_beyond_the_capacity(over):
     picture = compose(start("seats")._session.service, "n1", Totals(90 + over, 0, over), [])
     assert [sum(part.size for part in parts) for parts in (picture.parts, picture.beyond)] == [90, over]
+
+
+def test_behind_ahead_and_the_picker_agree_with_the_totals_of_trailing_backups():
+    game = capgame.start("the-last-two-seconds", strategy="pb-async")
+    pictures = view_at(game, 10.5).copies
+    keys = {op.key for op in history(game) if op.f == "write" and op.completion == "ok"}
+    held = {own.node: sum(bool(copy_of(game, own.node, key)) for key in keys) for own in pictures}
+    assert held["n1"] > held["n2"] > held["n3"]
+    for picture in pictures:
+        total = held[picture.node]
+        assert picture.values[-1] == str(total)
+        assert (picture.number(Mark.MISSING), picture.number(Mark.AHEAD)) == (held["n1"] - total, total - held["n3"])
+    for node in ("n2", "n3"):
+        assert promotion_tag(game, node) == tr("preview.tag-lacks", count=held["n1"] - held[node])
+
+
+def test_an_unacknowledged_entry_does_not_count_against_a_promotion():
+    game = start("orders", "primary-backup: {replication: sync}")
+    assert view_at(game, 3.5).nodes[2].lag < 0
+    assert promotion_tag(game, "n3") == tr("preview.tag-not-behind")
+
+
+def test_a_late_customer_gives_way_once_nobody_is_answered():
+    faults = "{at: 0s, for: 9s, link: us <-> eu, delay: 250ms}, {at: 2s, for: 9s, pause: n3}"
+    game = start("orders", "primary-backup: {replication: async}", faults)
+    assert "too late" in view_at(game, 1.9).customer.texts[0]
+    assert view_at(game, 5).customer.texts[1] == tr("copies.no-answer")

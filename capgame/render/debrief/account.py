@@ -20,6 +20,7 @@ from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.view import DebriefView
 
 MAX_TEXT_WIDTH = 116
+MAX_FORMULA_ROWS = 2
 INDENT = 2  # for an item's letter
 DATA_ROWS = 2  # the least for a picture of the data with its counts
 
@@ -74,7 +75,7 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> li
     palette = canvas.palette
     width = min(canvas.width, MAX_TEXT_WIDTH)
     items = leading_items(report.items)
-    headings = [_Block(_wrap(view.heading, width - INDENT), palette.text, INDENT, view) for view in items]
+    headings = [_Block(_wrap_heading(view, width - INDENT), palette.text, INDENT, view) for view in items]
     details = [_Block(_wrap(text, width - INDENT), palette.data, INDENT) for text in _details_once(items)]
     counts = _Block(_wrap(report.account_placeholder, width), palette.muted)
     revealed = tr("account.revealed", cause=report.cause) if report.cause and report.is_finished else ""
@@ -105,6 +106,12 @@ def _details_once(items: Sequence[ItemView]) -> Iterator[str]:
         previous = view.detail
 
 
+def _wrap_heading(view: ItemView, width: int) -> list[str]:
+    """Wrap an item's heading, or its brief one if a formula of causes would push out the sentence below."""
+    lines = wrap(view.heading, width)
+    return lines if len(lines) <= MAX_FORMULA_ROWS else wrap(view.brief_heading, width)
+
+
 def _wrap(text: str, width: int) -> list[str]:
     return wrap(text, width) if text else []
 
@@ -115,5 +122,6 @@ def _decorate_heading(canvas: Canvas, y: int, view: ItemView, first_line: str) -
     colour = palette.wrong if view.is_wrong_answer else palette.unanswered
     canvas.put(0, y, view.mark, palette.background, colour, bold=True)
     canvas.put(INDENT, y, first_line[: len(view.harm)], colour, bold=True)
-    if first_line == view.heading and 2 * INDENT + text_width(first_line + view.place) <= canvas.width:
+    is_whole = first_line in (view.heading, view.brief_heading)
+    if is_whole and 2 * INDENT + text_width(first_line + view.place) <= canvas.width:
         canvas.put_right(canvas.width - 1, y, Span(view.place, palette.muted))

@@ -180,6 +180,9 @@ def _draw_value_beside_name(
     status = _status_spans(canvas, node, picture, room - reserved, with_role=with_role)
     queue = queue_spans(canvas, node, view, tr("screens.comma") if status else "")
     status += spans_that_fit(queue, room - spans_width([*status, *details]))
+    spelled_out = term_spans(canvas, node, view, is_wide=True)
+    if picture and spans_width([*status, *spelled_out]) + text_width(picture.values[0]) < room:
+        details = spelled_out
     status += spans_that_fit(details, room - spans_width(status))
     if picture and view.is_experiment and not has_picture:
         spare = room - spans_width(status) - text_width(picture.values[0]) - 2

@@ -158,6 +158,7 @@ def _place_width(layout: MapLayout, region: str) -> int:
     return max(0, text_width(title) - text_width(region))
 
 
+_OUTSIDE_SITE_WIDTH = 15  # `◎ cloud ✕ n1 n2`
 _MONITOR_MARGIN = 16  # reserved for the name in a region's title row
 
 
@@ -176,7 +177,7 @@ def draw_monitor_sites(canvas: Canvas, view: ShiftView, layout: MapLayout) -> No
             canvas.put_right(rect.right - 3, rect.y if layout.compact else rect.y + 1, *spans, bg=canvas.palette.area)
     single_region = len(layout.regions) < 2
     for row, site in enumerate(reversed(outside), 1):
-        spans = _monitor_site_spans(canvas, site, view, _MONITOR_MARGIN - 3, named=True)
+        spans = _monitor_site_spans(canvas, site, view, _OUTSIDE_SITE_WIDTH, named=True)
         x = canvas.width - spans_width(spans) - 2 if single_region else layout.gutter_x - spans_width(spans) // 2
         canvas.put_spans(max(0, x), canvas.height - row, *spans, bg=canvas.palette.background)
 

@@ -6,7 +6,7 @@ Rules:
    `us | eu ap`, `ap | *` and three islands.
 2. An isolated node gets a ring around its chip. A single cut link gets `╳╳╳` at its middle, and a one-way cut `▸▸╳`,
    pointing in the blocked direction.
-3. A label shows CUT or FLAP and the cut's age, never its remaining time. A segment has one label, that of its oldest
+3. A label shows CUT or ON/OFF and the cut's age, never its remaining time. A segment has the label of its oldest
    cut. While a flapping cut lets messages through, its wall is dashed.
 4. Degraded links get no wall: each that is not also cut gets `≈≈≈`, or, if there are many, they share the label LINK.
 5. A new wall grows from its middle.

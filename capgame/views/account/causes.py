@@ -39,6 +39,14 @@ def describe_causes(item: Item, topology: Topology, start_us: int) -> str:
     return phrase
 
 
+def summarize_causes(item: Item) -> str:
+    """Say only whether an item's several causes are faults, moves or both."""
+    are_faults = [isinstance(cause, FaultCause) for cause in item.causes]
+    if all(are_faults):
+        return tr("account.several-faults")
+    return tr("account.faults-and-moves" if any(are_faults) else "account.several-moves")
+
+
 def _describe_alternatives(sets: Sequence[Sequence[str]]) -> str:
     """Name the causes that are in every set once, and then the choice between the others."""
     common = [name for name in sets[0] if all(name in names for names in sets)]

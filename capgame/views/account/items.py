@@ -10,14 +10,14 @@ from string import ascii_uppercase
 from capgame.account.causes import FaultCause
 from capgame.account.failures import SWITCHES
 from capgame.account.items import Account, Basis, Item, Meter
-from capgame.account.reasons import Refusal
+from capgame.account.reasons import Blocked, Refusal
 from capgame.game.config import build_topology
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr
 from capgame.i18n.reasons import reason_code
 from capgame.levels.level import Level
 from capgame.values.units import format_clock
-from capgame.views.account.causes import describe_causes
+from capgame.views.account.causes import describe_causes, summarize_causes
 from capgame.views.account.reasons import describe_explanation, describe_failover
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import ANY_KIND, format_cost
@@ -47,6 +47,13 @@ class ItemView:
         return punctuate("{}: {}", self.harm, self.cause)
 
     @property
+    def brief_heading(self) -> str:
+        """The heading, with a few words in place of a choice between sets of causes."""
+        if len(self.item.alternatives) < 2:
+            return self.heading
+        return punctuate("{}: {}", self.harm, summarize_causes(self.item))
+
+    @property
     def detail(self) -> str:
         return join_sentences(self.why, self.failover)
 
@@ -69,7 +76,7 @@ def item_views(account: Account, level: Level, unit_price: Decimal = ONE) -> tup
             harm=describe_harm(item, unit_price),
             cause=describe_causes(item, topology, account.start_us) if account.is_complete else tr("account.pending"),
             place=_describe_place(item, account.start_us),
-            why="" if _repeats_cause(item) else describe_explanation(item.explanation, account.start_us),
+            why=_describe_why(item, account.start_us),
             failover=describe_failover(item.failover, account.start_us),
         )
         views.append(view)
@@ -105,6 +112,18 @@ def describe_theorem(items: Sequence[ItemView]) -> str:
     if not items or not items[0].item.needs_partition:
         return ""
     return tr("account.theorem-answered" if items[0].is_wrong_answer else "account.theorem-refused")
+
+
+def _describe_why(item: Item, start_us: int) -> str:
+    """Return the item's reason, without what its cause repeats or would contradict."""
+    if _repeats_cause(item):
+        return ""
+    is_inherent_overload = item.basis is Basis.STRATEGY and isinstance(item.reason, Blocked)
+    if item.explanation and is_inherent_overload and not item.began_in_calm:
+        # Overload is the only obstacle left to such an item, but a fault or a move may have decided where it was.
+        sentence = tr("account.overload")
+        return tr("account.in-part", sentence=sentence) if item.explanation.is_partial else sentence
+    return describe_explanation(item.explanation, start_us)
 
 
 def _repeats_cause(item: Item) -> bool:

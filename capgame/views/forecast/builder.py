@@ -89,7 +89,7 @@ def _labels(fault: Fault, topology: Topology) -> tuple[str, str, str]:
             return full, tr("forecast.replicas-only"), tr("forecast.replicas")
     if sides is not None:
         return full, tr("forecast.cut-off", side=sides.apart), sides.apart
-    return (full, tr("forecast.all-apart"), tr("forecast.all")) if splits_all else (full, full, fault_tag(fault))
+    return full, tr("forecast.all-apart") if splits_all else full, fault_tag(fault)
 
 
 def _describe_demand(level: Level, forecast: Forecast) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from itertools import pairwise
 
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_term
@@ -14,20 +15,20 @@ from capgame.views.shift.view import NodeView
 
 
 def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
-    preview = _compare_log(known, args)
+    preview = _compare_log(known, known.nodes[args[0]])
     if known.allows_outlook and not known.nodes[args[0]].leads:  # that shows what the lag costs
         return preview._replace(sentence=tr("preview.hands-over", node=args[0]))
     return preview
 
 
-def _compare_log(known: KnownState, args: MoveArgs) -> MovePreview:
+def _compare_log(known: KnownState, node: NodeView) -> MovePreview:
     """Say how a would-be leader's log compares with the newest one on the map."""
-    node = known.nodes[args[0]]
+    is_log_lag = node.lag == known.nodes[node.name].lag
     if node.leads:
         return MovePreview(tr("preview.tag-leads"), False, tr("preview.leads-now", node=node.name))
     if node.forked:
         sentence = tr("preview.is-forked", node=node.name, count=node.lag)
-    elif node.lag < 0 and known.through_monitor:
+    elif node.lag < 0 and (known.through_monitor or not is_log_lag):
         sentence = tr("preview.is-behind", node=node.name, count=-node.lag)
     elif node.lag < 0:  # the map's "behind" counts only acknowledged updates, so it may be less
         sentence = tr("preview.log-is-behind", node=node.name, count=-node.lag)
@@ -40,19 +41,29 @@ def _compare_log(known: KnownState, args: MoveArgs) -> MovePreview:
 
 
 def preview_promote(known: KnownState, args: MoveArgs) -> MovePreview:
-    preview = _compare_log(known, args)
+    node = _with_acknowledged_lag(known, args[0])
+    preview = _compare_log(known, node)
     if known.allows_outlook and not known.nodes[args[0]].leads:
         return preview._replace(sentence=tr("preview.promoted", node=args[0]), effect=tr("preview.tag-will-lead"))
     if not known.through_monitor:
-        return preview._replace(sentence=_describe_catching_up(known, args[0]) or preview.sentence)
+        return preview._replace(sentence=_describe_catching_up(known, node) or preview.sentence)
     progress = _describe_progress(known, args[0]) if known.nodes[args[0]].lag < 0 else ""
     left_behind = _describe_groups_left_behind(known, args[0])
     return preview._replace(sentence=join_sentences(preview.sentence, progress, left_behind))
 
 
-def _describe_catching_up(known: KnownState, name: str) -> str:
-    """Say that a replica lags now but goes on copying while the move is under way; "" unless it does."""
+def _with_acknowledged_lag(known: KnownState, name: str) -> NodeView:
+    """Return the node with its lag in the map's writes, if it counts them. An unacknowledged entry is no loss."""
     node = known.nodes[name]
+    copy = known.copies.get(name)
+    if copy is None or copy.lacks is None or node.forked:
+        return node
+    return replace(node, lag=-copy.lacks)
+
+
+def _describe_catching_up(known: KnownState, node: NodeView) -> str:
+    """Say that a replica lags now but goes on copying while the move is under way; "" unless it does."""
+    name = node.name
     rate = None if known.hides_something or node.forked or node.lag >= 0 else known.session.service.log_growth(name, 1)
     if not rate:
         return ""

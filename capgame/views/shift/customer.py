@@ -46,6 +46,12 @@ class _Incident(NamedTuple):
     op: Operation
     anomaly: Anomaly | None = None
 
+    @property
+    def likeness(self) -> tuple[int, str, bool]:
+        """What it shares with the incidents that it may stand for. A late answer can't stand for a missing one."""
+        is_late = self.anomaly is None and response_status(self.op) is ResponseStatus.LATE
+        return self.rank, self.op.group, is_late
+
 
 def harmed_customer(service: Service, groups: Collection[str], sight: Sight | None) -> CustomerView | None:
     """Choose among these client groups. Without a `sight` of every replica, wrong answers are not known."""
@@ -53,8 +59,8 @@ def harmed_customer(service: Service, groups: Collection[str], sight: Sight | No
     since_us = (now // TURN_US - 1) * TURN_US
     incidents = [*_unserved(service, since_us), *(_wrong_answers(service, since_us) if sees_all else ())]
     recent = (item for item in incidents if item.at > now - GROUP_WINDOW_US and item.op.group in groups)
-    ongoing = {(item.rank, item.op.group) for item in recent}
-    candidates = (item for item in incidents if (item.rank, item.op.group) in ongoing)
+    ongoing = {item.likeness for item in recent}
+    candidates = (item for item in incidents if item.likeness in ongoing)
     incident = min(candidates, key=lambda item: (item.rank, item.at, item.op.id), default=None)
     if sight is not None and incident is None and (update := _lost_update(sight)):
         return _view(service, update, (_describe_loss(service, update),), is_wrong=True)

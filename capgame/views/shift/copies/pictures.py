@@ -50,7 +50,7 @@ def reported_pictures(nodes: Sequence[NodeView]) -> tuple[CopyPicture, ...]:
                 if node.epoch_letter
                 else tr("display.value-version", number=node.newest)
             )
-            values = text, f"{node.newest:,}"
+            values = text, f"#{node.newest}", f"{node.newest:,}"
             pictures.append(CopyPicture(node.name, values, parts=parts, counts=count_parts(parts)))
     return tuple(pictures)
 

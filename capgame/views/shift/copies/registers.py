@@ -38,7 +38,10 @@ def write_pictures(sight: Sight) -> Iterator[CopyPicture]:
         held -= len({gap.key for gap in gaps if node in gap.lacking})
         text = count_writes(sight.service, held) if uses_fresh_keys(sight.service) else tr("copies.keys", count=held)
         values = text, f"{held:,}"
-        yield CopyPicture(node, values, Scale.RECENT, parts, counts=count_parts(parts))
+        lacks = None
+        if uses_fresh_keys(sight.service) and not sight.hidden:
+            lacks = len({gap.key for gap in gaps if gap.holders and node in gap.lacking})
+        yield CopyPicture(node, values, Scale.RECENT, parts, counts=count_parts(parts), lacks=lacks)
 
 
 def key_pictures(sight: Sight) -> Iterator[CopyPicture]:

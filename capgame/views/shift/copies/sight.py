@@ -4,7 +4,8 @@
    left out, because its gap would reveal it.
 2. For a second after its acknowledgement, an update counts as held by a replica that hears one of its holders. Without
    that, a healthy cluster would flicker under traffic. So does an element whose removal is not acknowledged yet,
-   and a write that lost a race, while the next write spreads.
+   and a write that lost a race, while the next write spreads. Where replicas count their writes, this grace ends
+   for all once one of them trails by more, so that "behind" is the difference between the totals beside it.
 3. An update is lost only if it can be nowhere else: not on a stopped disk, nor in a hint.
 """
 
@@ -24,6 +25,7 @@ from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.view import NodeView
+from capgame.views.wording.anomalies import uses_fresh_keys
 from capgame.views.wording.values import followed_key, stored_keys
 
 GRACE_US = SECOND_US
@@ -109,8 +111,14 @@ class Sight:
             return False
         return {*+tracker.written} != {frozenset()}
 
+    def _is_overdue(self, gap: Gap) -> bool:
+        """Return whether a replica still lacks these updates after the grace, although it hears a holder."""
+        is_in_reach = any(gap.holders.intersection(self.nodes[name].hears) for name in gap.lacking)
+        return is_in_reach and not gap.ids <= self._recent
+
     def _held_by_some(self) -> Iterator[tuple[Standing, str, Set[int]]]:
         hides_writes = self.hidden and self.service.workload.reader.overwrites
+        is_exact = uses_fresh_keys(self.service) and any(map(self._is_overdue, self.gaps))
         for gap in self.gaps:
             key, ids, holders, lacking = gap
             if not holders:
@@ -121,7 +129,7 @@ class Sight:
             recent = ids & self._recent | ids & index.doubtful
             if len(index.updates) > 2 and self._lost_a_race(gap):
                 recent = ids
-            if recent:
+            if recent and not is_exact:
                 ids = ids - recent
                 parted = frozenset(name for name in lacking if holders.isdisjoint(self.nodes[name].hears))
                 if parted:
