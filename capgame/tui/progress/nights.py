@@ -1,7 +1,8 @@
 """Chooses the night, that is the seed, for each attempt.
 
 Rules:
-1. Nights do not repeat, unless the player asks for the same one to compare plans.
+1. A shipped level deals its `checked_nights`, and starts over when no suitable one is left. Any other level gets a new
+   seed each time. The player may also ask for the same night, to compare plans.
 2. A requested night is used for the first attempt.
 3. A player's very first shift uses the level's own seed. So does the first on each text of a level that is not
    shipped, because that is the night on which its author has tested it.
@@ -15,13 +16,16 @@ from __future__ import annotations
 import os
 import zlib
 
+from capgame.levels.checked_nights import checked_nights
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed
 from capgame.records.progress import Progress
+from capgame.sim.rng import RandomStreams, random_below
 from capgame.values.seed import pronounceable_seed
 
 NIGHT_COUNTER_SAVE_KEY = "nights"  # the number of the next night
+DEALT_SAVE_KEY = "dealt"  # by level: the checked nights dealt since it last started over, separated by spaces
 TESTED_SAVE_KEY = "tested"  # by level: the checksum of the text that was last played on its own seed
 
 
@@ -76,13 +80,33 @@ class NightPicker:
     def _new_night(self, level: Level) -> str:
         if level.is_attack:
             return level.seed
-        first = self._is_first or self._is_untested(level)
-        initial_count = int.from_bytes(os.urandom(4))  # so that players get different nights
-        stale = self._stale_causes(level)
+        if self._is_first or self._is_untested(level):
+            self._next_number()  # marks the first night as drawn
+            return level.seed
+        if checked := [night for night in checked_nights(level) if self._has_fresh_cause(level, night)]:
+            return self._deal(level, checked)
         while True:
-            night = pronounceable_seed(self._progress.count(NIGHT_COUNTER_SAVE_KEY, initial_count))
-            if not stale or cause_for_seed(level, night).name not in stale:
-                return level.seed if first else night
+            night = pronounceable_seed(self._next_number())
+            if self._has_fresh_cause(level, night):
+                return night
+
+    def _deal(self, level: Level, nights: list[str]) -> str:
+        """Return one of these nights at random, preferring those that the player has not had."""
+        dealt = str(self._progress.table(DEALT_SAVE_KEY).get(level_key(level), "")).split()
+        if set(nights) <= set(dealt):
+            dealt = dealt[-1:]
+        unused = [night for night in nights if night not in dealt]
+        rng = RandomStreams(pronounceable_seed(self._next_number())).draw("deal")
+        night = unused[random_below(rng, len(unused))]
+        self._progress.choose(**{DEALT_SAVE_KEY: {level_key(level): " ".join([*dealt, night])}})
+        return night
+
+    def _next_number(self) -> int:
+        initial_count = int.from_bytes(os.urandom(4))  # so that players get different nights
+        return self._progress.count(NIGHT_COUNTER_SAVE_KEY, initial_count)
+
+    def _has_fresh_cause(self, level: Level, night: str) -> bool:
+        return not level.causes or cause_for_seed(level, night).name not in self._stale_causes(level)
 
     def _stale_causes(self, level: Level) -> list[str]:
         """Return the causes of recent attempts, which the player could solve from memory.
