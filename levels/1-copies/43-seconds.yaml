@@ -68,6 +68,12 @@ plays:
     strategy: pb-async
     moves: [page 1 + 0s promote n1, page 1 + 1s tune failover-scope region]
     expect: [stars is 3, page 2 + 30s primary is n1, page 3 + 8s primary is n2]
+  - name: best pb-semi
+    strategy: pb-semi
+    moves:
+      - page 1 + 0s promote n1
+      - page 1 + 1s tune failover-scope region
+    expect: [stars is 3]
 lesson: {without: [tune]}
 
 hints:

@@ -45,6 +45,8 @@ plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, truth is 100%]}
   - {name: the lie, strategy: pb-async, expect: [outcome is lost, counts.stale-read >= 20]}
   - {name: reference, strategy: raft, moves: [page 1 + 2s route eu n1], expect: [stars is 3]}
+  - {name: best known, strategy: raft, moves: [page 1 + 0s route eu n1], expect: [stars is 3]}
+  - {name: best pb-async, strategy: pb-async, moves: [page 1 + 0s route eu n1], expect: [outcome is lost]}
 lesson: {without: [route]}
 
 hints:

@@ -64,6 +64,14 @@ plays:
     strategy: pb-async
     moves: [page 1 + 4s promote n1, page 1 + 5s tune witness-vote on]
     expect: [stars is 3, page 2 + 8s primary is n1, page 3 + 8s primary is n2]
+  - name: best known
+    strategy: pb-async
+    moves:
+      - page 1 + 0s tune fencing off
+      - page 1 + 4s promote n1
+      - page 2 + 4s promote n1
+    expect: [stars is 3]
+  - {name: best pb-semi, strategy: pb-semi, moves: [page 1 + 4s promote n1, page 2 + 4s promote n1], expect: [outcome is lost]}
 lesson: {without: [promote, tune]}
 
 hints:

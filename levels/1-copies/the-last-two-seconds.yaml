@@ -98,6 +98,20 @@ plays:
       - page 2 + 3s promote n3 if behind
       - page 2 + 4s tune replication async
     expect: [stars is 3, truth is 100%]
+  - name: best pb-sync
+    strategy: pb-sync
+    moves:
+      - page 1 + 3s tune replication semi-sync
+      - page 2 + 3s promote n2 if near
+      - page 2 + 3s promote n3 if behind
+      - page 2 + 4s tune replication async
+    expect: [stars is 2]
+  - name: best pb-auto
+    strategy: pb-auto
+    moves:
+      - page 1 + 9s tune replication semi-sync
+      - page 1 + 12.5s tune replication async
+    expect: [stars is 3]
 lesson: {without: [tune]}
 
 hints:

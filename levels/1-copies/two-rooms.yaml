@@ -74,6 +74,7 @@ plays:
     strategy: pb-async
     moves: [page 2 + 2.5s promote n2, page 2 + 3s route north n2]
     expect: [stars is 3, counts.diverged-write is 0]
+  - {name: best pb-sync, strategy: pb-sync, moves: [page 2 + 2.5s route north n2], expect: [outcome is lost]}
 lesson: {without: [promote]}
 
 hints:

@@ -140,6 +140,8 @@ plays:
       - page 3 + 0s shed b 33 if full
       - page 3 + 0s shed d 33 if cable
     expect: [stars is 3]
+  - {name: best chain, strategy: chain, moves: [page 1 + 1s reconfigure n1 n2 n4], expect: [outcome is lost]}
+  - {name: best raft, strategy: raft, moves: [page 1 + 4s reconfigure n1 n2 n4], expect: [outcome is lost]}
 lesson: {without: [reconfigure]}
 
 hints:

@@ -124,6 +124,19 @@ plays:
       - page 3 + 1s transfer n2 if zone
       - page 3 + 1s transfer n3 if across
     expect: [stars is 3, page 1 + 2s leader is not n1, "page 1 + 13s served(a, 2s) >= 99%"]
+  - name: best majority
+    strategy: majority
+    moves:
+      - page 1 + 0s probe n1 if machine or street or zone
+      - page 1 + 0s route a n2
+      - page 1 + 0s probe n3 if across
+      - page 1 + 1s route a n3 if machine
+      - page 1 + 1s route c n1 if across
+      - page 2 + 0s route c home if across
+      - page 2 + 8s route a home
+    expect: [stars is 3]
+  - {name: best pb-async, strategy: pb-async, moves: [page 1 + 0s route b n1, page 1 + 0s route c n1], expect: [stars is 2]}
+  - {name: best pb-semi, strategy: pb-semi, moves: [page 1 + 0s route b n1, page 1 + 0s route c n1], expect: [stars is 1]}
 lesson: {without: [route]}
 
 hints:

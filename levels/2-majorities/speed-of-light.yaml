@@ -6,7 +6,7 @@ act: 2
 number: 2
 teaches: Even when nothing fails, consensus costs a round trip.
 story: >
-  Three continents share one ledger, and traffic mostly follows the sun. A read may take 70 ms, and a trip overseas
+  Three continents share one ledger, and traffic mostly follows the sun. Reads are late after 70 ms, and a trip overseas
   takes at least 80. Nothing will break today. Finance is just testing a cheap, slow line, one node at a time.
 
 cluster:
@@ -128,6 +128,43 @@ plays:
       - page 3 + 6s reconfigure n2 n3 n4 if launch
       - page 3 + 6s reconfigure n1 n2 n3 if holiday or overtime
     expect: [stars is 3, "page 2 + 0s served(us, 4s) >= 95%", "page 2 + 12s served(eu, 4s) >= 95%"]
+  - name: best raft-asks
+    strategy: raft-asks
+    moves:
+      - page 1 + 0s probe n2 if sun or overtime
+      - page 1 + 0s reads n1 stale
+      - page 1 + 0s probe n4 if launch or holiday
+      - page 1 + 1s transfer n3 if sun
+      - page 1 + 1s transfer n4 if launch
+      - page 1 + 1s transfer n5 if holiday
+      - page 1 + 1s transfer n2 if overtime
+      - page 2 + 0s probe n4 if sun
+      - page 2 + 0s probe n2 if launch
+      - page 2 + 0s probe n5 if holiday
+      - page 2 + 0s probe n1 if overtime
+      - page 2 + 1s transfer n5 if sun
+      - page 2 + 1s reads n3 stale if sun
+      - page 2 + 1s transfer n2 if launch
+      - page 2 + 1s reads n4 stale if launch
+      - page 2 + 1s transfer n4 if holiday
+      - page 3 + 5s transfer n2 if holiday
+      - page 3 + 6s reconfigure n3 n4 n5 if sun
+      - page 3 + 6s reconfigure n2 n3 n4 if launch
+      - page 3 + 6s reconfigure n1 n2 n3 if holiday or overtime
+    expect: [outcome is lost]
+  - name: best majority
+    strategy: majority
+    moves:
+      - page 1 + 0s reads n1 stale
+      - page 1 + 0s reads n3 stale
+      - page 2 + 1s route eu n3
+    expect: [outcome is lost]
+  - name: best pb-nearest
+    strategy: pb-nearest
+    moves:
+      - page 1 + 0s route eu n1
+      - page 2 + 2.9s route us n2
+    expect: [outcome is lost]
 lesson: {without: [transfer]}
 
 hints:

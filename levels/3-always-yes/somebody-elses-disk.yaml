@@ -131,6 +131,13 @@ plays:
       - 43500ms repair n4 if n5-wiped or alone
       - 45s route right n1 if n4-wiped or n5-wiped or alone
     expect: [stars is 3, counts.lost-write is 0]
+  - name: best strict
+    strategy: strict
+    moves:
+      - page 1 + 3s tune sloppy on
+      - page 2 + 2s tune r 1
+      - 42s repair n5
+    expect: [stars is 2]
 lesson: {without: [repair]}
 
 hints:

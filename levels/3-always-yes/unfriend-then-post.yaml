@@ -7,8 +7,8 @@ number: 5
 teaches: >-
   Reading two things in order isn't the same as reading them together. And reading them together costs throughput.
 story: >
-  Alice unfriends her boss, posts about him, deletes the post and friends him again. A feed fetches the post, then the
-  friend list. What could happen in between? Each machine does 90 operations a second; the web ones store nothing.
+  Alice unfriends her boss, posts about him, deletes it and friends him again. A feed fetches the post, then the
+  friend list. Causal can fetch both at once, at twice the load. Each machine does 90 operations a second.
 
 cluster:
   regions:
@@ -114,6 +114,40 @@ plays:
       - page 4 + 0s route us us-posts if movers or europe
       - page 4 + 0s route eu eu-lists if backup
     expect: [stars is 3, counts.leak <= 10]
+  - name: best dynamo-lww
+    strategy: dynamo-lww
+    moves:
+      - page 1 + 0s route us us-lists
+      - page 1 + 0s route us eu-web1
+      - page 1 + 0s drain eu-lists if backup or europe
+      - page 1 + 0s drain eu-posts if backup or europe
+      - page 1 + 1s drain eu-web1 if movers or america
+      - page 1 + 1s drain eu-web2 if movers or america
+      - page 2 + 0s undrain eu-lists if backup or europe
+      - page 2 + 0s undrain eu-posts if backup or europe
+      - page 2 + 0s drain eu-web1 if backup or europe
+      - page 2 + 0s drain eu-web2 if backup or europe
+      - page 2 + 2s undrain eu-web1 if movers or america
+      - page 2 + 2s undrain eu-web2 if movers or america
+      - page 2 + 2s drain eu-lists if movers or america
+      - page 2 + 2s drain eu-posts if movers or america
+      - page 2 + 15s route us us-lists
+      - page 3 + 0s route eu us-lists if movers or europe
+      - page 3 + 0s route us eu-posts if backup
+      - page 3 + 0s undrain eu-lists if america
+      - page 3 + 0s undrain eu-posts if america
+      - page 3 + 1s route us eu-posts if america
+      - page 3 + 1s route eu eu-lists if america
+      - page 4 + 0s route us us-posts if movers or europe
+      - page 4 + 0s route eu eu-lists if backup
+    expect: [stars is 1]
+  - name: best raft
+    strategy: raft
+    moves:
+      - page 1 + 0s route us us-lists
+      - page 2 + 14.5s route us home
+      - page 4 + 7.5s route us eu-web1
+    expect: [outcome is lost]
 lesson: {without: [tune, route, drain]}
 
 hints:

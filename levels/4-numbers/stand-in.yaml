@@ -109,6 +109,7 @@ plays:
       - page 4 + 0s rebalance n1 b1 9000 if flicker
       - page 4 + 0s tune stand-in-limit 0 if flicker
     expect: [stars is 3, counts.overdraft < 15]
+  - {name: best raft, strategy: raft, expect: [outcome is lost]}
 lesson: {without: [tune]}
 
 hints:

@@ -107,6 +107,8 @@ plays:
       - page 3 + 0s rebalance n3 n2 110 if america
       - page 3 + 0s rebalance n2 n1 200 if pacific
     expect: [stars is 3, truth is 100%]
+  - {name: best raft, strategy: raft, expect: [outcome is lost]}
+  - {name: best crdt, strategy: crdt, expect: [outcome is lost]}
 lesson: {without: [rebalance]}
 
 hints:

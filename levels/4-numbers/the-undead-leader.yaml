@@ -145,6 +145,26 @@ plays:
       - page 5 + 0s probe n2 if successor
       - page 5 + 1s transfer n3 if leader or successor
     expect: [stars is 3, truth is 100%]
+  - name: best known
+    strategy: raft
+    moves:
+      - page 1 + 0s tune fencing on
+      - page 1 + 0s tune ttl 100ms
+      - page 2 + 400ms tune fencing off
+      - page 3 + 0s probe r1 if hung
+      - page 3 + 1s restart r1 if hung
+      - page 3 + 0s tune ttl 5s if ledger
+      - page 3 + 0s tune ttl 10s if leader
+      - page 3 + 0s tune ttl 12s if successor
+      - page 4 + 0s tune ttl 7s if hung
+      - page 4 + 0s probe r1 if ledger
+      - page 4 + 1s restart r1 if ledger
+      - 49s tune fencing on
+      - 49s tune ttl 300ms
+      - page 5 + 0s probe n1 if leader
+      - page 5 + 0s probe n2 if successor
+      - page 5 + 1s transfer n3 if leader or successor
+    expect: [stars is 3]
 lesson: {without: [tune]}
 
 hints:

@@ -158,6 +158,55 @@ plays:
       - 37s route dc n2 if cron
       - 43s shed dc 27
     expect: [stars is 3]
+  - name: best known
+    strategy: pb-async
+    moves:
+      - page 1 + 0s probe n1
+      - page 1 + 0s shed dc 100
+      - page 1 + 0s route dc n1
+      - page 1 + 1s shed dc 0
+      - page 1 + 1s restart n1 if hung or cron
+      - 19s tune resync-slots 1
+      - 21s probe n3 if blip
+      - 21s probe n4 if hung
+      - 21s probe n5 if duds
+      - 21s probe n2 if cron
+      - 22s repair n3 if blip
+      - 22s repair n4 if hung
+      - 22s repair n5 if duds
+      - 22s repair n2 if cron
+      - 34s shed dc 100
+      - 34s promote n3 if blip
+      - 34s promote n4 if hung
+      - 34s promote n5 if duds
+      - 34s promote n2 if cron
+      - 37s route dc n3 if blip
+      - 37s route dc n4 if hung
+      - 37s route dc n5 if duds
+      - 37s route dc n2 if cron
+      - page 3 + 17.7s shed dc 0
+      - 43s shed dc 27
+    expect: [stars is 3]
+  - name: best escrow
+    strategy: escrow
+    moves:
+      - page 1 + 0s probe n1
+      - page 1 + 0s shed dc 100
+      - page 1 + 0s route dc n1
+      - page 1 + 1s shed dc 0
+      - page 1 + 1s restart n1 if hung or cron
+      - 21s probe n3 if blip
+      - 21s probe n4 if hung
+      - 21s probe n5 if duds
+      - 21s probe n2 if cron
+      - 34s shed dc 100
+      - 37s route dc n3 if blip
+      - 37s route dc n4 if hung
+      - 37s route dc n5 if duds
+      - 37s route dc n2 if cron
+      - page 3 + 17.7s shed dc 0
+      - 43s shed dc 27
+    expect: [outcome is lost]
 lesson: {without: [shed, tune]}
 
 hints:

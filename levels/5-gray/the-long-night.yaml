@@ -139,6 +139,62 @@ plays:
       - page 5 + 0s rebalance n2 n5 680 if single
       - page 5 + 0s rebalance n2 n3 720 if single
     expect: [stars is 3]
+  - name: "best cart=raft,bank=raft"
+    strategy: "cart=raft,bank=raft"
+    moves:
+      - page 1 + 0s route us n1
+      - page 1 + 10.5s route us home
+    expect: [outcome is lost]
+  - name: "best cart=raft,bank=crdt"
+    strategy: "cart=raft,bank=crdt"
+    moves:
+      - page 1 + 13.6s route us n1
+      - page 3 + 12s route us n3
+      - page 3 + 13.5s route us home
+      - page 6 + 12s route us n3
+      - page 7 + 18.5s route us home if europe or america or asia
+    expect: [outcome is lost]
+  - name: "best cart=raft,bank=escrow"
+    strategy: "cart=raft,bank=escrow"
+    moves:
+      - page 3 + 0s probe n4 if europe
+      - page 3 + 0s probe n1 if america
+      - page 3 + 0s probe n3 if asia
+      - page 3 + 0s probe n2 if single
+      - page 3 + 1s route eu n1 if europe or asia
+      - page 3 + 1s route us n3 if america
+      - page 3 + 1s route us n2 if single
+      - page 3 + 2s rebalance n3 n1 2000 if europe or asia
+      - page 3 + 2s rebalance n4 n1 2000 if europe or asia
+      - page 3 + 2s rebalance n1 n3 2000 if america
+      - page 3 + 2s rebalance n2 n3 2000 if america
+      - page 3 + 2s rebalance n1 n2 2000 if single
+      - page 6 + 0s route eu home if europe or asia
+      - page 6 + 0s rebalance n1 n3 680 if europe or asia
+      - page 6 + 0s rebalance n1 n5 680 if europe
+      - page 6 + 0s route us home if america
+      - page 6 + 0s rebalance n3 n1 800 if america
+      - page 6 + 0s rebalance n3 n5 680 if america
+      - page 6 + 0s rebalance n2 n5 950 if asia
+      - page 5 + 0s rebalance n2 n5 680 if single
+      - page 5 + 0s rebalance n2 n3 720 if single
+      - page 6 + 3.5s rebalance n1 n5 750 if asia
+    expect: [outcome is lost]
+  - name: "best cart=crdt,bank=raft"
+    strategy: "cart=crdt,bank=raft"
+    moves:
+      - page 1 + 0s route us n1
+      - page 1 + 10.5s route us home
+    expect: [outcome is lost]
+  - name: "best cart=crdt,bank=crdt"
+    strategy: "cart=crdt,bank=crdt"
+    moves:
+      - page 1 + 13.6s route us n1
+      - page 3 + 12s route us n3
+      - page 3 + 13.5s route us home
+      - page 6 + 12s route us n3
+      - page 7 + 18.5s route us home if europe or america or asia
+    expect: [outcome is lost]
 lesson: {without: [rebalance, tune]}
 
 hints:

@@ -131,6 +131,22 @@ plays:
       - page 2 + 1s route hall n4 if hung or twins
       - page 2 + 6s route tower home if twins
     expect: [stars is 3, truth is 100%]
+  - name: best robot
+    strategy: robot
+    moves:
+      - page 1 + 0s probe n1
+      - page 1 + 0s route hall n4
+      - page 1 + 1s route tower n3 if blind
+      - page 1 + 1s promote n2 if dead
+      - page 1 + 1s route tower n2 if twins
+      - page 1 + 10s probe n3
+      - page 2 + 0s repair n3 if blind or dead
+      - page 2 + 0s repair n4 if hung or twins
+      - page 2 + 1s promote n3 if blind or dead
+      - page 2 + 1s route hall n3 if blind or dead
+      - page 2 + 1s promote n4 if hung or twins
+      - page 2 + 6s route tower home if twins
+    expect: [outcome is lost]
 lesson: {without: [promote]}
 
 hints:

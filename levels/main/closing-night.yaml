@@ -104,7 +104,11 @@ plays:
   - name: best escrow
     strategy: escrow
     cause: south-rush
-    moves: [page 2 + 8s route north n2]
+    moves:
+      - page 1 + 1s route south n2
+      - page 2 + 6s route north n2
+      - page 2 + 21.5s route south home
+      - page 2 + 21.5s route north home
     expect: [outcome is won, correctness is 100%]
   - name: best known
     strategy: primary-backup

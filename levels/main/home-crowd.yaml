@@ -49,6 +49,11 @@ plays:
   - {name: reference, strategy: escrow, moves: [page 1 + 1s rebalance n1 n3 180], expect: [stars is 3, correctness is 100%]}
   - {name: too late, strategy: escrow, moves: [page 1 + 12s rebalance n1 n3 180], expect: [outcome is lost]}
   - {name: best crdt, strategy: crdt, expect: [outcome is lost, counts.oversold >= 1]}
+  - {name: best known, strategy: escrow, moves: [page 1 + 1s rebalance n1 n3 200], expect: [stars is 3]}
+  - name: best known with n2
+    strategy: escrow
+    moves: [page 1 + 8s rebalance n1 n3 190, page 1 + 8s rebalance n2 n3 28]
+    expect: [stars is 3]
 lesson: {choice: on, without: [rebalance]}
 
 hints:

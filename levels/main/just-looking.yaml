@@ -46,7 +46,7 @@ plays:
   - {name: idle raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
   - {name: idle crdt, strategy: crdt, expect: [outcome is lost, uptime is 100%, counts.oversold >= 30]}
   - {name: reference, strategy: raft, moves: [page 1 + 1s reads n3 stale], expect: [stars is 3, correctness is 100%]}
-  - {name: best crdt, strategy: crdt, moves: [page 1 + 1s freeze n3], expect: [stars is 3]}
+  - {name: best crdt, strategy: crdt, moves: [page 1 + 0s freeze n3, page 1 + 25.5s thaw n3], expect: [stars is 3]}
   - {name: best known, strategy: raft, moves: [page 1 + 0s reads n3 stale], expect: [stars is 3]}
 lesson: {choice: on, without: [reads, freeze]}
 

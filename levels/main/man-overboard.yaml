@@ -58,7 +58,7 @@ show:
 
 plays:
   - {name: idle raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
-  - {name: best raft, strategy: raft, moves: [page 1 + 0s route ferry n3, page 2 + 0s force n3 n4], expect: [outcome is won]}
+  - {name: best raft, strategy: raft, moves: [page 1 + 0s route ferry n3, page 1 + 2s force n3 n4], expect: [outcome is won]}
   - {name: idle quorum, strategy: quorum, expect: [outcome is lost]}
   - {name: too few copies, strategy: quorum, knobs: {r: 2, w: 1}, moves: [page 1 + 0s route ferry n3], expect: [outcome is won, counts.lost-write >= 30]}
   - {name: reference, strategy: quorum, knobs: {r: 2, w: 2}, moves: [page 1 + 0s route ferry n3], expect: [stars is 3]}

@@ -48,7 +48,7 @@ plays:
   - {name: reference, strategy: causal, expect: [stars is 3, uptime is 100%, counts.leak is 0]}
   - {name: best eventual, strategy: eventual, expect: [outcome is lost, uptime is 100%, counts.leak >= 1]}
   - {name: idle raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
-  - {name: best raft, strategy: raft, moves: [page 1 + 1s transfer n2], expect: [stars is 3]}
+  - {name: best raft, strategy: raft, moves: [page 1 + 0s transfer n2], expect: [stars is 3]}
 lesson: {choice: on}
 
 hints:

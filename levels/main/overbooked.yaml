@@ -55,6 +55,7 @@ plays:
   - {name: idle crdt, strategy: crdt, expect: [stars < 3, uptime is 100%]}
   - {name: the last safe second, strategy: crdt, moves: [page 1 + 18s freeze n3], expect: [stars is 3, correctness is 100%]}
   - {name: a pause, strategy: crdt, moves: [page 1 + 0s freeze n3, page 1 + 14s thaw n3], expect: [stars is 3, score >= 880]}
+  - {name: best known, strategy: crdt, moves: [page 1 + 0s freeze n3, page 1 + 14s thaw n3], expect: [stars is 3]}
 lesson: {choice: on}
 
 hints:

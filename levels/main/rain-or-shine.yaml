@@ -113,8 +113,32 @@ plays:
   - {name: idle escrow, strategy: escrow, expect: [outcome is lost]}
   - {name: raft without a majority, strategy: raft, expect: [outcome is lost, correctness is 100%]}
   - {name: idle crdt, strategy: crdt, expect: [outcome is lost, uptime is 100%]}
-  - {name: best raft, strategy: raft, cause: north-rush, moves: [3s transfer n3, 31s transfer n1], expect: [stars is 3]}
-  - {name: best crdt, strategy: crdt, cause: early-north, moves: [28s repair n1, 55s repair n1, 57s refund 28], expect: [stars is 3]}
+  - name: best raft
+    strategy: raft
+    cause: north-rush
+    moves:
+      - 0s transfer n3 if early-south
+      - 3s transfer n3 if north-rush
+      - 3s transfer n1 if south-rush
+      - page 1 + 7s transfer n1 if south-first
+      - page 1 + 28s transfer n2 if early-south
+      - 31s transfer n1 if north-rush
+      - 31s transfer n3 if south-rush
+      - page 1 + 33s transfer n2 if south-first
+    expect: [stars is 3]
+  - name: best crdt
+    strategy: crdt
+    cause: early-north
+    moves:
+      - page 1 + 8s repair n3 if south-first
+      - 28s repair n1 if north-first or north-rush or south-rush or early-north or early-south
+      - page 1 + 46s repair n1 if south-rush
+      - 55s repair n1 if north-first or south-first or north-rush or early-north or early-south
+      - page 2 + 500ms refund 80 if south-first
+      - page 2 + 500ms refund 104 if south-rush
+      - 57s refund 28 if north-first or north-rush or early-north
+      - 57s refund 54 if early-south
+    expect: [stars is 3]
 lesson: {choice: on}
 
 hints:

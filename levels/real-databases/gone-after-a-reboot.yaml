@@ -43,6 +43,7 @@ plays:
   - {name: idle, expect: [outcome is lost, uptime > 55%, counts.lost-write >= 40]}
   - {name: restart, moves: [page 1 + 1s restart n1], expect: [outcome is lost, counts.lost-write >= 40]}
   - {name: reference, moves: [page 1 + 1s promote n2], expect: [stars is 3, correctness is 100%]}
+  - {name: best known, strategy: redis, moves: [page 1 + 0s promote n2], expect: [stars is 3]}
 lesson: {without: [promote]}
 
 hints:

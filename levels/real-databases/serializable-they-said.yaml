@@ -46,6 +46,7 @@ plays:
   - {name: idle, expect: [outcome is lost, correctness is 100%]}
   - {name: reroute, moves: [page 1 + 1s route factory n1], expect: [outcome is lost]}
   - {name: reference, moves: [page 1 + 1s reads n3 stale], expect: [stars is 3, counts.stale-read >= 5]}
+  - {name: best known, strategy: raft, moves: [page 1 + 0s reads n3 stale], expect: [stars is 3]}
 lesson: {without: [reads]}
 
 hints:

@@ -45,6 +45,12 @@ plays:
   - name: reference
     moves: [page 1 + 1s promote n2, page 1 + 4s tune old-primary steps-down]
     expect: [stars is 3]
+  - name: best known
+    strategy: redis
+    moves:
+      - page 1 + 0s promote n2
+      - page 1 + 0s tune old-primary steps-down
+    expect: [stars is 3]
 lesson: {without: [tune]}
 
 hints:

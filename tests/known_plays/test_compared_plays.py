@@ -1,0 +1,103 @@
+"""What a result says of other strategies, and of three stars, comes from plays that were tried."""
+
+import pytest
+from result_screen import result_on_screen
+
+from capgame.game.headless import RunChoices, run_level
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.runtime.pools.base import InlinePool
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.engine.workers import AnalysisWorker
+from capgame.views.debrief.plays import best_known_play
+from capgame.views.debrief.verdict import describe_third_star
+
+TEXT = """
+capgame: 1
+id: detour
+cluster: {regions: {us: {nodes: n1 n2, clients: 3/s}, eu: {nodes: n3, clients: 9/s}}}
+strategies: {raft: {leader: n1}, majority: {}, near: {is: primary-backup, primary: n3}}
+workload: {kind: register, keys: 2, reads: 70%}
+duration: 10s
+faults: [{at: 1s, for: 8s, cut: n1 n2 | n3, page: 1s}]
+moves: {allow: [route, transfer], from: page}
+score: {uptime: 50%, stars: [600, 700]}
+plays:
+  - {name: reference, moves: [2s route eu n1, 9.5s transfer n2], expect: [stars is 3]}
+"""
+OTHER_OFFERS = ", majority: {}, near: {is: primary-backup, primary: n3}"
+UNKNOWN = "★★★ needs 999, which no known play reaches on this night."
+
+
+async def analyse(level, offer, *, unlocked=None, **how):
+    result = run_level(level, strategy=offer, **how).result
+    unlocked = unlocked or [offer.name for offer in level.offers]
+    analysis = DebriefAnalysis(AnalysisWorker(InlinePool()), level, result, best=None, unlocked=unlocked)
+    await analysis.load_rows()
+    return analysis
+
+
+def third_star(analysis):
+    return describe_third_star(analysis.trade_off, analysis.report.stars_at[-1])
+
+
+@pytest.mark.parametrize("unlocked", [None, ["majority"]], ids=["all offers", "the reference's is locked"])
+async def test_the_best_moves_are_tried_under_the_players_strategy_whatever_the_level_claims(unlocked):
+    level = load_text(TEXT + "  - {name: best majority, strategy: majority, expect: [outcome is lost]}\n")
+    analysis = await analyse(level, "majority", unlocked=unlocked)
+    routed = run_level(level, strategy="majority", moves=["2s route eu n1"]).result
+    assert analysis.trade_off.best_with("majority").score == routed.score
+    assert third_star(analysis) == "★★★ needs 700: your strategy, with the right moves."
+
+
+async def test_an_offer_without_a_best_play_gets_the_best_moves_and_a_row_without_moves_says_so(tmp_path):
+    level = load_text(TEXT)
+    async with result_on_screen(tmp_path, level, RunChoices("raft", level.seed)) as (player, _):
+        await player.until(lambda: "best known" in player.text)
+        lines = player.text.splitlines()
+        (majority,) = (line for line in lines if "majority (CP)" in line)
+        (near,) = (line for line in lines if " near (" in line)
+        assert "★★★" in majority
+        assert "no moves" not in majority
+        assert "no moves" in near
+
+
+async def test_a_level_that_allows_no_moves_does_not_mention_them():
+    analysis = await analyse(find_level("sold-out"), "crdt")
+    assert [row.remark for row in analysis.table.others] == [""]
+
+
+@pytest.mark.parametrize(("moves", "can_show"), [((), True), (("2s route eu n1",), False)], ids=["idle", "as good"])
+async def test_a_night_without_three_stars_says_so_and_offers_to_show_only_a_better_play(tmp_path, moves, can_show):
+    level = load_text(TEXT.replace("[600, 700]", "[600, 999]").replace(OTHER_OFFERS, ""))
+    async with result_on_screen(tmp_path, level, RunChoices("raft", level.seed, moves=moves)) as (player, _):
+        await player.until(lambda: UNKNOWN in player.text)
+        assert ("show me how" in player.text) == can_show
+
+
+async def test_a_level_without_plays_says_nothing_of_known_ones():
+    level = load_text(TEXT.partition("plays:")[0].replace("[600, 700]", "[600, 999]"))
+    assert third_star(await analyse(level, "raft")) == "★★★ needs 999."
+
+
+@pytest.mark.slow
+async def test_semi_sync_can_win_43_seconds():
+    analysis = await analyse(find_level("43-seconds"), "pb-semi", seed="MANGO")
+    assert third_star(analysis) == "★★★ needs 800: your strategy, with the right moves."
+
+
+def test_an_offers_best_play_keeps_its_offer_where_the_reference_changes_with_the_cause():
+    level = find_level("rain-or-shine")
+    offers = [offer.name for offer in level.offers]
+    assert [best_known_play(level, "TAMA5", "", offer).offer for offer in offers] == offers
+
+
+@pytest.mark.slow
+async def test_the_best_play_refunds_just_tonights_tickets_without_a_seat():
+    level = find_level("rain-or-shine")
+    repairs = ["28s repair n1", "55s repair n1"]
+    analysis = await analyse(level, "crdt", seed="TAMA5", moves=repairs)
+    best = analysis.trade_off.best_with("crdt")
+    assert best.result.counts == {"refund": analysis.result.counts["no-seat"]}
+    assert best.score > 874
+    assert third_star(analysis) == UNKNOWN.replace("999", "885")

@@ -1,0 +1,57 @@
+"""Every shipped offer has a searched play, and the search knows no more than a player could."""
+
+import pytest
+from sampling import level_names
+
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.lint.choice_rule import best_plays
+from capgame.trials.plays import run_play
+from tests.known_plays.search import OfferSearch
+from tests.known_plays.writing import with_best_plays
+
+TEXT = """
+capgame: 1
+id: either-end
+cluster: {regions: {us: {nodes: n1}, eu: {nodes: n2, clients: 6/s}, ap: {nodes: n3, clients: 6/s}}}
+strategies: {raft: {leader: n1}, majority: {}}
+workload: {kind: register, keys: 2, reads: 70%}
+duration: 10s
+causes: {eu: {was: Europe was cut off.}, ap: {was: Asia was cut off.}}
+faults:
+  - {at: 1s, for: 8s, cut: n1 n3 | n2, page: 1s, if: eu}
+  - {at: 1s, for: 8s, cut: n1 n2 | n3, page: 1s, if: ap}
+moves: {budget: 1, refill: 1m, allow: [route], from: page}
+score: {uptime: 60%, stars: [600, 700]}
+plays:
+  - {name: reference, moves: [MOVES]}
+"""
+
+
+def searched(text, runs):
+    search = OfferSearch(load_text(text), runs)
+    return load_text(with_best_plays(search, search.best_plans()))
+
+
+@pytest.mark.parametrize("name", level_names())
+def test_every_offer_has_a_best_play(name):
+    level = find_level(name)
+    assert list(best_plays(level)) == [offer.name for offer in level.offers]
+
+
+@pytest.mark.slow
+def test_an_offer_starts_from_the_moves_of_another():
+    moves = "2s route eu n1 if eu", "2s route ap n1 if ap"
+    level = searched(TEXT.replace("MOVES", ", ".join(moves)), runs=0)
+    play = best_plays(level)["majority"]
+    assert (play.written, play.expect) == (moves, ("stars is 3",))
+    assert run_play(level, play).failed == ()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("forecast", ["", "forecast: [{faults: exact}]\n"], ids=["hidden", "forecast"])
+def test_a_new_move_depends_on_the_cause_only_if_the_forecast_tells_it(forecast):
+    level = searched(TEXT.replace("MOVES", "").replace(", majority: {}", "") + forecast, runs=20)
+    moves = level.plays[-1].written
+    assert moves
+    assert all((" if " in move) == bool(forecast) for move in moves)

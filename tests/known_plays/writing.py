@@ -1,0 +1,94 @@
+"""Puts the searched plans into a level's `plays`, as `best OFFER`, or as `best known` for the reference's offer."""
+
+from capgame.levels.loader import load_text
+from capgame.levels.nights import draw_night, force_cause
+from capgame.levels.paging import page_times
+from capgame.levels.reference_plays import best_play_name, named_best_plays, offer_of_play
+from capgame.levels.yaml.layout import read_layout
+from capgame.levels.yaml.writer import format_flow
+from capgame.lint.variations import reference_play
+from capgame.trials.plays import run_play
+from capgame.values.page_instants import parse_leading_instant
+from capgame.views.debrief.plays import CLOSE_POINTS
+
+LINE_LENGTH = 130
+
+
+def with_best_plays(search, plans):
+    """Return the level's text with each plan whose offer has no best play yet, or a clearly worse one."""
+    level = search.level
+    text = level.source
+    entries = {entry["name"]: entry for entry in read_layout(text).root.data["plays"]}
+    for offer, plan in plans.items():
+        known = [search.plan_of(play) for play in named_best_plays(level) if offer_of_play(level, play) == offer]
+        if any(search.value(other) + CLOSE_POINTS > search.value(plan) for other in known):
+            continue
+        is_references = offer == offer_of_play(level, reference_play(level))
+        name = best_play_name("known" if is_references else offer)
+        entry = _entry(name, plan, level, entries.get(name, {}))
+        entry["expect"] = _true_claims(load_text(_with_entry(text, entry), level.path), name)
+        text = _with_entry(text, entry)
+    return text
+
+
+def _with_entry(text, entry):
+    """Put the play in place of the one with its name, or else last."""
+    plays = read_layout(text).root.get("plays")
+    for old, data in zip(plays.entries, plays.data, strict=True):
+        start = text.rindex("\n", 0, old.start) + 1
+        end = text.index("\n", old.value.end - 1) + 1
+        if data["name"] == entry["name"]:
+            return text[:start] + _format_entry(entry) + text[end:]
+    return text[:end] + _format_entry(entry) + text[end:]
+
+
+def _format_entry(entry):
+    """Write a play as the shipped levels do: on one line if it fits, and else with a line for each move."""
+    fields = {}
+    for key, value in entry.items():
+        text = f"[{', '.join(value)}]" if isinstance(value, list) else format_flow(value)
+        fields[key] = f"{key}: {text}"
+    line = f"  - {{{', '.join(fields.values())}}}\n"
+    if len(line) <= LINE_LENGTH:
+        return line
+    if "moves" in entry:
+        fields["moves"] = "\n      - ".join(["moves:", *entry["moves"]])
+    return "  - " + "\n    ".join(fields.values()) + "\n"
+
+
+def _entry(name, plan, level, old):
+    entry = {
+        "name": name,
+        "strategy": plan.offer,
+        "cause": old.get("cause"),
+        "knobs": dict(plan.knobs),
+        "moves": _written_moves(plan, level),
+        "expect": old.get("expect"),
+    }
+    return {key: value for key, value in entry.items() if value}
+
+
+def _written_moves(plan, level):
+    """Return the moves of all causes in order of time, each with its `if`."""
+    causes_by_line = {}
+    positions = {}
+    for cause, script in plan.scripts.items():
+        night = force_cause(level, cause) if cause else draw_night(level)
+        for line in script:
+            causes_by_line.setdefault(line, []).append(cause)
+            positions.setdefault(line, parse_leading_instant(line, page_times(night)))
+    moves = []
+    for line in sorted(positions, key=positions.get):
+        causes = causes_by_line[line]
+        moves.append(line if len(causes) == len(plan.scripts) else f"{line} if {' or '.join(causes)}")
+    return moves
+
+
+def _true_claims(level, name):
+    """Return the play's claims if they still hold, or else one about its stars."""
+    (play,) = (play for play in level.plays if play.name == name)
+    outcome = run_play(level, play)
+    if play.expect and not outcome.failed:
+        return list(play.expect)
+    stars = outcome.run.result.stars
+    return [f"stars is {stars}" if stars else "outcome is lost"]
