@@ -428,9 +428,10 @@ def due_repairs(session: WeekSession, night: NightPlan) -> list[str]:
 
 def _describe_failed_repair(session: WeekSession, debt: Debt) -> str:
     """Say that a repair has not paid the debt. Call this before the debt itself slows the node."""
+    text = tr("week.called.despite-repair", node=debt.node)
     if debt.kind == BEHIND_DEBT and session.profiles.cluster.machines[debt.node].slowness > 1:
-        return tr("week.called.too-slow", node=debt.node)
-    return tr("week.called.despite-repair", node=debt.node)
+        return join_sentences(text, tr("week.called.too-slow", node=debt.node))
+    return text
 
 
 def _debt_victim(session: WeekSession, debt: Debt) -> str:
