@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from capgame.i18n import tr
-from capgame.levels.index import find_enclosing_pack, index_levels, level_key
+from capgame.levels.index import find_enclosing_pack, index_levels, level_key, on_call_pack
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 
@@ -46,7 +46,7 @@ def in_map_order(levels: Sequence[Level]) -> list[Level]:
 
 
 def _map_position(level: Level) -> tuple[int, int, str]:
-    if not is_in_pack(level):
+    if not has_place(level):
         return level.act, level.number, ""  # after the pack's levels, since acts start at 1
     if level.branch:
         return 0, level.branch.number, level.branch.letter
@@ -78,6 +78,11 @@ def levels_in_ending(level: Level, levels: Sequence[Level]) -> list[Level]:
 def is_in_pack(level: Level) -> bool:
     """Return False for a user's level that has no manifest, and so is only listed with On Call."""
     return level.shipped or level.campaign != ON_CALL_CAMPAIGN
+
+
+def has_place(level: Level) -> bool:
+    """Return whether a level is in a pack, or is a user's replacement for one of On Call's."""
+    return is_in_pack(level) or level.id in on_call_pack().listed
 
 
 def pack_for_level(level: Level, packs: Sequence[Pack] = ()) -> Pack:
@@ -166,4 +171,4 @@ def position_label(level: Level) -> str:
     """Return `2` in a pack, `2a` for a side level, and "" outside any pack."""
     if level.branch:
         return f"{level.branch.number}{level.branch.letter}"
-    return str(level.number) if is_in_pack(level) else ""
+    return str(level.number) if has_place(level) else ""

@@ -18,7 +18,7 @@ from pathlib import Path
 
 from capgame.errors import BadInput, Problem, list_choices, sanitize, suggest_name
 from capgame.i18n import tr
-from capgame.levels.campaign import is_in_pack
+from capgame.levels.campaign import has_place
 from capgame.levels.discovery import (
     EARLIER_EDITIONS_FOLDER,
     EDITION_INDEX_FILE,
@@ -29,7 +29,14 @@ from capgame.levels.discovery import (
     shipped_folder,
 )
 from capgame.levels.editions import PIN_SEPARATOR, Edition, read_edition_index, select_edition
-from capgame.levels.index import LevelFile, LevelIndex, explain_misnamed_manifest, find_enclosing_pack, index_levels
+from capgame.levels.index import (
+    LevelFile,
+    LevelIndex,
+    explain_misnamed_manifest,
+    find_enclosing_pack,
+    index_levels,
+    on_call_pack,
+)
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.loader import load_bytes, load_file
 from capgame.levels.packs import Pack
@@ -108,7 +115,10 @@ def _puzzle_files(index: LevelIndex, folders: Sequence[Path]) -> list[LevelFile]
 
 def _load_in_pack(file: LevelFile) -> Level:
     """Load a level with its campaign and, if the pack lists it, its number in the pack."""
-    level, pack = load_file(file.path, is_shipped(file.path)), file.pack
+    level = load_file(file.path, is_shipped(file.path))
+    pack = file.pack
+    if pack is None and has_place(level):
+        pack = on_call_pack()
     if pack is None or level.is_puzzle:
         return level
     number = pack.listed.index(level.id) + 1 if level.id in pack.listed else level.number
@@ -232,11 +242,11 @@ def _in_menu_order(index: LevelIndex) -> tuple[Pack, ...]:
 def _in_pack_order(pack: Pack, levels: Sequence[Level]) -> list[Level]:
     """Sort a pack's levels, and number those that its manifest leaves out. A level in no pack keeps its number."""
     by_act = sorted(levels, key=lambda level: (level.act, level.number, level.id))
-    members = [level for level in by_act if is_in_pack(level)]
+    members = [level for level in by_act if has_place(level)]
     listed = sorted((level for level in members if level.id in pack.listed), key=lambda level: level.number)
     unlisted = [level for level in members if level.id not in pack.listed]
     numbered = [replace(level, number=number) for number, level in enumerate(unlisted, len(pack.listed) + 1)]
-    return [*listed, *numbered, *(level for level in by_act if not is_in_pack(level))]
+    return [*listed, *numbered, *(level for level in by_act if not has_place(level))]
 
 
 def _load_files(

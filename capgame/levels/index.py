@@ -96,6 +96,10 @@ def shipped_campaign(level_id: str) -> str:
     return file.campaign if file else ON_CALL_CAMPAIGN
 
 
+def on_call_pack() -> Pack:
+    return _shipped_index(shipped_folder()).packs[ON_CALL_CAMPAIGN]
+
+
 def find_enclosing_pack(path: Path) -> Pack | None:
     """Return the pack of a level file that was named by its path, or None."""
     shipped = _shipped_index(shipped_folder())

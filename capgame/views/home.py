@@ -13,6 +13,7 @@ from functools import cache
 from capgame.i18n import tr, tr_prose
 from capgame.levels.campaign import (
     CampaignRecord,
+    act_by_number,
     in_map_order,
     level_to_resume,
     pack_for_level,
@@ -135,6 +136,7 @@ class HomeView:
     campaign: str = ON_CALL_CAMPAIGN  # the id of the pack on screen
     packs: tuple[PackView, ...] = ()  # in menu order
     long_moves: int | None = None  # the most moves that the reference play takes, if this is a long side level
+    topic: str = ""  # of a level of On Call; achievements and puzzles depend on it
 
     @property
     def pack_index(self) -> int:
@@ -183,6 +185,7 @@ def home_view(
         campaign=level.campaign,
         packs=tuple(PackView(pack.id, tr_prose(pack.title), tr_prose(pack.description)) for pack in menu),
         best=best,
+        topic=_topic(level),
         long_moves=par_moves(level) if _is_long(level) else None,
         par=par_moves(level) if best and best.stars == MAX_STARS else None,
         unlocked_by=tr_prose(prerequisite.title) if prerequisite else "",
@@ -207,6 +210,12 @@ def suggest_next_level(
     if level_key(level) in records:
         return tr("verdict.next-unwon")
     return tr("verdict.next-plain")
+
+
+def _topic(level: Level) -> str:
+    if level.shipped and level.campaign == ON_CALL_CAMPAIGN:
+        return act_by_number(level.act).name
+    return ""
 
 
 def _is_long(level: Level) -> bool:

@@ -2,8 +2,16 @@
 
 import pytest
 
-from capgame.levels.campaign import CampaignRecord, level_to_resume, next_level, position_label, required_level
-from capgame.levels.catalogue import load_catalogue
+from capgame.levels.campaign import (
+    CampaignRecord,
+    in_map_order,
+    level_to_resume,
+    levels_in_campaign,
+    next_level,
+    position_label,
+    required_level,
+)
+from capgame.levels.catalogue import find_level, load_all_levels, load_catalogue
 from capgame.levels.packs import format_manifest, read_pack
 from capgame.levels.template import new_level_text
 
@@ -53,3 +61,14 @@ def test_a_manifest_written_for_some_levels_keeps_their_side_levels(tmp_path, id
     (tmp_path / "pack.toml").write_text(format_manifest(read_pack(tmp_path).restricted_to(ids)))
     pack = read_pack(tmp_path)
     assert (pack.order, pack.side, pack.problems) == (order, side, ())
+
+
+def test_a_users_copy_of_an_on_call_level_keeps_its_place(tmp_path):
+    for name in ("ten-million-likes", "two-rooms"):
+        (tmp_path / f"{name}.yaml").write_text(find_level(name).source, encoding="utf-8")
+
+    def places(folders):
+        levels = in_map_order(levels_in_campaign(load_all_levels(folders), "on-call"))
+        return [(position_label(level), level.id) for level in levels]
+
+    assert places([tmp_path]) == places([])

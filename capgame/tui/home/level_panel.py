@@ -19,7 +19,10 @@ SUGGESTED_COMMANDS = (
 def describe_level(home: HomeView, *paragraphs: str, share_hint: StyledText) -> StyledText:
     """Return the level's title, the `paragraphs`, its best results, and what it unlocks or is unlocked by."""
     note = tr("home.long-moves", moves=home.long_moves) if home.long_moves else home.advice
-    title = heading(home.title.upper(), f"{note}   {home.level_number}".strip())
+    name = home.title.upper()
+    if home.topic:
+        name += f" · {home.topic}"
+    title = heading(name, f"{note}   {home.level_number}".strip())
     texts = [" ".join(text.split()) for text in paragraphs if text]
     prose = (Span(text, "data" if index else None) for index, text in enumerate(texts))
     if home.unlocked_by:
