@@ -57,7 +57,7 @@ def test_the_reference_earns_three_stars_on_every_checked_night(name):
 @pytest.mark.slow
 def test_a_night_without_three_stars_is_passed_over(monkeypatch):
     level = find_level("sold-out")
-    level = replace(level, score=replace(level.score, stars=(700, 840)))
+    level = replace(level, score=replace(level.score, stars=(700, 865)))
     monkeypatch.setattr(nights, "NIGHTS", 3)
     passed, failed = nights.find_nights(level)
     assert [reference_stars(level, seed) for seed in passed] == [3, 3, 3]

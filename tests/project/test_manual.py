@@ -77,7 +77,7 @@ def test_docs_command_lists_every_topic() -> None:
         ("capgame run first-cu", {"first-cut"}),
         ("capgame run first-cut@", {"first-cut@1", "first-cut@2", "first-cut@3"}),
         ("capgame run r-plus-w@1 --play there", {r"there\ and\ back"}),
-        ("capgame run first-cut --play ", {"idle", r"the\ lie", "reference"}),
+        ("capgame run first-cut --play ", {"idle", r"the\ lie", "reference", r"best\ known", r"best\ pb-async"}),
         ("capgame check x.edn --model cas", {"cas-register"}),
         ("capgame run no-such-level --play ", set()),
     ],

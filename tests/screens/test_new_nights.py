@@ -49,7 +49,9 @@ def test_players_get_different_seeds_after_the_first(tmp_path: Path) -> None:
         assert nights.next(level) == level.seed
         others.add(nights.next(level))
     assert len(others) > 1
-    kept_by_an_older_game = SimpleNamespace(chosen=lambda _: None, played=3, count=lambda *_: 7)
+    kept_by_an_older_game = SimpleNamespace(
+        chosen=lambda _: None, played=3, count=lambda *_: 7, table=lambda _: {}, choose=lambda **_: None
+    )
     assert NightPicker(kept_by_an_older_game, {}).next(level) != level.seed
 
 

@@ -63,7 +63,7 @@ async def test_a_warning_does_not_cover_the_failed_primary(tmp_path):
 
 def test_a_failing_chain_still_shows_its_order():
     text = draw_shift(SMALL, view_at("go-on-without-me", "chain", 7), RenderState()).text()
-    assert all(f"{position} " in text for position in ("head", "2nd", "tail"))
+    assert all(f"{position}, " in text for position in ("head", "2nd", "tail"))
     assert "▾" in text
 
 

@@ -150,7 +150,8 @@ def compared_plays(
     yield prompt
     best = best_of([best.choices, prompt], measured) or best
     yield from _with_exact_refund(level, best.choices, measured)
-    yield from _borrowed_plays(level, best.choices, offers)
+    crashed = {play.offer for play in plays if measured.get(play) is None}
+    yield from _borrowed_plays(level, best.choices, [offer for offer in offers if offer not in crashed])
 
 
 def _with_exact_refund(level: Level, play: RunChoices, measured: Measurements) -> Iterator[RunChoices]:
