@@ -135,7 +135,8 @@ plays:
       - page 2 + 0s route c home if across
       - page 2 + 8s route a home
     expect: [stars is 3]
-  - {name: best pb-async, strategy: pb-async, moves: [page 1 + 0s route b n1, page 1 + 0s route c n1], expect: [stars is 2]}
+  # It claims no win, because some nights are lost before the first page.
+  - {name: best pb-async, strategy: pb-async, moves: [page 1 + 0s route b n1, page 1 + 0s route c n1], expect: [stars < 3]}
   - {name: best pb-semi, strategy: pb-semi, moves: [page 1 + 0s route b n1, page 1 + 0s route c n1], expect: [stars is 1]}
 lesson: {without: [route]}
 

@@ -109,7 +109,7 @@ plays:
       - page 2 + 6s route north n2
       - page 2 + 21.5s route south home
       - page 2 + 21.5s route north home
-    expect: [outcome is won, correctness is 100%]
+    expect: [stars is 3, correctness is 100%]
   - name: best known
     strategy: primary-backup
     cause: north-rush

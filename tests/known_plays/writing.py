@@ -88,7 +88,8 @@ def _true_claims(level, name):
     """Return the play's claims if they still hold, or else one about its stars."""
     (play,) = (play for play in level.plays if play.name == name)
     outcome = run_play(level, play)
-    if play.expect and not outcome.failed:
-        return list(play.expect)
     stars = outcome.run.result.stars
+    hides_third_star = stars == 3 and "stars is 3" not in play.expect  # the lint reports that
+    if play.expect and not outcome.failed and not hides_third_star:
+        return list(play.expect)
     return [f"stars is {stars}" if stars else "outcome is lost"]
