@@ -170,7 +170,7 @@ def test_play_is_dropped_only_when_the_fault_that_it_answers_is_removed() -> Non
     assert describe_dropped(text, add_fault(text, {"at": "40s", "crash": "n2"})) == ""
     less = remove_fault(text, 0)
     assert [play.name for play in load_text(less).plays] == ["idle", "the lie"]
-    assert describe_dropped(text, less).endswith(": reference")
+    assert describe_dropped(text, less).endswith(": reference, best known, best pb-async")
 
 
 def test_faults_can_be_replaced_and_removed_by_index() -> None:

@@ -68,7 +68,7 @@ async def test_a_better_run_is_celebrated_saved_and_shared(tmp_path, monkeypatch
         await player.press("escape", "y")
         await player.until(lambda: sent)
         await player.press("escape", "escape")
-        await player.until(lambda: f"♛{result.score}" in player.page_text)
+        await player.until(lambda: "★★★♛" in player.page_text)
         assert Progress(tmp_path).distinctions(level_key(LEVEL)) == [Distinction(LEVEL.seed, result.score, known)]
     assert f"#♛ beat the best known play on this night: {known}" in sent[0].splitlines()
     assert verify_pasted_code(sent[0]).state is CodeState.VERIFIED

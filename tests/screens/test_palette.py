@@ -20,7 +20,7 @@ async def test_palette_runs_a_screen_action_and_respects_ascii_mode(tmp_path):
     name = tr("keys.deeds")
     async with playing(tmp_path, won=True, options=PlayerOptions(ink=RenderMode.ASCII)) as player:
         await player.press("ctrl+p")
-        await player.until(lambda: quote("game.quit-help") in player.text)
+        await player.until(lambda: quote("game.theme-help") in player.text)
         assert player.text.isascii()
         await player.press(*name)
         # The palette searches in the background, so the list may still hold the matches for the first letter.
@@ -33,9 +33,9 @@ async def test_palette_runs_a_screen_action_and_respects_ascii_mode(tmp_path):
 async def test_the_palette_reopens_while_the_dismissed_one_is_still_mounted(tmp_path):
     async with playing(tmp_path, won=True) as player:
         await player.press("ctrl+p")
-        await player.until(lambda: quote("game.quit-help") in player.text)
+        await player.until(lambda: quote("game.theme-help") in player.text)
         dismissed = player.app.screen
         dismissed.dismiss()
         player.app.action_command_palette()
-        await player.until(lambda: quote("game.quit-help") in player.text and not dismissed.is_attached)
+        await player.until(lambda: quote("game.theme-help") in player.text and not dismissed.is_attached)
         assert player.app.failure.error is None

@@ -107,7 +107,8 @@ def test_one_mistake_among_six_moves_takes_few_runs_to_find(last, kind):
     analysis, played = analyse("the-cart-that-came-back", "crdt", *LONG_PLAY, *last)
     decision = opened(analysis).decision
     assert (decision.kind, decision.slot) == (kind, 5)
-    assert len(played) <= 12
+    borrowed = len(analysis.level.offers) - 1  # the rows try the best moves under each other offer
+    assert len(played) - borrowed <= 12
 
 
 def test_moves_that_only_help_together_are_missing_together():
@@ -130,7 +131,8 @@ def test_three_stars_have_no_mistake_and_cost_no_search():
     assert (analysis.trade_off.mistake, analysis.mistake_row) == ("", None)
     without_moves, *known = played
     assert without_moves == RunChoices("raft", analysis.level.seed)
-    assert sorted(choices.offer for choices in known) == ["crdt", "raft"]  # only the best known play of each
+    # Only the best known play of each, and the CRDT with Raft's moves.
+    assert sorted(choices.offer for choices in known) == ["crdt", "crdt", "raft"]
 
 
 def test_losses_with_equal_scores_are_ordered_by_how_near_they_came():

@@ -58,7 +58,9 @@ def test_the_cost_of_wrong_answers_comes_with_the_parts_that_add_up_to_it():
     page = debrief_text(debrief_view(result, level, account=observed_account(run)), (120, 40), "d")
     for kind, (count, price) in parts.items():
         assert f"{count} {tr(f'harm.{kind}.name', count=count)} × {price}" in sentence
-        assert f"{count * price:g}" in page
+    assert "counted as 144" in page
+    assert "counted as 200" in page
+    assert "6 stale reads × 0.1 = 344.6" in page  # their own item only says that they cost almost nothing
 
 
 @pytest.mark.slow
