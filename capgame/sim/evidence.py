@@ -50,6 +50,8 @@ class CastVote:
     voter: str
     candidate: str
     voters: tuple[str, ...]  # all that may vote, as far as this voter knew
+    last_index: int  # where the voter's log ended
+    last_term: int
 
 
 @dataclass(slots=True)
@@ -92,5 +94,8 @@ class Evidence:
     def note_epoch(self, epoch: int) -> None:
         self.latest_epoch = max(self.latest_epoch, epoch)
 
-    def note_vote(self, at: int, term: int, voter: str, candidate: str, voters: tuple[str, ...]) -> None:
-        self.votes.append(CastVote(at, term, voter, candidate, voters))
+    def note_vote(
+        self, at: int, term: int, voter: str, candidate: str, *, voters: tuple[str, ...], log_end: tuple[int, int]
+    ) -> None:
+        last_index, last_term = log_end
+        self.votes.append(CastVote(at, term, voter, candidate, voters, last_index, last_term))

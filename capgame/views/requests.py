@@ -48,7 +48,7 @@ class NodeActivity(NamedTuple):
     timer: Timer | None = None
     quorums: str = ""  # "W", "R" or "WR": it answered the last write, the read after that, or both
     takes_requests: bool = True
-    vote: str = ""  # "voted n5", or "no: log behind"
+    vote: str = ""  # "voted n5", or "no: n5 behind"
     found: str = ""  # the values that a read chose from, if there were several: "1|2"
 
     @property

@@ -74,7 +74,7 @@ def words(experiment):
 def test_voters_say_that_the_candidates_log_is_behind():
     experiment = play(RAFT + HEIR)
     assert "n2, n3 and n4 refused n5: n5's log was behind (ended at entry 1, not 2)." in words(experiment)
-    assert experiment.screen().count("no: log behind") == 3
+    assert experiment.screen().count("no: n5 behind") == 3
 
 
 def test_a_refusal_keeps_its_reason_after_the_candidate_has_caught_up():
@@ -131,7 +131,31 @@ def test_each_turn_of_figure_8_is_explained():
     assert "n3 and n4 refused n1: already voted for n5 in term 2." in screens[10]
     assert "Entry 2 (term 1) is on a majority, but commits only with an entry of term 3." in screens[13]
     assert [step for step, screen in screens.items() if "on a majority" in screen] == [13]
-    assert "n3 refused n5: n5's log was behind (ended in term 2, not 3)." in screens[17]
+    assert "n2 said yes: n5's log ended in a later term (2, not 1), so it replaces n2's." in screens[17]
+    assert [step for step, screen in screens.items() if "said yes" in screen] == [17]
+    assert screens[17].count("no: n5 behind") == 1
+
+
+def test_a_voter_whose_log_is_only_shorter_is_not_said_to_lose_it():
+    faults = """
+faults:
+  - {at: 2s, time-out: n2}
+  - {at: 2s, lose: takeover n2 -> n3}
+  - {at: 2.3s, time-out: n5}
+"""
+    experiment = play(RAFT + faults)
+    last_terms = {vote.voter: vote.last_term for vote in experiment.session.cluster.evidence.votes}
+    assert (last_terms["n3"], last_terms["n5"]) == (1, 2)
+    assert "n5 took over" in words(experiment)
+    assert "said yes" not in words(experiment)
+
+
+def test_a_refusal_compares_last_terms_before_lengths():
+    experiment = Experiment(RAFT + FIGURE_8)
+    while experiment.pacer.activity.steps_taken < 17:
+        experiment.do("next")
+    messages = map(describe_message, experiment.pacer.activity.since_last_step)
+    assert "n3 refused n5: n5's log was behind (ended in term 2, not 3)." in messages
 
 
 @pytest.mark.parametrize("fault", ["lose: copy n1 -> {}", "crash: {}"])

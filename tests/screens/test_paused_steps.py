@@ -122,7 +122,7 @@ async def test_figure_8_by_hand(tmp_path):
         await take_steps(player, "1X", "5H", "5T")
         await act(player, *"5T")
         assert logs(player) == ["down", "135", "135", "135", "135"]
-        assert "n3 refused n5: n5's log was behind (ended in term 3, not 4)" in player.text
+        assert "n2 said yes: n5's log ended in a later term (3, not 2), so it replaces n2's." in player.text
 
 
 async def test_figure_8_by_hand_says_why_n5_loses_once_term_4_is_on_a_majority(tmp_path):

@@ -50,7 +50,7 @@ def _log_behind(server: RaftServer, source: str, ask: RequestVote) -> Rejection:
         why = tr("rejections.older-log", node=source, theirs=ask.last_term, own=log.last_term)
     else:
         why = tr("rejections.shorter-log", node=source, theirs=ask.last, own=log.last)
-    return Rejection(tr("rejections.label-behind"), why)
+    return Rejection(tr("rejections.label-behind", node=source), why)
 
 
 def _recent_leader(server: RaftServer) -> Rejection:

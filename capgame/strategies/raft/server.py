@@ -116,7 +116,9 @@ class RaftServer(NodeComponent):
         disk.sync()
         if voted is not None:
             cluster = self.node.cluster
-            cluster.evidence.note_vote(cluster.timeline.now, term, self.node.name, voted, self.log.members)
+            log_end = self.log.entries.last, self.log.entries.last_term
+            now = cluster.timeline.now
+            cluster.evidence.note_vote(now, term, self.node.name, voted, voters=self.log.members, log_end=log_end)
 
     def observe(self, term: int) -> None:
         """Become a follower in `term` if it is newer than the current term."""

@@ -15,6 +15,7 @@ from capgame.values.units import TENTH_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.quorums import describe_siblings, last_quorums
 from capgame.views.experiment.rejections import (
+    describe_overwriting_vote,
     describe_rejections,
     describe_split_vote,
     other_rejections,
@@ -118,6 +119,8 @@ def _explain_change(activity: Activity) -> str:
         return split
     if uncommitted := ask(activity.service.inspector.why_uncommitted):
         return str(uncommitted)
+    if overwrite := describe_overwriting_vote(activity):
+        return overwrite
     leader = activity.new_leader
     votes = refused_votes(activity)
     to_losers = [rejected for rejected in votes if rejected.source != leader]

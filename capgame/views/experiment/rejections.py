@@ -1,4 +1,4 @@
-"""Who has refused whom since an experiment's last step, and why; and whether a vote was split."""
+"""Who has refused whom since an experiment's last step, and why; and what decided an election."""
 
 from __future__ import annotations
 
@@ -68,6 +68,24 @@ def describe_split_vote(activity: Activity) -> str:
         if is_split(list(counts.values()), undecided, needed):
             parts = [tr("rejections.vote-count", node=name, number=counts[name]) for name in sorted(counts)]
             return tr("rejections.split-vote", term=term, counts=tr("words.pause").join(parts), needed=needed)
+    return ""
+
+
+def describe_overwriting_vote(activity: Activity) -> str:
+    """Return why a node voted for the new leader although that costs it entries, as in Raft's figure 8 (d), or ""."""
+    leader = activity.new_leader
+    if not leader:
+        return ""
+    term = activity.service.statuses()[leader].epoch
+    all_votes = activity.service.cluster.evidence.votes
+    votes = {vote.voter: vote for vote in all_votes if (vote.term, vote.candidate) == (term, leader)}
+    if leader not in votes:  # the strategy has no elections
+        return ""
+    winner = votes[leader]
+    for voter, vote in sorted(votes.items()):
+        # A log that is as long but ends in an earlier term can't be a prefix of the winner's.
+        if vote.last_index >= winner.last_index and vote.last_term < winner.last_term:
+            return tr("rejections.later-log", voter=voter, node=leader, theirs=winner.last_term, own=vote.last_term)
     return ""
 
 
