@@ -7,13 +7,14 @@
 4. The rest has several causes that are each *enough*.
 5. A cause from step 1 may also have needed one of several other faults, none of which is missed alone.
 
-If the budget doesn't cover everything, it goes to the largest harms and to the suspects nearest to them in time.
+If the budget doesn't cover everything, it goes to the prime suspects, and then to the largest harms and the suspects
+nearest to them in time.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from statistics import median_high
 
@@ -50,10 +51,10 @@ class Finding:
 
 
 def attribute(
-    groups: Sequence[Harms], suspects: Causes, omissions: Sequence[Omission], budget: RerunBudget
+    groups: Sequence[Harms], suspects: Causes, omissions: Sequence[Omission], budget: RerunBudget, prime: Causes = ()
 ) -> list[Finding]:
-    """Return findings that have each harm of these groups once."""
-    singles = _leave_each_out(groups, suspects, budget)
+    """Return findings that have each harm of these groups once. The `prime` suspects are tried first."""
+    singles = _leave_each_out(_questions(groups, suspects, prime, budget), budget)
     harms = [harm for group in groups for harm in group]
     findings = list(_find_omissions(harms, omissions, singles, budget))
     by_family = defaultdict[tuple[str, str], list[Harm]](list)
@@ -78,11 +79,11 @@ def attribute(
     return [finding for finding in completed if finding.harms]
 
 
-def _leave_each_out(groups: Sequence[Harms], suspects: Causes, budget: RerunBudget) -> dict[Cause, Comparison]:
+def _leave_each_out(questions: Iterable[tuple[Cause, int]], budget: RerunBudget) -> dict[Cause, Comparison]:
     """Play one rerun for each suspect, as far as the groups that are worth testing against it."""
     horizons: dict[Cause, int] = {}
     left = SINGLES_PART * budget.left
-    for suspect, until_us in _questions(groups, suspects, budget):
+    for suspect, until_us in questions:
         paid = budget.estimate((suspect,), horizons[suspect]) if suspect in horizons else 0
         extra = budget.estimate((suspect,), until_us) - paid
         if until_us > horizons.get(suspect, 0) and extra <= left:
@@ -95,11 +96,13 @@ def _leave_each_out(groups: Sequence[Harms], suspects: Causes, budget: RerunBudg
     return singles
 
 
-def _questions(groups: Sequence[Harms], suspects: Causes, budget: RerunBudget) -> Iterator[tuple[Cause, int]]:
+def _questions(
+    groups: Sequence[Harms], suspects: Causes, prime: Causes, budget: RerunBudget
+) -> Iterator[tuple[Cause, int]]:
     """Yield suspects, each with how far to play without it, the most promising first.
 
-    First come the harms during each suspect, by their weight for the price. Then each group, the largest first, is
-    tested against all that went before it.
+    First come the harms during each suspect: the prime ones, and then by their weight for the price. Then each group,
+    the largest first, is tested against all that went before it.
     """
     promise = {}
     for suspect in suspects:
@@ -107,7 +110,7 @@ def _questions(groups: Sequence[Harms], suspects: Causes, budget: RerunBudget) -
         if during:
             until_us = max(map(decided_by, during))
             promise[suspect, until_us] = sum(map(_weight, during)) / budget.estimate((suspect,), until_us)
-    yield from sorted(promise, key=lambda question: -promise[question])
+    yield from sorted(promise, key=lambda question: (question[0] not in prime, -promise[question]))
     for group in sorted(groups, key=_weight, reverse=True):
         for suspect in reversed(_earlier(suspects, group)):
             yield suspect, decided_by(group)

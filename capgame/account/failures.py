@@ -83,6 +83,13 @@ class FailureLog:
         """Return the same value for requests that failed in the same way."""
         return next(map(_likeness, self._candidates(product, op)), None)
 
+    def troubled_nodes(self, product: str, op: Operation) -> list[str]:
+        """Return the nodes whose state was in a failed request's way."""
+        reason = next(self._candidates(product, op), None)
+        if not isinstance(reason, reasons.Blocked):
+            return []
+        return [node for node, _ in reason.obstacle.troubles]
+
     def _candidates(self, product: str, op: Operation) -> Iterator[Reason]:
         yield from self._reasons.get((product, op.id), ())
         if response_status(op) is ResponseStatus.LATE:

@@ -15,7 +15,7 @@ from capgame.account.harms import read_harms
 from capgame.account.items import Account, Basis
 from capgame.account.recording import Recording
 from capgame.account.reruns import NightPlayer
-from capgame.account.suspects import list_omissions, list_suspects
+from capgame.account.suspects import list_omissions, list_prime_suspects, list_suspects
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
@@ -100,6 +100,7 @@ class Investigation:
         self._groups = HarmGroups(harms, boundaries)
         self._harms = [harm for harm in harms if harm.key.product in products and not harm.is_waived]
         self._measured: dict[tuple[Causes, int], Comparison | None] = {}
+        self._prime_suspects = list_prime_suspects(self._suspects, self._harms, recording.failures)
 
     def so_far(self) -> Account:
         """Return what was seen, to be shown until the causes are known."""
@@ -129,7 +130,7 @@ class Investigation:
         budget = RerunBudget(measure, self._recording.events_by, self._events)
         free = [harm for harm in self._harms if not (harm.cost or harm.broken_contracts)]
         costly = [harm for harm in self._harms if harm.cost or harm.broken_contracts]
-        findings = attribute(self._groups.split(costly), self._suspects, self._omissions, budget)
+        findings = attribute(self._groups.split(costly), self._suspects, self._omissions, budget, self._prime_suspects)
         return self._builder.build([*findings, Finding(free, Basis.POOLED)])
 
     def _measure(self, without: Causes, until_us: int) -> Comparison | None:

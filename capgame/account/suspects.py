@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from capgame.account.causes import Causes, FaultCause, MoveCause, Omission
+from capgame.account.failures import FailureLog
+from capgame.account.harms import Harm, total_share
 from capgame.account.true_state import severed_links
 from capgame.game.operator.console import MoveRecord
 from capgame.game.outlook.clean_up import CLEAN_UP_DELAY_US, REPLAY, heal_times
@@ -24,6 +27,23 @@ def list_suspects(session: Session, shift: range, begun: Sequence[ActiveFault]) 
     """Return the faults and moves that had an effect, earliest first."""
     suspects: Causes = (*_faults(session, shift, begun), *_moves(session, shift))
     return tuple(sorted(suspects, key=lambda suspect: suspect.at_us))
+
+
+def list_prime_suspects(suspects: Causes, harms: Sequence[Harm], failures: FailureLog) -> Causes:
+    """Return the faults whose node was seen in the way of more than half of all harm, while they lasted."""
+    by_node = defaultdict[str, list[Harm]](list)
+    for harm in harms:
+        for node in failures.troubled_nodes(harm.key.product, harm.operation):
+            by_node[node].append(harm)
+    half = total_share(harms) / 2
+    prime = []
+    for suspect in suspects:
+        if not isinstance(suspect, FaultCause):
+            continue
+        during = [harm for harm in by_node[suspect.target] if suspect.at_us <= harm.key.sent_us < suspect.until_us]
+        if total_share(during) > half:
+            prime.append(suspect)
+    return tuple(prime)
 
 
 def list_omissions(session: Session, shift: range, suspects: Causes) -> list[Omission]:

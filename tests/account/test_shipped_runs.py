@@ -206,3 +206,9 @@ def test_seats_that_a_replay_would_have_saved_are_not_said_to_be_sold_twice():
     assert unreconciled.item.omission
     assert "same seats" not in unreconciled.why
     assert "same seats" in resold.why
+
+
+def test_a_budget_of_about_one_rerun_goes_to_the_node_that_was_in_the_way():
+    run = run_level(find_level("the-undead-leader"), strategy="raft", seed="OWL")
+    main = account_of(run).items[0]
+    assert [cause.target for cause in main.causes] == ["r1"]
