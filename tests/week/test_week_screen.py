@@ -138,6 +138,8 @@ async def test_skipping_stops_at_a_probes_finding(tmp_path, monkeypatch):
         while live.running:
             await player.app.clock.tick(FRAME_US)
         assert (live.pause_reason.kind, live.session.now) == ("found", probed_at + 1_000_000)
+        await player.look()
+        assert "×" not in player.text.splitlines()[0]
 
 
 @pytest.mark.slow

@@ -14,6 +14,7 @@ from capgame.tui.week.dawn import describe_night_details
 from capgame.tui.week.reference import describe_runbook
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.view import ReplicaStatus
 from capgame.week import NightCost, Week
 from capgame.week.troubles import NIGHT_US
 
@@ -47,6 +48,16 @@ def preview_text(week, move):
 def pager_text(week):
     view = weeks.as_night_view(build_shift_view(week.session), week.day)
     return QuotableText("\n".join(line.text for line in view.log))
+
+
+def test_a_night_does_not_open_with_the_losses_of_the_night_before():
+    week = after_failover()
+    week.begin_night()
+    week.session.shown = weeks.ORDERS
+    assert week.session.orders.judge.charges
+    view = weeks.as_night_view(build_shift_view(week.session), week.day)
+    assert {node.status for node in view.nodes} == {ReplicaStatus.IDLE}
+    assert view.customer is None
 
 
 def test_a_repair_that_finishes_for_one_product_is_reported_by_product():

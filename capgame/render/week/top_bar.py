@@ -34,8 +34,9 @@ def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, nigh
     y = top_bar_height(view) - 1
     budgets = state.canvas(canvas.width, y)
     wide = canvas.width >= MAX_PAGE_WIDTH
-    fits = wide or text_width(state.pause_reason) <= _NARROW_PAUSE_REASON_WIDTH  # also in the headline
-    draw_top_bar(budgets, replace(view, products=()), state if fits else replace(state, pause_reason=""))
+    if not wide and text_width(state.pause_reason) > _NARROW_PAUSE_REASON_WIDTH:
+        state = replace(state, pause_reason="", speed="")  # the headline has the reason
+    draw_top_bar(budgets, replace(view, products=()), state)
     canvas.paste(0, 0, budgets)
     canvas.fill(canvas.width - _SCORE_WIDTH, 0, _SCORE_WIDTH, 1, palette.panel)
     canvas.put(1, METER_ROWS, tr("week.top.budget"), palette.text)  # beside the bars
