@@ -18,8 +18,11 @@ def draw_footer(canvas: Canvas, state: RenderState) -> None:
     canvas.paste(0, canvas.height - 1, footer)
 
 
-def draw_key_hints(canvas: Canvas, keys: Iterable[tuple[str, str]]) -> None:
-    """Draw as many (key, label) hints as fit, in order. The spacing is reduced if that makes all of them fit."""
+def draw_key_hints(canvas: Canvas, keys: Iterable[tuple[str, str]]) -> int:
+    """Draw as many (key, label) hints as fit, in order, and return the first free column.
+
+    The spacing is reduced if that makes all of them fit.
+    """
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, palette.panel)
     hints = [hint_spans(palette, split_keys(key_label, canvas.key_labels), label) for key_label, label in keys]
@@ -32,8 +35,9 @@ def draw_key_hints(canvas: Canvas, keys: Iterable[tuple[str, str]]) -> None:
     x = 1
     for parts in hints:
         if x + spans_width(parts) >= canvas.width:
-            return
+            break
         x = canvas.put_spans(x, 0, *parts, bg=palette.panel) + spacing
+    return x
 
 
 def key_hint_spans(canvas: Canvas, key_label: str, label: str) -> list[Span]:

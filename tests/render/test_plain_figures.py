@@ -7,13 +7,18 @@ import pytest
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.render.actions import PAGER
 from capgame.render.map.chip_data import value_span
-from capgame.render.shift.screen import draw_shift
+from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import RenderState
+from capgame.tui.shift.footer_keys import pace_keys
+from capgame.views.briefing.limits import limits_view
 from capgame.views.copy_picture import CopyPicture, Scale
 from capgame.views.debrief.meters import final_meters
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.copies.pictures import reported_pictures
 from capgame.views.shift.view import ReplicaStatus
 
 LEVEL = """
@@ -75,3 +80,38 @@ def test_the_uptime_meter_states_its_weights_during_and_after_the_shift():
     uptime, _ = final_meters(level, run.result)
     assert uptime.name.harm == name
     assert int(uptime.reading.figure) == 7 * failed.count("write") + failed.count("read") > len(failed)
+
+
+@pytest.mark.parametrize("requests", ["", "requests: [{at: 1s, to: n1, op: write, key: k0, value: 1}]"])
+def test_a_weight_is_stated_only_if_its_operation_is_sent(requests):
+    level = load_text(LEVEL.replace("reads: 50%", "reads: 100%") + requests)
+    limits = limits_view(level, level.seed, 0)
+    assert ("7" in limits.weights) == bool(requests)
+    assert ("7" in limits.uptime_name.harm) == bool(requests)
+
+
+def test_a_narrow_chip_counts_reported_updates_with_a_word():
+    node = replace(shift_view().nodes[0], newest=59, epoch_letter="e")
+    [picture] = reported_pictures([node])
+    assert value_span(RenderState().canvas(80, 1), node, picture, 7).text == tr("copies.has", figure=59)
+
+
+@pytest.mark.parametrize("height", [24, 40])
+def test_the_legend_is_shown_once_even_if_the_moves_take_its_row(height):
+    run = run_level(find_level("ten-million-likes"), strategy="one-slot-each", until_us=3_000_000)
+    view = build_shift_view(run.session)
+    state = RenderState(keys=(("space", "resume"),))
+    assert (shift_layout(80, height, view, state).command is None) == (height == 24)
+    assert draw_shift((80, height), view, state).text().count(tr("copies.legend-missing")) == 1
+
+
+def test_the_footer_offers_the_pager_once_it_has_an_earlier_page():
+    level = load_text(
+        LEVEL
+        + "show: {details: []}\npages: [{at: 100ms, say: First.}, {at: 300ms, say: Second.}]\nmoves: {allow: [route]}"
+    )
+    offered = []
+    for until_us in (200_000, 400_000):
+        session = run_level(level, until_us=until_us).session
+        offered.append(PAGER in pace_keys(session, build_shift_view(session)))
+    assert offered == [False, True]

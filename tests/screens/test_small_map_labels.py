@@ -13,7 +13,7 @@ pytestmark = pytest.mark.slow
     ("name", "offer", "label"),
     [
         ("one-bad-port", "raft", "up to date  term 2"),
-        ("your-monitor-is-lying", "by-hand", "n3 #0"),
+        ("your-monitor-is-lying", "by-hand", "n3 has 0"),
         ("the-last-seat", "escrow", "╱cut╱"),
     ],
 )

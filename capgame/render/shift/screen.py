@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from capgame.i18n import punctuate, tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect
+from capgame.render.copies.drawing import legend_spans
 from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import draw_map, map_layout
 from capgame.render.map.layout import min_map_height
@@ -187,9 +188,17 @@ def draw_shift(size: tuple[int, int], view: ShiftView, state: RenderState) -> Ca
         draw_drawer(part, view, state, edge_right=parts.drawer.x == 0)
         canvas.paste(parts.drawer.x, parts.drawer.y, part)
     footer = state.canvas(parts.keys.width, parts.keys.height)
-    draw_key_hints(footer, state.keys)
+    draw_shift_footer(footer, view, state, parts)
     canvas.paste(parts.keys.x, parts.keys.y, footer)
     return canvas
+
+
+def draw_shift_footer(canvas: Canvas, view: ShiftView, state: RenderState, layout: ShiftLayout) -> None:
+    """Draw the key hints and, if the moves have taken its row, as much of the map's legend as fits beside them."""
+    free_x = draw_key_hints(canvas, state.keys)
+    if layout.command is None:
+        legend = legend_spans(canvas, view, canvas.width - free_x - 1, state.merge)
+        canvas.put_right(canvas.width, 0, *legend, bg=canvas.palette.panel)
 
 
 def _drawer_rect(area: Rect, view: ShiftView, state: RenderState) -> Rect:

@@ -234,8 +234,14 @@ def _picking_headline(draft: MoveDraft, input_state: InputState, view: ShiftView
     question = input_state.note or _argument_prompt(draft, input_state)
     if not draft.args and view.products and not draft.verb.protocol and draft.argument is not MoveArgument.KNOB:
         question = join_sentences(question, tr("game.all-products"))
-    detail = _preview_text(input_state) or "\n" + as_sentence(draft.effective_verb.help)
+    detail = _preview_text(input_state) or "\n" + _picking_help(draft)
     return Headline(tag, "you", question + detail, candidates)
+
+
+def _picking_help(draft: MoveDraft) -> str:
+    if draft.argument is MoveArgument.KNOB:
+        return tr("game.tab-explains-knobs")
+    return as_sentence(draft.effective_verb.help)
 
 
 def _argument_prompt(draft: MoveDraft, input_state: InputState) -> str:

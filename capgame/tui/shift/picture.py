@@ -13,13 +13,12 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.actions import HINT
 from capgame.render.canvas import Canvas, Rect
-from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import CachedMap
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import draw_headline, headline_text, suggestions_fit
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
-from capgame.render.shift.screen import ShiftLayout, has_side_panel, shift_layout, with_risk_note
+from capgame.render.shift.screen import ShiftLayout, draw_shift_footer, has_side_panel, shift_layout, with_risk_note
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.step_strip import draw_step_strip
 from capgame.render.shift.top_bar import draw_top_bar
@@ -139,7 +138,7 @@ class ShiftPicture:
         if everything:
             footer = render_state.canvas(width, 1)
             footer.key_labels = render_state.active_key_labels
-            draw_key_hints(footer, render_state.keys)
+            draw_shift_footer(footer, view, render_state, layout)
             self.parts["keys"].show(footer, update)
         if update is not None:
             update.send()

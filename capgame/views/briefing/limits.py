@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from decimal import ROUND_CEILING, ROUND_FLOOR, Context, Decimal
 
 from capgame.game.config import configure_run
-from capgame.game.scoring.budgets import parse_amounts
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
 from capgame.levels.forecast import as_announced
@@ -17,7 +16,7 @@ from capgame.levels.nights import with_all_causes
 from capgame.runtime.identity_cache import cached_by_identity
 from capgame.values.units import WHOLE_PPM
 from capgame.views.briefing.stand_in import with_stand_in
-from capgame.views.shift.budget_usage import uptime_units
+from capgame.views.shift.budget_usage import uptime_units, weighted_operations
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     ANY_KIND,
@@ -91,10 +90,8 @@ def _budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:
 
 def _list_weights(level: Level) -> str:
     """Return `a failed write counts as 3`."""
-    weights = parse_amounts(level.score.weights).items()
-    clauses = [
-        tr("chooser.weight", kind=tr_term(f), weight=format_cost(weight)) for f, weight in weights if weight != 1
-    ]
+    weights = weighted_operations(level).items()
+    clauses = [tr("chooser.weight", kind=tr_term(f), weight=format_cost(weight)) for f, weight in weights]
     return join_names(clauses, "")
 
 

@@ -8,7 +8,7 @@ from functools import partial
 from heapq import merge
 from math import ceil
 
-from capgame.game.scoring.budgets import ErrorBudget, Tally
+from capgame.game.scoring.budgets import ErrorBudget, Tally, parse_amounts
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr, tr_term
@@ -45,10 +45,22 @@ def uptime_units(level: Level) -> tuple[str, ...]:
     return tr("display.unit-unanswered"), tr("display.unit-unanswered-brief")
 
 
+def weighted_operations(level: Level) -> dict[str, Decimal]:
+    """Return the weight of each operation that is sent in this level and doesn't count as one."""
+    shares = dict(level.workload.shares)
+    manual = [request.operation for request in level.requests]
+    weights = {}
+    for operation, weight in parse_amounts(level.score.weights).items():
+        is_sent = shares.get(operation, 0) > 0 or operation in manual
+        if is_sent and weight != 1:
+            weights[operation] = weight
+    return weights
+
+
 def request_weights(level: Level) -> list[tuple[str, str]]:
-    """Return the plural name and the weight of each kind of request that doesn't count as one."""
+    """Return the plural name and the weight of each weighted operation."""
     workload = WORKLOADS[level.workload.kind]
-    return [(workload.plural(f), weight) for f, weight in level.score.weights if Decimal(weight) != 1]
+    return [(workload.plural(f), format_cost(weight)) for f, weight in weighted_operations(level).items()]
 
 
 def uptime_label(level: Level, budget: ErrorBudget) -> MeterLabel:

@@ -45,14 +45,17 @@ def reported_pictures(nodes: Sequence[NodeView]) -> tuple[CopyPicture, ...]:
             missing = -node.lag if -node.lag > NORMAL_LAG_ENTRIES else 0
             gap = longest - node.newest
             parts = Part(Mark.AMOUNT, node.newest), Part(Mark.MISSING if missing else Mark.ABSENT, gap)
-            text = (
-                tr("ledger.updates", count=node.newest)
-                if node.epoch_letter
-                else tr("display.value-version", number=node.newest)
-            )
-            values = text, f"#{node.newest}", f"{node.newest:,}"
+            values = _describe_progress(node.newest, counts_updates=bool(node.epoch_letter))
             pictures.append(CopyPicture(node.name, values, parts=parts, counts=count_parts(parts)))
     return tuple(pictures)
+
+
+def _describe_progress(newest: int, *, counts_updates: bool) -> tuple[str, ...]:
+    """Return the wordings of a node's number of updates, or else of its newest version, longest first."""
+    figure = f"{newest:,}"
+    if counts_updates:
+        return tr("ledger.updates", count=newest), tr("copies.has", figure=figure), figure
+    return tr("display.value-version", number=newest), f"#{newest}", figure
 
 
 def _plain_values(sight: Sight) -> Iterator[CopyPicture]:
