@@ -75,7 +75,7 @@ class Planner:
 
     def compensated(self, play: Candidate, outcome: TrialOutcome) -> Candidate | None:
         """Return the play with compensation for what it left unhonoured; None if it has some, or none is possible."""
-        count = sum(part.ledger.refundable for part in outcome.products)
+        count = outcome.refundable
         move = next((move for move in self._space.first_moves(play.offer, play.knobs) if move.row.compensates), None)
         if not count or move is None or play != _without_compensation(play):
             return None

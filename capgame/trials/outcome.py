@@ -62,6 +62,11 @@ class TrialOutcome:
         return sum(state == "broken" for product in self.products for state in product.contracts.values())
 
     @property
+    def refundable(self) -> int:
+        """How much more a refund could have covered."""
+        return sum(product.ledger.refundable for product in self.products)
+
+    @property
     def refused_moves(self) -> tuple[tuple[str, str], ...]:
         """Each move that was refused, with the reason."""
         return tuple((move.text, move.why) for move in self.result.moves if move.refused)

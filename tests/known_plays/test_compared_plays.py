@@ -101,3 +101,30 @@ async def test_the_best_play_refunds_just_tonights_tickets_without_a_seat():
     assert best.result.counts == {"refund": analysis.result.counts["no-seat"]}
     assert best.score > 874
     assert third_star(analysis) == UNKNOWN.replace("999", "885")
+
+
+@pytest.mark.slow
+async def test_a_strategy_that_is_not_tonights_best_gets_the_exact_refund_too():
+    analysis = await analyse(find_level("rain-or-shine"), "crdt", seed="NOBO8")
+    row = analysis.trade_off.best_with("crdt")
+    assert row.stars == 2
+    assert list(row.result.counts) == ["refund"]
+
+
+async def test_the_best_settings_are_tried_under_each_strategy_that_accepts_them():
+    level = load_text("""
+capgame: 1
+id: dials
+cluster: {regions: {us: {nodes: n1 n2, clients: 3/s}, eu: {nodes: n3, clients: 9/s}}}
+strategies: {two: {is: quorum, r: 2, w: 2}, three: {is: quorum, r: 3, w: 3}, raft: {}}
+workload: {kind: register, keys: 2, reads: 70%}
+duration: 10s
+faults: [{at: 1s, for: 5s, cut: n1 n2 | n3, page: 1s}]
+plan: {knobs: [r, w]}
+score: {uptime: 90%, correctness: 10%, stars: [600, 700]}
+plays: [{name: reference, strategy: two, knobs: {r: 1, w: 1}, expect: [stars is 3]}]
+""")
+    analysis = await analyse(level, "three")
+    tuned = run_level(level, strategy="three", knobs={"r": "1", "w": "1"}).result
+    assert analysis.trade_off.best_with("three").score == tuned.score
+    assert "another strategy" not in third_star(analysis)

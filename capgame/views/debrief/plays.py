@@ -149,36 +149,50 @@ def compared_plays(
     prompt = with_prompt_recovery(level, best.choices)
     yield prompt
     best = best_of([best.choices, prompt], measured) or best
-    yield from _with_exact_refund(level, best.choices, measured)
     crashed = {play.offer for play in plays if measured.get(play) is None}
-    yield from _borrowed_plays(level, best.choices, [offer for offer in offers if offer not in crashed])
+    borrowed = list(_borrowed_plays(level, best.choices, [offer for offer in offers if offer not in crashed]))
+    yield from borrowed
+    if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either
+        for play in _best_refunding_plays([best.choices, *plays, *borrowed], measured):
+            yield from _with_exact_refund(play, measured)
 
 
-def _with_exact_refund(level: Level, play: RunChoices, measured: Measurements) -> Iterator[RunChoices]:
+def _best_refunding_plays(plays: Sequence[RunChoices], measured: Measurements) -> Iterator[RunChoices]:
+    """Yield each offer's best play among those that end with a refund."""
+    refunding = [play for play in plays if play.moves and timed_moves(play)[-1].row.compensates]
+    for offer in dict.fromkeys(play.offer for play in refunding):
+        if best := best_of((play for play in refunding if play.offer == offer), measured):
+            yield best.choices
+
+
+def _with_exact_refund(play: RunChoices, measured: Measurements) -> Iterator[RunChoices]:
     """Yield the play without its closing refund, and then with one for just the tickets that this left unhonoured.
 
-    A written play has one amount for all nights, whereas a player sees tonight's. That is not so in a level whose
-    refunds close early.
+    A written play has one amount for all nights, whereas a player sees tonight's.
     """
-    moves = timed_moves(play)
-    if not moves or not moves[-1].row.compensates or level.moves.refund_window:
-        return
     without = replace(play, moves=play.moves[:-1])
     yield without
     point = measured[without]
-    if point and (count := sum(part.ledger.refundable for part in point.products)):
-        refund = replace(moves[-1], args=(*moves[-1].args[:-1], str(count)))
+    if point and point.refundable:
+        written = timed_moves(play)[-1]
+        refund = replace(written, args=(*written.args[:-1], str(point.refundable)))
         yield replace(play, moves=(*without.moves, refund.line))
 
 
 def _borrowed_plays(level: Level, play: RunChoices, offers: Sequence[str]) -> Iterator[RunChoices]:
-    """Yield each other offer with those of the play's moves that it has."""
+    """Yield each other offer with those of the play's moves that it has, without and then with its settings."""
     space = PlaySpace(level, play.seed)
     model = Candidate(play.offer, moves=timed_moves(play))
     for offer in offers:
-        if offer != play.offer:
-            borrowed = space.with_offer(model, offer)
-            yield RunChoices(offer, play.seed, moves=tuple(move.line for move in borrowed.moves))
+        if offer == play.offer:
+            continue
+        candidate = space.with_offer(model, offer)
+        borrowed = RunChoices(offer, play.seed, moves=tuple(move.line for move in candidate.moves))
+        yield borrowed
+        settable = space.planned_values(candidate)
+        knobs = tuple((name, value) for name, value in play.knobs if name in settable)
+        if knobs and space.is_legal(Candidate(offer, knobs, candidate.moves)):
+            yield canonical_choices(level, replace(borrowed, knobs=knobs))
 
 
 def best_of(plays: Iterable[RunChoices], measured: Measurements) -> PlayPoint | None:
