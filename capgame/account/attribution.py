@@ -48,6 +48,7 @@ class Finding:
     basis: Basis
     alternatives: tuple[Causes, ...] = ()
     is_exhaustive: bool = True  # False if other sets of causes may be enough too
+    calm_errors: frozenset[str] = frozenset()  # those that recur without any fault or move
 
 
 def attribute(
@@ -217,8 +218,11 @@ def _find_inherent(harms: Harms, suspects: Causes, budget: RerunBudget) -> Findi
         return Finding(harms, Basis.STRATEGY)
     first_us = min(suspect.at_us for suspect in earlier)
     calm = budget.without(earlier, decided_by(harms))
-    recurring = _recurring_by_kind(harms, calm) if calm else ()
-    return Finding([harm for harm in harms if harm.decided_us < first_us or harm in recurring], Basis.STRATEGY)
+    if calm is None:
+        return Finding([harm for harm in harms if harm.decided_us < first_us], Basis.STRATEGY)
+    recurring = _recurring_by_kind(harms, calm)
+    inherent = [harm for harm in harms if harm.decided_us < first_us or harm in recurring]
+    return Finding(inherent, Basis.STRATEGY, calm_errors=calm.repeated_errors)
 
 
 def _recurring_by_kind(harms: Harms, comparison: Comparison) -> set[Harm]:

@@ -97,12 +97,13 @@ class AccountBuilder:
             anomalies=tuple(harm.anomaly for harm in harms if harm.anomaly),
             broken_contracts=tuple(dict.fromkeys(name for harm in harms for name in harm.broken_contracts)),
         )
-        return item if finding.basis is Basis.POOLED else self._with_reasons(item, harms)
+        return item if finding.basis is Basis.POOLED else self._with_reasons(item, finding)
 
-    def _with_reasons(self, item: Item, harms: Sequence[Harm]) -> Item:
+    def _with_reasons(self, item: Item, finding: Finding) -> Item:
+        harms = finding.harms
         service = self._services[item.product]
         shift = self._recording.shift
-        item = replace(item, explanation=self._explain(item, harms))
+        item = replace(item, explanation=self._explain(item, finding))
         if item.basis is not Basis.STRATEGY and not _is_from_forced_leader(item):
             takeovers = list_takeovers(self._recording.session, service, shift.stop)
             tonight = [change for change in takeovers if change.at_us in shift]
@@ -110,10 +111,11 @@ class AccountBuilder:
             item = replace(item, failover=find_failover(harms, tonight, service, is_too_far=is_too_far))
         return replace(item, needs_partition=_needs_partition(item, harms))
 
-    def _explain(self, item: Item, harms: Sequence[Harm]) -> reasons.Explanation | None:
+    def _explain(self, item: Item, finding: Finding) -> reasons.Explanation | None:
+        harms = finding.harms
         if item.meter is Meter.UPTIME:
             operations = [harm.operation for harm in harms]
-            return self._recording.failures.explain(item, operations, self._calm_until_us)
+            return self._recording.failures.explain(item, operations, self._calm_until_us, finding.calm_errors)
         if item.product not in self._evidence:
             service = self._services[item.product]
             self._evidence[item.product] = RunEvidence(self._recording.session, service, self._recording.shift.start)

@@ -13,7 +13,7 @@ from __future__ import annotations
 import math
 from bisect import bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Sequence, Set
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 
 from capgame.account.harms import NIGHTLY_FAMILIES, Harm, HarmKey, total_share
@@ -32,13 +32,15 @@ class Rerun:
     harms: tuple[tuple[HarmKey, float], ...]  # each with its share of a limit
     broken_contracts: frozenset[str]
     events: int  # the session's count at its end
+    errors: Mapping[HarmKey, str]
 
     @classmethod
     def of(cls, harms: Iterable[Harm], until_us: int, events: int) -> Rerun:
         # A request that is still on its way has not failed.
         decided = [harm for harm in harms if harm.anomaly or harm.decided_us <= until_us]
         broken = frozenset(name for harm in decided for name in harm.broken_contracts)
-        return cls(tuple((harm.key, harm.share) for harm in decided), broken, events)
+        errors = {harm.key: harm.error for harm in decided if harm.error}
+        return cls(tuple((harm.key, harm.share) for harm in decided), broken, events, errors)
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +54,7 @@ class Comparison:
     gain: float  # the shares of the limits that the rerun saves, less those that it adds
     breaks_contract: bool  # that the run kept
     events: int
+    repeated_errors: frozenset[str]  # those that the same request got in both runs
 
     def repeats_most(self, harms: Sequence[Harm]) -> bool:
         return 2 * sum(harm in self.recurring for harm in harms) > len(harms)
@@ -109,6 +112,7 @@ class HarmGroups:
             gain=gain,
             breaks_contract=not rerun.broken_contracts <= broken,
             events=rerun.events,
+            repeated_errors=frozenset(harm.error for harm in decided if rerun.errors.get(harm.key) == harm.error),
         )
 
     def _by_group(self, harms: Iterable[Harm]) -> defaultdict[Hashable, list[Harm]]:

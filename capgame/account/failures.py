@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import statistics
 from collections import Counter, defaultdict
-from collections.abc import Container, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Container, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from capgame.account import reasons
@@ -60,13 +60,16 @@ class FailureLog:
             except Exception as error:  # the hooks of a user's strategy may raise, and a reason is optional
                 print_notice(tr("account.no-reasons", why=repr(error)))
 
-    def explain(self, item: Item, operations: Sequence[Operation], calm_until_us: int) -> Explanation | None:
+    def explain(
+        self, item: Item, operations: Sequence[Operation], calm_until_us: int, calm_errors: Iterable[str]
+    ) -> Explanation | None:
         """Return the commonest reason, if it is common enough and agrees with the item's causes.
 
-        `calm_until_us` is the time of the night's first fault or move.
+        `calm_until_us` is the time of the night's first fault or move. `calm_errors` recurred without any of them.
         """
         calm = [op for op in operations if op.at + op.deadline_us < calm_until_us]
         calm_symptoms = {self.symptom(item.product, op) for op in calm}
+        calm_symptoms.update(_likeness(reasons.Refusal(error)) for error in calm_errors)
         alike = defaultdict[Hashable, dict[int, Reason]](dict)
         for op in operations:
             for reason in self._candidates(item.product, op):

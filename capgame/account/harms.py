@@ -47,6 +47,7 @@ class Harm:
     anomaly: Anomaly | None = None
     broken_contracts: tuple[str, ...] = ()
     is_waived: bool = False
+    error: str = ""  # with which the request failed, if it got one
 
     @property
     def meter(self) -> Meter:
@@ -90,7 +91,7 @@ def _failed_requests(service: Service, shift: range) -> Iterator[Harm]:
         if not op.in_time and op.at >= shift.start:
             cost = lookup_amount(weights, op.f)
             decided_us = op.at + op.deadline_us
-            yield Harm(_key(service, FAILED, op), op, cost, float(cost) / limit, decided_us)
+            yield Harm(_key(service, FAILED, op), op, cost, float(cost) / limit, decided_us, error=op.why)
 
 
 def _charges(service: Service, shift: range) -> Iterator[Harm]:

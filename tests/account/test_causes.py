@@ -202,3 +202,19 @@ def test_what_would_have_failed_anyway_is_not_explained_by_the_crash():
     view = main_view(load_text(CROWD))
     assert view.item.basis is Basis.STRATEGY
     assert view.why in ("", tr("account.overload"))
+
+
+def test_an_unrelated_move_at_the_start_leaves_the_strategy_its_reason():
+    level = load_text("""
+capgame: 1
+id: too-few
+cluster: {regions: {us: {nodes: n1 n2, clients: 9/s}, eu: {nodes: n3, clients: 9/s}}}
+duration: 6s
+strategies: {primary-backup: {replication: semi-sync, min-replicas: 3}}
+workload: {kind: register, keys: 3}
+moves: {allow: [route]}
+score: {uptime: 90%}
+""")
+    view = main_view(level, "0s route eu n1")
+    assert view.item.basis is Basis.STRATEGY
+    assert "too few backups" in view.why
