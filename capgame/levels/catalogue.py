@@ -170,7 +170,9 @@ def find_edition(level: str, level_hash: str) -> Level | None:
         path = shipped_folder() / EARLIER_EDITIONS_FOLDER / f"{level}.{level_hash}.level"
         if not path.is_file():
             return None
-        edition = replace(load_file(path, shipped=True), number=edition.number, branch=edition.branch)
+        earlier = load_file(path, shipped=True)
+        # Its place and its screens are not part of the scenario, so they follow the current edition.
+        edition = replace(earlier, number=edition.number, branch=edition.branch, show=earlier.show or edition.show)
     _loaded_editions[level, level_hash] = edition
     return edition
 

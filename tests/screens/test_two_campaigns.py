@@ -61,8 +61,10 @@ def test_wins_lead_along_on_calls_line_to_its_ending_and_offer_every_side_level(
 
 
 @pytest.mark.parametrize(("name", "label"), [("one-bad-port@1", "8"), ("two-rooms@1", "1a")])
-def test_an_earlier_edition_has_its_levels_place(name, label):
-    assert position_label(find_level(name)) == label
+def test_an_earlier_edition_has_its_levels_place_and_screens(name, label):
+    earlier = find_level(name)
+    assert position_label(earlier) == label
+    assert earlier.show.details == find_level(earlier.id).show.details
 
 
 def test_home_opens_on_the_main_campaign_until_it_is_tried_and_then_on_the_last_one_played(tmp_path):
