@@ -28,6 +28,7 @@ from capgame.views.wording.correctness import (
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 NEGLIGIBLE_PRICE_SHARE = Decimal("0.01")  # of the level's highest price
+NEGLIGIBLE_BUDGET_SHARE = Decimal("0.1")  # the most that such a price could use up
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,10 +97,10 @@ def _list_weights(level: Level) -> str:
 
 
 def _is_negligible(level: Level, price: Decimal) -> bool:
-    """Return whether a price is tiny beside the highest, and would fit the budget even if every request paid it."""
+    """Return whether a price is tiny beside the highest, and beside the budget even if every request paid it."""
     highest = max(expected_prices(level).values())
     budget_per_request = Decimal(WHOLE_PPM - level.score.truth_ppm) / WHOLE_PPM
-    return price <= highest * NEGLIGIBLE_PRICE_SHARE and price < budget_per_request
+    return price <= highest * NEGLIGIBLE_PRICE_SHARE and price <= budget_per_request * NEGLIGIBLE_BUDGET_SHARE
 
 
 def _list_prices(level: Level) -> str:
