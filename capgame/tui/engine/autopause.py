@@ -26,6 +26,7 @@ from dataclasses import dataclass, field, replace
 from capgame.game.session import Session
 from capgame.i18n import join_sentences, tr
 from capgame.levels.forecast import is_foretold
+from capgame.levels.nights import hides_cause
 from capgame.levels.paging import may_hide_fault
 from capgame.moves import MoveKind
 from capgame.moves.verbs import NodeDuty
@@ -244,7 +245,7 @@ def _failing_product(session: Session) -> int | None:
 
 def _refuses_by_choice(session: Session) -> bool:
     """Return whether the latest event of a level with `show` is a move that changed what the nodes answer."""
-    if session.level.show is None or MoveKind.PROBE in session.level.moves.allow:  # there, it may be a wrong diagnosis
+    if session.level.show is None or hides_cause(session.level):  # there, the move may be a wrong diagnosis
         return False
     last = next((record for record in reversed(session.operator.records) if record.done), None)
     if last is None or (last.move.row.duty is not NodeDuty.ANSWERS and last.move.verb != MoveKind.TUNE):
