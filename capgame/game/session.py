@@ -71,6 +71,7 @@ class Session:
         self.level = config.level
         self.legal_moves: LegalMoves = offered_moves(config)  # the moves offered to the player
         self.duration = config.level.duration_us
+        self.night_began_us = 0  # a week plays seven nights in one session
         self.over = False  # True once the session is settled
         # How many rounds of final reads are made in full, before known answers are left out; None for all.
         self.full_rounds: int | None = None if traced or keep_trace else 0

@@ -7,8 +7,7 @@ from dataclasses import replace
 from capgame.i18n import tr
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.replica_status import STATUS_WINDOW_US
-from capgame.views.shift.view import ReplicaStatus, SecondView, ShiftView
+from capgame.views.shift.view import SecondView, ShiftView
 from capgame.week.lifecycle import Week
 from capgame.week.names import day_name
 from capgame.week.troubles import NIGHT_US, ORDERS, PROFILES, dusk_us
@@ -21,8 +20,6 @@ def as_night_view(view: ShiftView, day: int, *, whole: bool = True) -> ShiftView
     view = replace(view, now=min(NIGHT_US, view.now - dusk), flights=flights)
     if not whole:
         return view
-    if view.now < STATUS_WINDOW_US:
-        view = _without_audit(view)
     as_of = None if view.uptime.as_of is None else max(0, view.uptime.as_of - dusk)
     faults = (item for item in view.faults if item.begins >= dusk)
     return replace(
@@ -61,12 +58,3 @@ def last_night_view(week: Week) -> ShiftView:
         views.append(as_night_view(label_boots_as_restarts(build_shift_view(week.session), week), week.day - 1))
     pairs = zip(*(view.seconds for view in views), strict=True)
     return replace(views[-1], seconds=tuple(SecondView(*map(sum, zip(*pair, strict=True))) for pair in pairs))
-
-
-def _without_audit(view: ShiftView) -> ShiftView:
-    """Take the last night's losses off the map. Its audit charges them just before dusk, so they look recent."""
-    nodes = list(view.nodes)
-    for index, node in enumerate(nodes):
-        if node.status is ReplicaStatus.WRONG:
-            nodes[index] = replace(node, status=ReplicaStatus.IDLE)
-    return replace(view, nodes=tuple(nodes), customer=None)

@@ -95,6 +95,7 @@ class WeekSession(Session):
     def open_night(self, *, more: int, fog: bool) -> None:
         """Reset the session for a new night, with `more` attention than usual."""
         base = base_level(self.edition.budgets)
+        self.night_began_us = self.now
         dawn = self.now + NIGHT_US
         moves = replace(base.moves, budget=base.moves.budget + more)
         cluster = replace(base.cluster, fog=fog, lag_us=self.lag_us)

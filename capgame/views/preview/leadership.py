@@ -23,7 +23,7 @@ def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
 
 def _compare_log(known: KnownState, node: NodeView) -> MovePreview:
     """Say how a would-be leader's log compares with the newest one on the map."""
-    is_log_lag = node.lag == known.nodes[node.name].lag
+    is_log_lag = node.lag == known.nodes[node.name].lag  # else it counts only acknowledged writes
     if node.leads:
         return MovePreview(tr("preview.tag-leads"), False, tr("preview.leads-now", node=node.name))
     if node.forked:

@@ -121,10 +121,8 @@ def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilt
     ]
     groups = [group.name for group in view.groups if not group.out_of_sight and group.name not in served]
     if not visibility.shows_protocol:
-        return replace(
-            view, copies=reported_pictures(view.nodes), customer=harmed_customer(session.service, groups, None)
-        )
-    sight, statuses = Sight(session, view.nodes), replica_statuses(session.service)
+        return replace(view, copies=reported_pictures(view.nodes), customer=harmed_customer(session, groups, None))
+    sight, statuses = Sight(session, view.nodes), replica_statuses(session)
     statuses = {name: status for name, status in statuses.items() if name in sight.nodes}
     view = replace(
         view,
@@ -132,7 +130,7 @@ def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilt
             replace(node, status=statuses[node.name]) if node.name in statuses else node for node in view.nodes
         ),
         copies=copy_pictures(sight),
-        customer=harmed_customer(session.service, groups, sight),
+        customer=harmed_customer(session, groups, sight),
     )
     has_begun = session.judge.history.operations or session.nemesis.begun
     if (view.is_playground and has_begun) or view.shows(ScreenDetail.LOG):

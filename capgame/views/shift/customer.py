@@ -15,6 +15,7 @@ from capgame.checkers.registers.durability import stored_value
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
+from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.i18n import punctuate, tr, tr_prose
 from capgame.values.sequential import READ_OPERATIONS
@@ -53,16 +54,18 @@ class _Incident(NamedTuple):
         return self.rank, self.op.group, is_late
 
 
-def harmed_customer(service: Service, groups: Collection[str], sight: Sight | None) -> CustomerView | None:
+def harmed_customer(session: Session, groups: Collection[str], sight: Sight | None) -> CustomerView | None:
     """Choose among these client groups. Without a `sight` of every replica, wrong answers are not known."""
-    now, sees_all = service.timeline.now, sight is not None and not sight.hidden
-    since_us = (now // TURN_US - 1) * TURN_US
+    service = session.service
+    now = session.now
+    sees_all = sight is not None and not sight.hidden
+    since_us = max((now // TURN_US - 1) * TURN_US, session.night_began_us)
     incidents = [*_unserved(service, since_us), *(_wrong_answers(service, since_us) if sees_all else ())]
     recent = (item for item in incidents if item.at > now - GROUP_WINDOW_US and item.op.group in groups)
     ongoing = {item.likeness for item in recent}
     candidates = (item for item in incidents if item.likeness in ongoing)
     incident = min(candidates, key=lambda item: (item.rank, item.at, item.op.id), default=None)
-    if sight is not None and incident is None and (update := _lost_update(sight)):
+    if sight is not None and incident is None and (update := _lost_update(sight, session.night_began_us)):
         return _view(service, update, (_describe_loss(service, update),), is_wrong=True)
     if incident is None:
         return None
@@ -97,11 +100,13 @@ def _wrong_answers(service: Service, since_us: int) -> Iterator[_Incident]:
             yield _Incident(rank, anomaly.at, judge.history.operations[op_id - 1], anomaly)
 
 
-def _lost_update(sight: Sight) -> Operation | None:
+def _lost_update(sight: Sight, since_us: int) -> Operation | None:
+    """Return the oldest update since a time that is gone and not refunded, or None."""
     gone = (by_key for standing, by_key in sight.groups.items() if standing.mark in (Mark.LOST, Mark.WAITING))
     ids = set[int]().union(*(ids for by_key in gone for ids in by_key.values()))
-    oldest = min(ids.difference(sight.service.judge.ticket_refunds), default=None)
-    return None if oldest is None else sight.service.judge.history.operations[oldest - 1]
+    judge = sight.service.judge
+    updates = (judge.history.operations[op_id - 1] for op_id in sorted(ids.difference(judge.ticket_refunds)))
+    return next((update for update in updates if update.at >= since_us), None)
 
 
 def _describe_failure(op: Operation) -> str:

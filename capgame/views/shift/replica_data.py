@@ -36,7 +36,7 @@ def with_replica_data(session: Session, nodes: tuple[NodeView, ...]) -> tuple[No
     }
     states = {name: _displayed_state(service, replica, key) for name, replica in replicas.items()}
     states = {name: state for name, state in states.items() if state is not None}
-    statuses = replica_statuses(service)
+    statuses = replica_statuses(session)
     references = _reference_replicas(session, [node for node in nodes if node.name in states])
 
     def described(node: NodeView) -> NodeView:

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from itertools import takewhile
 
 from capgame.game.scoring.refusals import ResponseStatus, response_status
-from capgame.game.service import Service
+from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
@@ -19,16 +19,18 @@ STATUS_SAMPLE_SIZE = 2  # requests of a kind that must agree: few, so that a rep
 FAILURES = (ResponseStatus.REFUSED, ResponseStatus.UNANSWERED)  # an overdue request is often refused a moment later
 
 
-def replica_statuses(service: Service) -> dict[str, ReplicaStatus]:
-    now = service.timeline.now
+def replica_statuses(session: Session) -> dict[str, ReplicaStatus]:
+    service = session.service
+    now = session.now
+    since_us = max(now - STATUS_WINDOW_US + 1, session.night_began_us)
     operations = service.judge.history.operations
     asked: dict[str, list[Operation]] = defaultdict(list)  # newest first
-    for op in takewhile(lambda op: op.at > now - STATUS_WINDOW_US, reversed(operations)):
+    for op in takewhile(lambda op: op.at >= since_us, reversed(operations)):
         if op.asked and (op.completion is not None or op.at + op.deadline_us < now):
             asked[op.asked].append(op)
     kinds = len({f in READ_OPERATIONS for f in service.workload.operations if service.workload.expects(f)})
     statuses = {name: _status_from_requests(ops, kinds=max(1, kinds)) for name, ops in asked.items()}
-    for charge in takewhile(lambda charge: charge.anomaly.at > now - STATUS_WINDOW_US, reversed(service.judge.charges)):
+    for charge in takewhile(lambda charge: charge.anomaly.at >= since_us, reversed(service.judge.charges)):
         name = operations[charge.anomaly.operations[0] - 1].asked
         if name and charge.price and statuses.get(name) is not ReplicaStatus.WRONG:
             statuses[name] = ReplicaStatus.STALE if charge.anomaly.kind in STALE_KINDS else ReplicaStatus.WRONG
