@@ -28,6 +28,7 @@ MESSAGE_REAL_US, BALLOT_REAL_US, TIMER_REAL_US = 800_000, 1_300_000, 3_000_000  
 PATIENCE_US = 10 * SECOND_US  # of real time; a longer action speeds up
 SPEED_UP_PER_S = 5
 INSTANT_US = 1_000
+EXCHANGE_GAP_US = 20_000  # a reply that waits for a disk is sent within this time
 QUIET_SPEED = 40.0
 
 
@@ -109,23 +110,33 @@ class Pacer:
             await self._advance_one_event(inf)
 
     async def step(self) -> None:
-        """Run to the next step, answer, countdown or count of votes, or until a message that matters is halfway."""
+        """Run to the next step, answer, countdown or count of votes, or until a message that matters is halfway.
+
+        If no message follows those in flight, stop soon after they arrive, to show what they did.
+        """
         if not self.is_playing:
             self.begin_move()
             if self._has_ended():
                 await self.begin_step()
                 return
-        before, since, was_counting = self._milestones(), self._session.now, self.activity.countdown()
-        while (
-            not self._has_ended() and self._milestones() == before and (was_counting or not self.activity.countdown())
-        ):
-            await self._advance_one_event(inf)
+        since = self._session.now
+        await self._run_to_milestone()
         while new := [own.sent for own in self.activity.in_flight if own.sent.sent_us > since]:
             halfway = min(self._limit, *((sent.sent_us + sent.arrives_us) // 2 for sent in new))
             if min(halfway, self._session.duration) <= self._session.now:
                 break
             await self._advance_one_event(halfway)  # a quicker message may be sent meanwhile
         self._stop_if_ended()
+
+    async def _run_to_milestone(self) -> None:
+        before = self._milestones()
+        was_counting = self.activity.countdown()
+        last_arrival_us = max((message.sent.arrives_us for message in self.activity.in_flight), default=inf)
+        until_us = last_arrival_us + EXCHANGE_GAP_US
+        while not self._has_ended() and self._session.now < until_us and self._milestones() == before:
+            if self.activity.countdown() and not was_counting:
+                return
+            await self._advance_one_event(until_us)
 
     def _milestones(self) -> tuple[int, ...]:
         activity = self.activity

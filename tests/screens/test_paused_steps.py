@@ -119,6 +119,7 @@ async def test_figure_8_by_hand(tmp_path):
         while logs(player)[2] == "1":
             await player.press("right")
         assert logs(player) == ["124", "12", "124", "1", "down"]
+        assert not messages(player), "the next heartbeat would repair the other logs"
         await take_steps(player, "1X", "5H", "5T")
         await act(player, *"5T")
         assert logs(player) == ["down", "135", "135", "135", "135"]

@@ -33,7 +33,7 @@ def draw_step_strip(canvas: Canvas, view: ShiftView, state: RenderState) -> None
         target, is_selected = (STEP_TARGET, str(position)), strip.is_selected and position == strip.current
         for y, row in enumerate(rows[position]):
             if position > shown.start:
-                canvas.put(x - 1, y, "+" if cells[position].races else "│", palette.muted)
+                canvas.put(x - 1, y, _separator(cells[position], y), palette.muted)
             padding = Span(" " * (widths[position] - spans_width(row) - 2))
             spans = [Span("▸" if is_selected and not y else " "), *row, padding]
             if is_selected:
@@ -42,6 +42,13 @@ def draw_step_strip(canvas: Canvas, view: ShiftView, state: RenderState) -> None
         x += widths[position]
     if later := strip.count - shown.stop:
         canvas.put_right(canvas.width - 1, 0, Span(f"{later}›", palette.you, True, meta=(STEP_TARGET, str(shown.stop))))
+
+
+def _separator(cell: StripCell, row: int) -> str:
+    """Return the mark before a step: a bar, or one plus sign if it races with the step before."""
+    if not cell.races:
+        return "│"
+    return "┊" if row else "+"
 
 
 def _cell_rows(canvas: Canvas, cell: StripCell) -> list[list[Span]]:
