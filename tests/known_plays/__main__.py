@@ -25,13 +25,13 @@ def renew_nights(level):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m tests.known_plays", description=__doc__)
     parser.add_argument("job", choices=["plays", "nights"])
     parser.add_argument("levels", nargs="*", metavar="LEVEL", help="by default, all")
     parser.add_argument("--runs", type=int, default=60, help="the search's budget for each offer")
     options = parser.parse_args()
     if unknown := sorted(set(options.levels) - set(shipped_ids())):
-        parser.error(f"not a shipped level: {', '.join(unknown)}")
+        parser.error(f"not a shipped level: {', '.join(unknown)}; `capgame levels` lists their ids")
     for level in map(find_level, options.levels or sorted(shipped_ids())):
         if options.job == "plays":
             renew_plays(level, options.runs)

@@ -15,7 +15,7 @@ from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import RenderState
 from capgame.tui.shift.footer_keys import pace_keys
 from capgame.views.briefing.limits import limits_view
-from capgame.views.copy_picture import CopyPicture, Scale
+from capgame.views.copy_picture import CopyPicture, Mark, Scale
 from capgame.views.debrief.meters import final_meters
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.copies.pictures import reported_pictures
@@ -115,3 +115,19 @@ def test_the_footer_offers_the_pager_once_it_has_an_earlier_page():
         session = run_level(level, until_us=until_us).session
         offered.append(PAGER in pace_keys(session, build_shift_view(session)))
     assert offered == [False, True]
+
+
+def test_several_weights_are_listed_beside_the_meter_instead_of_in_its_name():
+    level = load_text(LEVEL.replace("read: 1", "read: 0.5"))
+    limits = limits_view(level, level.seed, 0)
+    assert limits.uptime_name.harm == tr("display.unit-weighted").upper()
+    assert limits.weights == "a failed read counts as 0.5, a failed write counts as 7"
+
+
+@pytest.mark.slow
+def test_a_replicas_own_oversold_count_is_told_from_that_of_all():
+    run = run_level(find_level("volunteers-wanted"), strategy="crdt", seed="RASA3", until_us=32_300_000)
+    picture = build_shift_view(run.session).copy_at("n2")
+    [total] = [count for count in picture.counts if count.mark is Mark.OVER]
+    assert picture.values[0].endswith(" oversold")
+    assert total.label == f"{total.number} oversold in all"

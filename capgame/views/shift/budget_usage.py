@@ -38,10 +38,13 @@ def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
 
 
 def uptime_units(level: Level) -> tuple[str, ...]:
-    """Return the names of what the uptime budget counts, longest first, with any weights: `failed, writes ×3`."""
-    if weights := request_weights(level):
-        factors = [f"{requests} ×{weight}" for requests, weight in weights]
-        return (tr("display.unit-with-weights", weights=join_names(factors, "")),)
+    """Return the names of what the uptime budget counts, longest first, with a lone weight: `failed, writes ×3`."""
+    weights = request_weights(level)
+    if len(weights) > 1:  # a heading has no room for several
+        return (tr("display.unit-weighted"),)
+    if weights:
+        [(requests, weight)] = weights
+        return (tr("display.unit-with-weights", weights=f"{requests} ×{weight}"),)
     return tr("display.unit-unanswered"), tr("display.unit-unanswered-brief")
 
 

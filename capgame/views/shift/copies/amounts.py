@@ -12,7 +12,7 @@ from typing import NamedTuple
 from capgame.game.holdings import KeyCopies
 from capgame.game.service import Service
 from capgame.i18n import tr
-from capgame.views.copy_picture import REMOVAL_SIGN, CopyPicture, Mark, Part, Scale
+from capgame.views.copy_picture import REMOVAL_SIGN, CopyPicture, Count, Mark, Part, Scale
 from capgame.views.shift.copies.counts import count_parts, format_amount, make_count
 from capgame.views.shift.copies.sight import GRACE_US, Sight, Standing, UpdatesByStanding
 from capgame.views.wording.values import describe_total, item_names
@@ -77,7 +77,8 @@ def amount_pictures(sight: Sight) -> Iterator[CopyPicture]:
             picture = picture._replace(counts=(*picture.counts, left))
         view = sight.nodes[node]
         values = (view.holds, view.holds_figure) if node in shares else describe_levels(service, own_levels)
-        yield picture._replace(values=values)
+        counts = tuple(_beside_own_value(service, count, own_levels) for count in picture.counts)
+        yield picture._replace(values=values, counts=counts)
 
 
 def add_up(service: Service, levels: Iterable[int]) -> Totals:
@@ -143,6 +144,15 @@ def compose(
         (*(part._replace(is_over=True) for part in over), *outside, *refunded),
     )
     return CopyPicture(node, (), Scale.WHOLE, parts, beyond, count_parts((*parts, *beyond), money=money))
+
+
+def _beside_own_value(service: Service, count: Count, levels: Sequence[int]) -> Count:
+    """Label the oversold count as that of all copies, if this copy's own value is another oversold count."""
+    if count.mark is not Mark.OVER or not service.workload.reader.limit:
+        return count
+    if add_up(service, levels).over in (0, count.number):
+        return count
+    return count._replace(label=tr("copies.count-over-in-all", figure=count.figure))
 
 
 def _filled_levels(service: Service, copies: KeyCopies) -> dict[str, int]:
