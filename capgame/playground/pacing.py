@@ -112,7 +112,7 @@ class Pacer:
     async def step(self) -> None:
         """Run to the next step, answer, countdown or count of votes, or until a message that matters is halfway.
 
-        If no message follows those in flight, stop soon after they arrive, to show what they did.
+        Once a fault has taken a message, also stop at the end of each exchange, before a retry repairs the damage.
         """
         if not self.is_playing:
             self.begin_move()
@@ -131,8 +131,10 @@ class Pacer:
     async def _run_to_milestone(self) -> None:
         before = self._milestones()
         was_counting = self.activity.countdown()
-        last_arrival_us = max((message.sent.arrives_us for message in self.activity.in_flight), default=inf)
-        until_us = last_arrival_us + EXCHANGE_GAP_US
+        arrivals = [message.sent.arrives_us for message in self.activity.in_flight]
+        until_us = inf
+        if arrivals and self._session.message_faults.taken:
+            until_us = max(arrivals) + EXCHANGE_GAP_US
         while not self._has_ended() and self._session.now < until_us and self._milestones() == before:
             if self.activity.countdown() and not was_counting:
                 return
