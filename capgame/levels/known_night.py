@@ -26,6 +26,7 @@ class KnownNight:
     level: Level
     is_estimate: bool = False  # rule 2, 3 or 4 had to fill a gap
     has_open_end: bool = False  # a fault is under way, and nobody has said when it ends
+    assumes_steady_crowds: bool = False  # nothing is forecast of any crowd, so all stay as they are
 
 
 def known_night(tonight: Level, now: int, seen_us: int = 0) -> KnownNight:
@@ -40,7 +41,13 @@ def known_night(tonight: Level, now: int, seen_us: int = 0) -> KnownNight:
         for region in tonight.cluster.regions
         if region.clients
     )
-    return KnownNight(freeze_night(level), is_estimate=not (knows_faults and knows_crowds), has_open_end=has_open_end)
+    has_crowd_forecast = any(crowd.ends > now for crowds in knowledge.forecast.crowds.values() for crowd in crowds)
+    return KnownNight(
+        freeze_night(level),
+        is_estimate=not (knows_faults and knows_crowds),
+        has_open_end=has_open_end,
+        assumes_steady_crowds=not (knows_crowds or has_crowd_forecast),
+    )
 
 
 def with_known_crowds(tonight: Level, now: int, seen_us: int = 0) -> Level:

@@ -8,14 +8,16 @@ from random import Random
 
 import pytest
 
-from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.headless import RunChoices, build_move_script, run_level
 from capgame.game.outlook.run import OutlookQuery
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.known_night import known_night
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
 from capgame.moves.parser import parse_immediate_move
 from capgame.rewind.outlooks import OutlookWorker, Progress
+from capgame.views.shift.outlook import outlook_view
 from tests.oracle.generated import generated_text
 
 S = 1_000_000
@@ -248,3 +250,13 @@ def test_the_assumed_refund_leaves_out_the_tickets_that_will_be_cancelled():
     level = find_level("volunteers-wanted")
     answer = outlook(level, 2, offer="crdt", seed="VIBI8", seen_s=60)
     assert spent(answer)[1] < headless(level, ["32.5s refund 260"], "crdt", "VIBI8")[1] - 100
+
+
+@pytest.mark.parametrize(
+    ("crowd", "forecast", "is_said"),
+    [("{0s: 3/s, 9s: 8/s}", "", True), ("{0s: 3/s, 9s: 8/s}", EXACT, False), ("3/s", "", False)],
+)
+def test_an_outlook_says_if_it_leaves_out_a_change_of_traffic(crowd, forecast, is_said):
+    level = hall(faults="", more=forecast, crowd=crowd)
+    view = outlook_view(run_level(level, until_us=S).session, outlook(level, 1), None, None)
+    assert (tr("outlook.steady-traffic") in view.note[0]) == is_said

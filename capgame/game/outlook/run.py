@@ -59,8 +59,9 @@ class ProductOutlook:
 class Outlook:
     products: tuple[ProductOutlook, ...]  # in the level's order
     clean_up: tuple[TimedMove, ...] = ()  # the moves that it assumes
-    is_estimate: bool = False  # these two are those of `KnownNight`
+    is_estimate: bool = False  # these three are those of `KnownNight`
     has_open_end: bool = False
+    assumes_steady_crowds: bool = False
     failure: str = ""  # why the considered move is refused or fails
     splits: bool = False  # just after that move, several nodes lead and take writes
 
@@ -102,6 +103,7 @@ def outlook_steps(query: OutlookQuery) -> Generator[None, None, Outlook]:
             clean_up=tuple((record.at, record.move) for record in records[own_count:] if record.done),
             is_estimate=night.is_estimate,
             has_open_end=night.has_open_end,
+            assumes_steady_crowds=night.assumes_steady_crowds,
             failure=attempt.failure,
             splits=attempt.splits,
         )

@@ -13,6 +13,8 @@ from capgame.game.scoring.budgets import ONE, ErrorBudget
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr
+from capgame.levels.level import Level
+from capgame.levels.nights import with_all_causes
 from capgame.moves import Move
 from capgame.moves.plan import TimedMove
 from capgame.values.units import WHOLE_PPM, format_clock
@@ -122,9 +124,20 @@ def _describe_idling(session: Session, idle: Outlook, *, has_plan: bool) -> Word
         condition = tr("outlook.if-not-undone", moves=join_names(forgotten, "or"))
     else:
         condition = tr("outlook.if-no-move")
+    if idle.assumes_steady_crowds and _has_changing_crowds(session.level):
+        return punctuate("{} ({})", condition, tr("outlook.steady-traffic")), condition
     if idle.is_estimate:
         return punctuate("{} ({})", condition, tr("outlook.estimate")), condition
     return (condition,)
+
+
+def _has_changing_crowds(level: Level) -> bool:
+    """Return whether a crowd changes under any cause. Tonight's alone could give the cause away."""
+    level = with_all_causes(level)
+    crowds = [region.clients for region in level.cluster.regions]
+    for cause in level.causes:
+        crowds += [steps for _, steps in cause.clients]
+    return any(len(steps) > 1 for steps in crowds)
 
 
 def _meters(service: Service, before: ProductOutlook, after: ProductOutlook) -> tuple[_Meter, _Meter]:
