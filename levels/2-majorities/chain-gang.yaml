@@ -34,22 +34,22 @@ seed: CHAIN
 
 causes:
   tired:
-    was: n3 was running 40 times slower but never missed a heartbeat. n1 looked idle, but it was running the backup.
+    was: n3 was running 40 times slower but never missed a heartbeat. n1 looked idle, but it ran the backup until about 0:40.
   busy:
-    was: n2 was running 40 times slower but never missed a heartbeat. n3 looked idle, but it was running the backup.
+    was: n2 was running 40 times slower but never missed a heartbeat. n3 looked idle, but it ran the backup until about 0:40.
     clients:
       a: {0s: 6/s, 40s: 3/s, 55s: 36/s}
       b: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
       c: {0s: 1/s, 40s: 3/s, 55s: 60/s}
   full:
-    was: "The tail, n4, had a full disk. n2 looked idle, but it was running the backup."
+    was: "The tail, n4, had a full disk. n2 looked idle, but it ran the backup until about 0:40."
     clients:
       a: {0s: 6/s, 40s: 3/s, 55s: 36/s}
       b: {0s: 1/s, 40s: 3/s, 55s: 60/s}
       c: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
       d: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
   cable:
-    was: The cable between n1 and n2 was slow. n4 looked idle, but it was running the backup.
+    was: The cable between n1 and n2 was slow. n4 looked idle, but it ran the backup until about 0:40.
     clients:
       a: {0s: 3/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}
       b: {0s: 8/s, 28s: 32/s, 40s: 3/s, 55s: 36/s}

@@ -260,7 +260,7 @@ def test_a_false_cause_is_caught(monkeypatch, basis, alternatives):
 
 
 def test_a_clean_up_that_would_not_have_helped_is_caught(monkeypatch):
-    def blame(groups, _suspects, omissions, _budget):
+    def blame(groups, _suspects, omissions, *_):
         return [attribution.Finding(group, Basis.NEEDED, ((omissions[0],),)) for group in groups]
 
     monkeypatch.setattr(investigation, "attribute", blame)

@@ -131,3 +131,15 @@ def test_a_replicas_own_oversold_count_is_told_from_that_of_all():
     [total] = [count for count in picture.counts if count.mark is Mark.OVER]
     assert picture.values[0].endswith(" oversold")
     assert total.label == f"{total.number} oversold in all"
+
+
+@pytest.mark.slow
+def test_a_silent_nodes_timeouts_are_not_blamed_on_its_disk():
+    moves = ["12.3s probe n1", "13.3s promote n2"]
+    level = find_level("your-monitor-is-lying")
+    run = run_level(level, strategy="by-hand", seed="VIMI7", moves=moves, until_us=21_300_000)
+    view = build_shift_view(run.session)
+    assert view.nodes[0].disk == "full"
+    assert not run.session.cluster.machines["n1"].up
+    assert "still go to n1" in view.headline.sentence
+    assert "disk" not in view.headline.sentence

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.i18n import region_name, tr
+from capgame.i18n import punctuate, region_name, tr
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.drawing import count_spans, draw_picture
 from capgame.render.map.customers import draw_outcome_bar
@@ -64,11 +64,14 @@ def _draw_regions(canvas: Canvas, area: Rect, regions: Sequence[RegionOutcome]) 
 
 
 def _describe_region(canvas: Canvas, region: RegionOutcome) -> list[Span]:
+    """Count a region's harms. As on the meter, the late requests are among the failed ones."""
     palette = canvas.palette
-    harms = (
-        (region.late, "result.late", palette.unanswered),
-        (region.failed, "result.failed", palette.unanswered),
-        (region.wrong, "result.wrong", palette.wrong),
-    )
-    spans = [Span(f"  {count:,} {tr(name)}", colour, True) for count, name, colour in harms if count]
+    spans = []
+    if failed := region.failed + region.late:
+        text = f"{failed:,} {tr('result.failed')}"
+        if region.late:
+            text = punctuate("{} ({})", text, f"{region.late:,} {tr('result.late')}")
+        spans.append(Span(f"  {text}", palette.unanswered, True))
+    if region.wrong:
+        spans.append(Span(f"  {region.wrong:,} {tr('result.wrong')}", palette.wrong, True))
     return spans or [Span(f"  {tr('copies.all-served')}", palette.ok)]

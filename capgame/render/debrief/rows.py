@@ -42,6 +42,13 @@ class _Heading(NamedTuple):
     right: int
 
     @property
+    def contract_wordings(self) -> tuple[str, ...]:
+        """The contracts, set off from the meter's name if there is room."""
+        if not self.contracts:
+            return ("",)
+        return f"+ {self.contracts}", self.contracts
+
+    @property
     def fits_one_row(self) -> bool:
         return text_width(f"{self.name.harm} {self.name.promise} {self.contracts}") <= self.right - self.left
 
@@ -108,7 +115,7 @@ def _draw_heading(canvas: Canvas, heading: _Heading, *, is_narrow: bool) -> tupl
         limit_x = canvas.put(limit_x, 1, promise, palette.muted)
     else:
         name_end = canvas.put(name_end + 1, 0, heading.name.promise, palette.muted)
-    contracts = first_that_fits(heading.right - name_end - 1, heading.contracts)
+    contracts = first_that_fits(heading.right - name_end - 1, *heading.contract_wordings)
     limit = first_that_fits(heading.right - limit_x, *heading.limits)
     return canvas.put(name_end + 1, 0, contracts, palette.data), canvas.put(limit_x, 1, limit, palette.data)
 

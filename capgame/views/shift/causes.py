@@ -160,7 +160,9 @@ def _visible_node(state: ObservedState, name: str) -> NodeCondition:
 def _outage(node: NodeView) -> Trouble | None:
     if node.state in (NodeState.FENCED, NodeState.FROZEN, *STOPPED_STATES):
         return Trouble(node.state)
-    return Trouble.DISK_FULL if node.disk == "full" else None
+    if node.disk == "full" and not node.seen_us_ago:  # a full disk doesn't explain why a node is silent
+        return Trouble.DISK_FULL
+    return None
 
 
 def _slowness(node: NodeView) -> Trouble | None:
