@@ -92,6 +92,18 @@ plays:
       - page 2 + 0s mend bank east if west-east or even-east or east-east
       - page 2 + 0s mend bank west if west-west or even-west or east-west
     expect: [stars is 3]
+  - name: best known
+    strategy: escrow
+    moves:
+      - 8s rebalance n2 n1 8500 if west-east or west-west
+      - 8s rebalance n2 n3 3700 if west-east or west-west
+      - 8s rebalance n2 n1 6100 if even-east or even-west
+      - 8s rebalance n2 n3 6100 if even-east or even-west
+      - 8s rebalance n2 n1 3700 if east-east or east-west
+      - 8s rebalance n2 n3 8500 if east-east or east-west
+      - page 2 + 0s mend bank east if west-east or even-east or east-east
+      - page 2 + 0s mend bank west if west-west or even-west or east-west
+    expect: [stars is 3]
   - {name: idle escrow, strategy: escrow, expect: [outcome is lost]}
   - {name: no margin, strategy: escrow, moves: [8s rebalance n2 n1 6400, 8s rebalance n2 n3 1600, 50s mend bank east], expect: [outcome is won, stars < 3]}
   - {name: nothing kept back, strategy: escrow, moves: [8s rebalance n2 n1 9900, 8s rebalance n2 n3 5700], expect: [stars is 2]}
