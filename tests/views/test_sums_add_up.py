@@ -116,3 +116,10 @@ def test_overdrafts_of_different_sizes_are_separate_terms():
         rate=0,
     )
     assert correctness_usage(level, run_level(level).result).terms == ("1 overdraft × 6", "1 overdraft × 2")
+
+
+def test_a_late_wrong_answer_is_among_its_regions_failed_requests():
+    run = run_level(find_level("43-seconds"), strategy="pb-semi", seed="MANGO", traced=False)
+    [east] = region_outcomes(run.service)
+    assert east.late + east.failed == run.result.uptime.spent
+    assert east.served + east.late + east.failed + east.wrong > east.requests

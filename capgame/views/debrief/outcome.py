@@ -29,17 +29,14 @@ _NOTABLE_MARKS = (*HARM_MARKS, *(standing.mark for standing in _STANDINGS.values
 
 
 class RegionOutcome(NamedTuple):
-    """What became of one region's requests. Each counts once, and a wrong answer only as wrong."""
+    """What became of one region's requests. As on the meters, an answer can be both late and wrong."""
 
     name: str
     served: int
     late: int
     failed: int
     wrong: int
-
-    @property
-    def requests(self) -> int:
-        return self.served + self.late + self.failed + self.wrong
+    requests: int
 
 
 class Outcome(NamedTuple):
@@ -67,7 +64,12 @@ def region_outcomes(service: Service) -> tuple[RegionOutcome, ...]:
     wrong = {charge.anomaly.operations[0] for charge in service.judge.charges if charge.price}
     counts = {region.name: Counter[ResponseStatus | None]() for region in service.level.cluster.regions}
     for op in service.judge.offered:
-        counts.setdefault(op.group, Counter())[None if op.id in wrong else response_status(op)] += 1
+        count = counts.setdefault(op.group, Counter())
+        if op.id in wrong:
+            count[None] += 1
+        if op.id not in wrong or not op.in_time:
+            count[response_status(op)] += 1
+    requests = Counter(op.group for op in service.judge.offered)
     return tuple(
         RegionOutcome(
             name,
@@ -75,6 +77,7 @@ def region_outcomes(service: Service) -> tuple[RegionOutcome, ...]:
             late=count[ResponseStatus.LATE],
             failed=count[ResponseStatus.REFUSED] + count[ResponseStatus.UNANSWERED],
             wrong=count[None],
+            requests=requests[name],
         )
         for name, count in counts.items()
         if count
