@@ -36,6 +36,7 @@ class MoveTracker:
     def __init__(self, service: ServiceState) -> None:
         self._service = service
         self._running: dict[str, _TrackedMove] = {}  # by the node being repaired, or MEMBERS_KEY
+        self.completions: list[tuple[int, str]] = []  # when each move was seen to be finished, and the report
 
     def begin(self, move: Move) -> None:
         """Start tracking a move that has just taken effect, if its work continues in the background."""
@@ -61,7 +62,9 @@ class MoveTracker:
             if move.boots and cluster.machines[key].boots != move.boots:
                 del self._running[key]
             elif move.is_finished():
-                self._service.notify(self._running.pop(key).done)
+                del self._running[key]
+                self.completions.append((now, move.done))
+                self._service.notify(move.done)
             elif (seconds := (now - move.since) // SECOND_US) >= SLOW_MOVE_S:
                 self._report_unfinished(key, move, seconds)
 

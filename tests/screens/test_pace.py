@@ -6,6 +6,7 @@ import pytest
 from players import playing
 
 from capgame.game.config import configure_run
+from capgame.game.events import ConsoleReport
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.i18n import tr
@@ -105,6 +106,23 @@ def test_a_skip_does_not_stop_for_a_hidden_fault():
     level = find_level("home-crowd")
     hidden = replace(level, faults=tuple(replace(fault, unseen_us=30 * S) for fault in level.faults))
     assert next_decision_time(session_at(hidden, "escrow", 3)) == level.duration_us
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("key", "stops"), [("j", True), ("space", False)])
+async def test_only_a_skip_stops_when_a_repair_finishes(tmp_path, key, stops):
+    level = find_level("somebody-elses-disk")
+    calm = replace(level, faults=(), pages=(), duration_us=8 * S, moves=replace(level.moves, from_page=False))
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.app.switch_screen(ShiftScreen(calm, "sloppy"))
+        await player.look()
+        live = player.shift.live
+        await player.press("colon", *"repair n4", "enter", key)
+        await run_until_paused(player)
+        (report,) = (event for event in live.session.log.events if isinstance(event, ConsoleReport))
+        assert (live.session.now - report.at < S // 10) == stops
+        if stops:
+            assert "repair n4" in live.pause_reason.message
 
 
 @pytest.mark.slow

@@ -229,13 +229,22 @@ class LiveRun:
         session, since = self.session, self.session.now
         page_us = self._next_page_time(until)
         until = until if page_us is None else page_us
+        skips_to_next_event = self.skipping and not (self.skips_to_result or self.runs_plan)
+        reason = None
         while session.now < until:
             await session.advance(min(session.now + ADVANCE_SLICE_US, until))
-            if time.perf_counter() > deadline:
+            if skips_to_next_event and session.now < session.duration:
+                reason = self.autopause.check_finished_move(session, since)
+            if reason is not None or time.perf_counter() > deadline:
                 break
-        if self.skips_to_result:
-            return
-        reason = self.autopause.check_page(session) if session.now == page_us else None
+        if not self.skips_to_result:
+            if session.now == page_us:
+                reason = self.autopause.check_page(session) or reason
+            self._pause_if_needed(reason, since)
+
+    def _pause_if_needed(self, reason: PauseReason | None, since: int) -> None:
+        """Pause for `reason`, for what else has happened after the time `since`, or at the player's chosen stop."""
+        session = self.session
         if not (self.runs_plan or self.repeats):
             reason = self.autopause.check_outage(session) or reason
         reason = reason or self.autopause.check_failed_move(session, since)

@@ -1,4 +1,4 @@
-"""What is reported when the clock stops, besides the level's own pages: findings and failed moves."""
+"""What is reported when the clock stops, besides the level's own pages: findings, and how moves ended."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from capgame.game.fog import PROBE_VISIBILITY_US
 from capgame.game.session import Session
-from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_reason
 from capgame.moves import MoveStatus
 from capgame.nemesis.runner import ActiveFault
 from capgame.views.shift.nodes import node_views
@@ -73,6 +73,16 @@ def _probe_reports(session: Session) -> list[str]:
             )
         )
     return reports
+
+
+def describe_moves_finished_since(session: Session, since: int) -> str:
+    """Describe the repairs and membership changes whose work was finished after `since`."""
+    sentences = []
+    for service in session.services:
+        for at, report in service.move_tracker.completions:
+            if at > since:
+                sentences.append(punctuate("{}.", tr_reason(report)))
+    return join_sentences(*sentences)
 
 
 def describe_moves_failed_since(session: Session, since: int) -> str:
