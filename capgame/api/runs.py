@@ -94,8 +94,8 @@ def verify(replay: str | PathLike[str]) -> Result:
     Raises NotVerified if it differs, Undecided if it was made under other rules, and BadInput if it is malformed.
     """
     from capgame.records import verification
-    from capgame.records.extraction import find_recordings, read_first_recording
     from capgame.records.replay_file import BYTES_MAX
+    from capgame.submissions.extraction import find_recordings, read_first_recording
 
     require_type(replay, str | PathLike, "replay", '"run.capreplay"')
     if isinstance(replay, str) and find_recordings(replay, "replay"):

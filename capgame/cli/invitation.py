@@ -7,11 +7,11 @@ from collections.abc import Sequence
 
 from capgame.cli.recordings import STDIN
 from capgame.i18n import tr
-from capgame.records.recording import Recording
 from capgame.records.share_code import clean_code
 from capgame.render.text import pad, text_width, to_printable
 from capgame.runtime import shell
 from capgame.runtime.user_files import load_arguments
+from capgame.submissions.recording import Recording
 from capgame.views.rival import describe_target
 
 
@@ -28,7 +28,7 @@ def recording_arguments(recording: Recording, words: Sequence[str], code: str = 
 def print_invitation(
     recording: Recording, outcome: str, arguments: str, *, is_week: bool = False, is_long: bool = False
 ) -> None:
-    """`records/text_search.py` knows these labels, so that a copy of this output counts as one run.
+    """`submissions/text_search.py` knows these labels, so that a copy of this output counts as one run.
 
     Long arguments, such as a code that holds a whole level, are printed once.
     """

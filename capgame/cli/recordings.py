@@ -16,9 +16,13 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.puzzles.defence import original_puzzle
 from capgame.records.allowance import FILE_BYTES_MAX
-from capgame.records.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, is_handed_in, merge_copies, without_suffix
-from capgame.records.decoding import Decoder
-from capgame.records.extraction import (
+from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
+from capgame.records.share_code import WEEK_CODE_FORMAT, code_format, contains_code
+from capgame.records.verification import VerifiedRun, verify
+from capgame.runtime.named_files import read_bytes
+from capgame.submissions.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, is_handed_in, merge_copies, without_suffix
+from capgame.submissions.decoding import Decoder
+from capgame.submissions.extraction import (
     FALLBACK_ENCODING,
     Submission,
     Unreadable,
@@ -26,11 +30,7 @@ from capgame.records.extraction import (
     failed_submission,
     read_submissions,
 )
-from capgame.records.recording import NothingSubmitted, Recording
-from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
-from capgame.records.share_code import WEEK_CODE_FORMAT, code_format, contains_code
-from capgame.records.verification import VerifiedRun, verify
-from capgame.runtime.named_files import read_bytes
+from capgame.submissions.recording import NothingSubmitted, Recording
 
 STDIN = "-"
 PASTED_CODE_NAME = "code"  # the name that messages use for a pasted code

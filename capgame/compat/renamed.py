@@ -58,7 +58,7 @@ RENAMED: dict[str, str] = {
     "nemesis.DegradedLinks": "said=clause __new__(said=clause) _replace(said=clause)",
     "nemesis.FaultSpec": "bears=explains_anomalies __init__(bears=explains_anomalies)",
     "records.Achievement": "told=description",
-    "records.Recording": "said=sender __init__(said=sender)",
+    "submissions.Recording": "said=sender __init__(said=sender)",
     "sim.Machine": "fill=set_disk_full forget_syncs=set_disk_lies tend=update_receiver",
     "strategies.AntiEntropy": "hear_compare=on_digests(told=message)",
     "strategies.Backup": "copy=replica",

@@ -799,7 +799,7 @@ MOVED: dict[str, dict[str, str]] = {
             " LATE_US=LONG_WAIT_US MANY=MANY_VERBS_MIN done=new_achievements"
         ),
     },
-    "capgame.records.extraction": {"records.recording": "assign_unique_names"},
+    "capgame.records.extraction": {"submissions.recording": "assign_unique_names"},
     "capgame.records.progress": {
         "records.progress": "Apart=TemporaryProgress Best=LevelStats",
         "records.puzzle_progress": (
@@ -833,14 +833,14 @@ MOVED: dict[str, dict[str, str]] = {
         ),
     },
     "capgame.records.verification": {
-        "records.extraction": "recordings=extract_recordings",
-        "records.recording": "Recording told_apart=assign_unique_names",
-        "records.ranking": (
+        "submissions.extraction": "recordings=extract_recordings",
+        "submissions.recording": "Recording told_apart=assign_unique_names",
+        "submissions.ranking": (
             "Attacked=AttackSummary EVENTS_MOST=JUDGED_EVENTS_MAX Judged=JudgedRecording Overdue=JudgingTimeout "
             "Place=RankingEntry SECONDS_MOST=JUDGE_TIMEOUT_S judge=judge_recording judge_all=judge_recordings "
             "ranked=rank_recordings"
         ),
-        "records.senders": (
+        "submissions.senders": (
             "BEFORE=LEADING_JUNK BEHIND=TRAILING_JUNK LINE_MOST=SEARCHED_LINE_MAX WHO_MOST=NAME_LENGTH_MAX "
             "last_author whose=guess_sender"
         ),
@@ -1782,6 +1782,10 @@ _MERGED = {
     ),
     "capgame.strategies.raft.server": ("strategies.raft.candidate strategies.raft.log strategies.raft.membership"),
     "capgame.strategies.strategy": ("strategies.good_day strategies.locking strategies.resource"),
+    "capgame.submissions.extraction": "records.extraction",
+    "capgame.submissions.ranking": "records.ranking",
+    "capgame.submissions.recording": "records.recording",
+    "capgame.submissions.senders": "records.senders",
     "capgame.values.lattices": ("values.crdt values.rights values.vector"),
     "capgame.values.quorum": ("values.membership values.merkle values.ring"),
     "capgame.values.sequential": (

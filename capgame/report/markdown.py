@@ -94,7 +94,7 @@ def _closing_parts(captured: CapturedRun, file_name: str, site: str) -> Iterator
 
 def _meter_table(captured: CapturedRun) -> Iterator[str]:
     yield _table_row("", tr("overview.this-run"), tr("transcript.limit"), tr("cli.head-score"), "")
-    yield "|---|---:|---:|---:|---|"  # `records/text_search.py` knows a report by this line, in every release
+    yield "|---|---:|---:|---:|---|"  # `submissions/text_search.py` knows a report by this line, in every release
     for meter in final_meters(captured.level, captured.result):
         status = tr("overview.over-limit" if meter.is_over else "pages.budget-kept")
         yield _table_row(meter.label, meter.reading.figure, meter.limit, meter.points, status)

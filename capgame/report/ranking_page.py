@@ -8,11 +8,11 @@ from capgame.errors import shorten
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, tr
-from capgame.records.ranking import RankingEntry
 from capgame.records.share_text import format_outcome, format_stars
 from capgame.report.html import escape_html, html_document
 from capgame.report.spreadsheet import join_lines, night_label, outcome_label
 from capgame.report.trade_off import AXIS_HEIGHT, OUTCOME_CLASSES, ScatterPlot
+from capgame.submissions.ranking import RankingEntry
 
 RANKING_GENERATOR = "capgame rank"  # marks a page as a ranking in any language, so that `rank` may overwrite it
 HISTOGRAM_BINS = 10

@@ -12,9 +12,9 @@ from capgame.game.results.schema import RunResult, standing_counts
 from capgame.game.sweep import SweepResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import pinned_name
-from capgame.records.ranking import RankingEntry
 from capgame.records.replay_file import ASSISTED_VALUES
 from capgame.records.share_text import OUTCOME_LABELS
+from capgame.submissions.ranking import RankingEntry
 
 # Where a formula could start. In many locales a spreadsheet splits at semicolons, and then ignores our quotes.
 FORMULA_START = re.compile(r'(^|;)(?=[\s"]*[-=+@＝＋－＠])')

@@ -14,8 +14,8 @@ if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.level import Level
     from capgame.playground.state import PlaygroundState
-    from capgame.records.recording import Recording
     from capgame.rewind.race import Opponent
+    from capgame.submissions.recording import Recording
     from capgame.trials.snapshots import TimedMoves
     from capgame.tui.lookback.played_run import PlayedRun
     from capgame.tui.lookback.screen import Takeover

@@ -103,8 +103,8 @@ def pending_code_view(replay: Replay) -> CodeView:
 
 def verify_pasted_code(text: str) -> CodeView:
     """Replay the first code or replay in the text, however long that takes, and return the verdict."""
-    from capgame.records.extraction import extract_recordings
     from capgame.records.verification import Unverified, verify
+    from capgame.submissions.extraction import extract_recordings
 
     recording = extract_recordings(without_later_codes(text), PASTED_CODE_NAME)[0]
     try:

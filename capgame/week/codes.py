@@ -16,7 +16,6 @@ from capgame.errors import BadInput, CapgameError, NotVerified, Problem, Undecid
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import languages, tr, using_language
 from capgame.records.code_body import ByteReader, MalformedCode, deflate, inflate
-from capgame.records.extraction import extract_recordings
 from capgame.records.share_code import (
     WEEK_CODE_FORMAT,
     code_format,
@@ -25,6 +24,7 @@ from capgame.records.share_code import (
     encode_frame,
     find_codes,
 )
+from capgame.submissions.extraction import extract_recordings
 from capgame.views.rival import describe_target
 from capgame.views.share_code import PASTED_CODE_NAME, STATE_BY_EXIT_CODE, CodeView, code_verdict_view
 from capgame.week.editions import EDITIONS, strip_edition

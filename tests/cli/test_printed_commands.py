@@ -24,11 +24,11 @@ from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.loader import load_text
 from capgame.playground.calibration import calibrate_slos
 from capgame.puzzles.defence import build_defence_level
-from capgame.records.extraction import extract_recordings
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
 from capgame.runtime.user_files import match_loaded_files
+from capgame.submissions.extraction import extract_recordings
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE, replay_command, save_run_crash

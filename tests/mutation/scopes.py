@@ -62,8 +62,23 @@ SCOPES = {
         counts_goldens=False,
     ),
     "interface": Scope(
-        sources=[f"{name}/**/*.py" for name in ("tui", "views", "records", "search", "trials", "playground", "cli")],
-        tests=["screens", "views", "cli", "tui", "records", "search", "playground", "render", "rewind", "week"],
+        sources=[
+            f"{name}/**/*.py"
+            for name in ("tui", "views", "records", "submissions", "search", "trials", "playground", "cli")
+        ],
+        tests=[
+            "screens",
+            "views",
+            "cli",
+            "tui",
+            "records",
+            "submissions",
+            "search",
+            "playground",
+            "render",
+            "rewind",
+            "week",
+        ],
         quick_tests=["i18n", "report", "oracle", "lint", "puzzles", "levels", "maelstrom", "real", "site", "web"],
         counts_goldens=True,
     ),

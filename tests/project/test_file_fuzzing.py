@@ -24,11 +24,11 @@ from capgame.history.read import read_history
 from capgame.levels.catalogue import find_level
 from capgame.levels.discovery import shipped_folder
 from capgame.levels.loader import load_bytes
-from capgame.records.extraction import extract_recordings
 from capgame.records.progress import Progress
 from capgame.records.save_file import SAVE_FILE_NAME
 from capgame.records.share_code import read_replay_or_code as read_replay
 from capgame.render.text import to_printable
+from capgame.submissions.extraction import extract_recordings
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.preferences.store import (
     AUTOPAUSE_PREFERENCES,

@@ -9,9 +9,9 @@ from results import make_result
 
 from capgame import verify
 from capgame.i18n import tr
-from capgame.records.extraction import read_first_recording
 from capgame.records.progress import Progress
-from tests.records.inbox import code, in_empty_folder, replay, rows  # noqa: F401 - a fixture
+from capgame.submissions.extraction import read_first_recording
+from tests.submissions.inbox import code, in_empty_folder, replay, rows  # noqa: F401 - a fixture
 
 
 @pytest.mark.parametrize("went_back", [True, False, None])

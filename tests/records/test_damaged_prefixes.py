@@ -10,7 +10,6 @@ from quotes import refusal
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
-from capgame.records.extraction import extract_recordings
 from capgame.records.links import parse_link_fragment
 from capgame.records.share_code import (
     WEEK_CODE_FORMAT,
@@ -21,6 +20,7 @@ from capgame.records.share_code import (
     encode_frame,
     encode_run,
 )
+from capgame.submissions.extraction import extract_recordings
 
 LEVEL = find_level("first-cut")
 PREFIXES = ["cap1%3A", "cap1%3a", "cap1%253A", "cap1：", "CAP1：", "cap1%EF%BC%9A", "cap1: ", "1:", ":", ""]

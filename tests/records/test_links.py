@@ -9,10 +9,10 @@ from quotes import quote, refusal
 
 from capgame.cli.commands import play
 from capgame.errors import BadInput
-from capgame.records.extraction import extract_recordings
 from capgame.records.links import ShareLink, find_link_fragment, parse_link_fragment
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
+from capgame.submissions.extraction import extract_recordings
 from capgame.tui.terminal.capabilities import configured_site_url
 
 SITE = "https://example.org/capgame/"

@@ -27,10 +27,10 @@ from capgame.puzzles.puzzle import build_puzzle
 from capgame.puzzles.runner import run_attack
 from capgame.records import puzzle_progress
 from capgame.records.daily import DailyBest, daily_best
-from capgame.records.extraction import extract_recordings
 from capgame.records.progress import Progress
 from capgame.records.share_code import read_replay_or_code
 from capgame.records.verification import Unverified, verify
+from capgame.submissions.extraction import extract_recordings
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.preferences.store import PreferenceStore
 from capgame.tui.progress.campaign import Campaign

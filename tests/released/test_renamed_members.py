@@ -23,10 +23,10 @@ from capgame.game.config import configure_run
 from capgame.game.operator.rules import offered_moves
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
-from capgame.records.recording import Recording
 from capgame.sim.machine import Machine
 from capgame.sim.requests import Ok
 from capgame.strategies.majority.strategy import Majority
+from capgame.submissions.recording import Recording
 
 PACKAGE = Path(capgame.__file__).parent
 CONFIG = configure_run(find_level("first-cut"))

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 
-from capgame.records.dropped_files import first_as_pasted, read_dropped_file
+from capgame.submissions.dropped_files import first_as_pasted, read_dropped_file
 from capgame.week import codes
 
 WEEKS = {

@@ -8,9 +8,9 @@ from results import make_result
 
 from capgame.errors import BadInput
 from capgame.i18n import tr
-from capgame.records.ranking import JudgedRecording, rank_recordings
-from capgame.records.recording import Recording
 from capgame.report.ranking_page import ranking_page as page
+from capgame.submissions.ranking import JudgedRecording, rank_recordings
+from capgame.submissions.recording import Recording
 
 
 def judged(name: str, score: int) -> JudgedRecording:

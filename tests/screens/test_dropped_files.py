@@ -20,11 +20,11 @@ from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.records import share_code
-from capgame.records.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
-from capgame.records.extraction import extract_recordings
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, replay_comes_first
 from capgame.records.share_text import format_share_text
+from capgame.submissions.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
+from capgame.submissions.extraction import extract_recordings
 from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.sharing import pasting
 from capgame.tui.sharing.screens import unverified_view, verdict_screen

@@ -21,11 +21,11 @@ from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import seeds_with_cause
 from capgame.moves import VERBS
-from capgame.records.extraction import extract_recordings
 from capgame.records.progress import Progress
 from capgame.records.save_merge import merge_saves
 from capgame.records.share_text import format_share_text as in_a_chat
 from capgame.records.verification import verify
+from capgame.submissions.extraction import extract_recordings
 from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen

@@ -20,9 +20,13 @@ from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
-from capgame.records.copies import is_handed_in
-from capgame.records.decoding import Decoder, check_encoding
-from capgame.records.ranking import (
+from capgame.report.ranking_page import RANKING_GENERATOR, ranking_charts, ranking_page
+from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
+from capgame.runtime.files import STREAM_PREFIXES, encoding_of
+from capgame.runtime.named_files import read_bytes, write_text
+from capgame.submissions.copies import is_handed_in
+from capgame.submissions.decoding import Decoder, check_encoding
+from capgame.submissions.ranking import (
     Assignment,
     JudgedRecording,
     RankingEntry,
@@ -30,13 +34,9 @@ from capgame.records.ranking import (
     rank_class,
     rank_recordings,
 )
-from capgame.records.recording import Recording
-from capgame.records.roster import ClassList, Roster, cell_under, find_heading
-from capgame.records.roster_file import parse_roster
-from capgame.report.ranking_page import RANKING_GENERATOR, ranking_charts, ranking_page
-from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
-from capgame.runtime.files import STREAM_PREFIXES, encoding_of
-from capgame.runtime.named_files import read_bytes, write_text
+from capgame.submissions.recording import Recording
+from capgame.submissions.roster import ClassList, Roster, cell_under, find_heading
+from capgame.submissions.roster_file import parse_roster
 from capgame.values.seed import canonical_seed
 
 RANK_FORMAT = "capgame-ranking-1"

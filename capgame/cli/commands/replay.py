@@ -25,12 +25,12 @@ from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.puzzles.defence import describe_attack
-from capgame.records.recording import Recording
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import clean_code, encode_run_if_it_fits
 from capgame.records.verification import Unverified, VerifiedRun
 from capgame.render.text import to_printable
 from capgame.runtime.named_files import write_text
+from capgame.submissions.recording import Recording
 
 FORMAT = "capgame-replays-1"
 REPLAY_ARGUMENTS = (

@@ -18,8 +18,6 @@ from capgame.cli.week_codes import open_week_code
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import join_names, tr, tr_lazy
-from capgame.records.extraction import find_recordings
-from capgame.records.recording import Recording
 from capgame.records.replay_file import BYTES_MAX
 from capgame.records.verification import Unverified, load_replay_level
 from capgame.report.asciicast import asciicast, parse_size
@@ -31,6 +29,8 @@ from capgame.report.playback_page import playback_page
 from capgame.runtime import shell
 from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import write_text
+from capgame.submissions.extraction import find_recordings
+from capgame.submissions.recording import Recording
 from capgame.tui.terminal.capabilities import configured_site_url
 
 

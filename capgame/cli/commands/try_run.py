@@ -18,11 +18,11 @@ from capgame.cli.terminal import has_terminal, open_game
 from capgame.cli.week_codes import open_week_code
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
-from capgame.records.recording import Recording
 from capgame.records.share_code import is_playground_code
 from capgame.records.verification import Unverified, load_replay_level, older_rules_notice
 from capgame.rewind.race import Opponent
 from capgame.runtime import shell
+from capgame.submissions.recording import Recording
 from capgame.week.rival import WeekStanding
 
 TRY_ARGUMENTS = (

@@ -16,7 +16,6 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import load_all_editions
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
-from capgame.records.extraction import read_first_recording
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
@@ -25,6 +24,7 @@ from capgame.render.actions import GO_ON, WATCH
 from capgame.rewind.past import RewindableRun
 from capgame.rewind.race import Opponent
 from capgame.rewind.storage import SavedRun
+from capgame.submissions.extraction import read_first_recording
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import OpenLevel, ResumeRun
 from capgame.tui.preferences.options import PlayerOptions

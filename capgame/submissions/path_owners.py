@@ -8,7 +8,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import PurePath
 
-from capgame.records.copies import without_suffix
+from capgame.submissions.copies import without_suffix
 from capgame.values.seed import normalize_name
 
 Tokens = tuple[str, ...]

@@ -8,11 +8,11 @@ import pytest
 from command import capgame
 
 from capgame.i18n import tr
-from capgame.records import extraction
 from capgame.records.allowance import Allowance, CannotRead
-from capgame.records.decoding import Decoder
-from capgame.records.mail import read_mails
-from tests.records.inbox import code, in_empty_folder, mail, names, rank, write, zipped  # noqa: F401
+from capgame.submissions import extraction
+from capgame.submissions.decoding import Decoder
+from capgame.submissions.mail import read_mails
+from tests.submissions.inbox import code, in_empty_folder, mail, names, rank, write, zipped  # noqa: F401
 
 HEADERS = "From: Eve <eve@example.org>\nTo: Prof\n"
 

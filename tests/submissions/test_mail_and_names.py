@@ -12,12 +12,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from capgame.records.mail import read_mails
-from capgame.records.mail_text import header_text, join_flowed_lines
-from capgame.records.senders import split_address
-from capgame.records.tables import without_number_format
-from tests.records.inbox import code, in_empty_folder, names, rank, replay, rows, write, zipped  # noqa: F401
-from tests.records.test_run_owners import ADA, owners
+from capgame.submissions.mail import read_mails
+from capgame.submissions.mail_text import header_text, join_flowed_lines
+from capgame.submissions.senders import split_address
+from capgame.submissions.tables import without_number_format
+from tests.submissions.inbox import code, in_empty_folder, names, rank, replay, rows, write, zipped  # noqa: F401
+from tests.submissions.test_run_owners import ADA, owners
 
 
 def message(body, content_type="text/plain", encoding="7bit", sender="Ada"):

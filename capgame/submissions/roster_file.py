@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.records.path_owners import tokenize
-from capgame.records.roster import ClassList, Student, find_heading
-from capgame.records.senders import split_address
-from capgame.records.tables import TITLE_ROWS_MAX, Row, read_rows, without_number_format
+from capgame.submissions.path_owners import tokenize
+from capgame.submissions.roster import ClassList, Student, find_heading
+from capgame.submissions.senders import split_address
+from capgame.submissions.tables import TITLE_ROWS_MAX, Row, read_rows, without_number_format
 from capgame.values.seed import normalize_name
 
 

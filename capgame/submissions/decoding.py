@@ -9,8 +9,8 @@ from itertools import islice
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.records.path_owners import tokenize
 from capgame.runtime.named_files import ZIP_MAGIC, decode_named_file
+from capgame.submissions.path_owners import tokenize
 
 # The first of each list is the Western one, which is assumed unless another is much more likely.
 _EAST_ASIAN = ("gb18030", "big5", "cp932", "cp949", "cp874")

@@ -11,10 +11,10 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from capgame.i18n import tr
-from capgame.records.extraction import read_submissions
-from capgame.records.roster import NotedRun, Roster
-from capgame.records.roster_file import parse_roster
-from tests.records.inbox import code, in_empty_folder, rows, write  # noqa: F401
+from capgame.submissions.extraction import read_submissions
+from capgame.submissions.roster import NotedRun, Roster
+from capgame.submissions.roster_file import parse_roster
+from tests.submissions.inbox import code, in_empty_folder, rows, write  # noqa: F401
 
 ROSTER = (
     'Student,ID,Login ID,Section ID\n,,,,\n"Quill, Ada",501,aquill,700\n'

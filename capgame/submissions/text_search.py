@@ -13,11 +13,13 @@ from typing import NamedTuple
 from capgame.errors import CapgameError
 from capgame.i18n import languages, tr, using_language
 from capgame.records.allowance import Allowance
-from capgame.records.documents import Passage, is_markup, read_json, read_markup
 from capgame.records.links import strip_trailing_url
-from capgame.records.recording import Recording
 from capgame.records.replay_file import REPLAY_SUFFIX, Replay, find_replays, is_replay, parse_replay
-from capgame.records.senders import (
+from capgame.records.share_code import clean_code, decode_run, find_codes
+from capgame.records.share_text import add_header_claims
+from capgame.submissions.documents import Passage, is_markup, read_json, read_markup
+from capgame.submissions.recording import Recording
+from capgame.submissions.senders import (
     SEARCHED_LINE_MAX,
     credit,
     forwarded_author,
@@ -26,9 +28,7 @@ from capgame.records.senders import (
     looks_like_name,
     tidy_name,
 )
-from capgame.records.share_code import clean_code, decode_run, find_codes
-from capgame.records.share_text import add_header_claims
-from capgame.records.tables import TABLE_SUFFIXES, TITLE_ROWS_MAX, Row, read_rows
+from capgame.submissions.tables import TABLE_SUFFIXES, TITLE_ROWS_MAX, Row, read_rows
 
 # These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
 _REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")

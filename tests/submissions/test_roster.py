@@ -13,10 +13,10 @@ from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
-from capgame.records.roster_file import parse_roster
 from capgame.records.share_code import encode_run
+from capgame.submissions.roster_file import parse_roster
 from capgame.values.seed import seed_from_name
-from tests.records.inbox import code, in_empty_folder, write  # noqa: F401
+from tests.submissions.inbox import code, in_empty_folder, write  # noqa: F401
 
 ROSTER = "name,email\nZoë One,zoe@example.org\nBo Two,bo@example.org\nCy Three,cy@example.org\n"
 HARD_LEVEL = """

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from capgame.i18n import tr
 from capgame.records.allowance import FILE_BYTES_MAX, Allowance, CannotRead
-from capgame.records.decoding import ZIP_NAME_ENCODINGS, Decoder
+from capgame.submissions.decoding import ZIP_NAME_ENCODINGS, Decoder
 
 _OFFICE_MARKERS = ("[Content_Types].xml", "mimetype")
 _ENCRYPTED, _UTF8_NAME = 0x1, 0x800  # flag bits

@@ -14,8 +14,8 @@ from dataclasses import replace
 from pathlib import PurePath
 from typing import NamedTuple
 
-from capgame.records.recording import Recording, run_identity
 from capgame.records.replay_file import REPLAY_SUFFIX
+from capgame.submissions.recording import Recording, run_identity
 
 TEXT_SUFFIXES = (REPLAY_SUFFIX, ".txt", ".md", ".csv", ".tsv", ".log", ".json", ".html")
 SUBMISSION_SUFFIXES = (*TEXT_SUFFIXES, ".eml", ".mbox", ".htm", ".svg", ".jsonl")

@@ -26,13 +26,13 @@ from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import is_earlier_edition
 from capgame.levels.level import Level
 from capgame.puzzles import defence as attack_defence
-from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import Replay
-from capgame.records.roster import ClassRuns, NotedRun, Roster
-from capgame.records.senders import NAME_WORDS_MAX
 from capgame.records.verification import Unverified, VerifiedRun, load_replay_level, verify
 from capgame.runtime import gc
 from capgame.runtime.pools.base import Pool, WorkerLost, submit_in_order
+from capgame.submissions.recording import Recording, assign_unique_names
+from capgame.submissions.roster import ClassRuns, NotedRun, Roster
+from capgame.submissions.senders import NAME_WORDS_MAX
 from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
 
 # Limits per run, because an embedded level could take minutes and hold up the rest. Shipped levels have up to 70,000

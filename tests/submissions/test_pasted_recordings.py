@@ -24,12 +24,12 @@ from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.records.extraction import extract_recordings
-from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import claims_of_result, format_replay, parse_replay
 from capgame.records.share_code import decode_run, encode_run, find_codes
 from capgame.records.share_text import format_share_text
 from capgame.records.verification import verify
+from capgame.submissions.extraction import extract_recordings
+from capgame.submissions.recording import Recording, assign_unique_names
 from capgame.values.seed import SEED_ALPHABET
 
 pytestmark = pytest.mark.usefixtures("replayed_once")

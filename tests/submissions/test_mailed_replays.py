@@ -10,7 +10,7 @@ import pytest
 
 import capgame
 from capgame import run as run_game
-from capgame.records.extraction import extract_recordings
+from capgame.submissions.extraction import extract_recordings
 
 LEVEL = """\
 capgame: 1

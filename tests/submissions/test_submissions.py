@@ -17,7 +17,7 @@ from capgame.levels.loader import load_text
 from capgame.records.allowance import Allowance
 from capgame.records.share_code import encode_run
 from capgame.views.share_code import verify_pasted_code
-from tests.records.inbox import LEVEL, code, in_empty_folder, mail, names, rank, replay, rows, write, zipped  # noqa: F401 - a fixture
+from tests.submissions.inbox import LEVEL, code, in_empty_folder, mail, names, rank, replay, rows, write, zipped  # noqa: F401 - a fixture
 
 
 @pytest.mark.parametrize("form", [code, replay])
@@ -314,13 +314,13 @@ def test_the_limits_of_an_archive_cover_the_archives_in_it(monkeypatch):
     write({"a.zip": zipped({"x.zip": inner, "y.zip": inner})})
     assert len(names("a.zip")) == 4
     for limit, kept in (({"files": 5}, 2), ({"size_bytes": 19_000}, 3)):
-        monkeypatch.setattr("capgame.records.extraction.Allowance", partial(Allowance, **limit))
+        monkeypatch.setattr("capgame.submissions.extraction.Allowance", partial(Allowance, **limit))
         runs, skipped = rank("a.zip")
         assert (len(runs), len(skipped)) == (kept, 1)
 
 
 def test_a_file_that_uses_up_the_limit_on_codes_leaves_the_ordinary_ones_readable(monkeypatch):
-    monkeypatch.setattr("capgame.records.extraction.Allowance", partial(Allowance, runs=9))
+    monkeypatch.setattr("capgame.submissions.extraction.Allowance", partial(Allowance, runs=9))
     write({"a.zip": zipped({"ada.txt": "recap1 " * 9, "bo.txt": code(), "cy.txt": f"{code('PEAR')}\n" * 4})})
     assert rank("a.zip") == ([("bo", "KIWI")], ["a.zip/ada.txt", "a.zip/cy.txt"])
 

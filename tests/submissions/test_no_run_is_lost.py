@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from capgame.cli.recordings import load_class_recordings
-from tests.records.inbox import code, replay, zipped
+from tests.submissions.inbox import code, replay, zipped
 
 NAMES = ["Wang, Anna", "Wang, Ben", "Dan Kim", "Dan Lee", "李雷", "ana", "my run", "Answer", ""]
 SEEDS = ["KIWI", "PEAR"]  # few, so that different people often send the same run

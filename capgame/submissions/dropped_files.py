@@ -11,11 +11,11 @@ from urllib.parse import unquote
 
 from capgame.errors import CapgameError
 from capgame.records.allowance import FILE_BYTES_MAX
-from capgame.records.decoding import Decoder
-from capgame.records.extraction import FALLBACK_ENCODING, read_submissions
-from capgame.records.recording import Recording
 from capgame.records.share_code import clean_code
 from capgame.runtime.named_files import read_bytes
+from capgame.submissions.decoding import Decoder
+from capgame.submissions.extraction import FALLBACK_ENCODING, read_submissions
+from capgame.submissions.recording import Recording
 
 PASTED_PATHS_MAX = 20_000  # characters
 

@@ -23,15 +23,15 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.records import ranking
-from capgame.records.extraction import extract_recordings
-from capgame.records.ranking import JudgedRecording, judge_recording, judge_recordings, rank_recordings
-from capgame.records.recording import Recording
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
 from capgame.report.spreadsheet import ranking_row
 from capgame.runtime.pools.base import InlinePool, WorkerLost
+from capgame.submissions import ranking
+from capgame.submissions.extraction import extract_recordings
+from capgame.submissions.ranking import JudgedRecording, judge_recording, judge_recordings, rank_recordings
+from capgame.submissions.recording import Recording
 from capgame.values.seed import seed_from_name
 
 pytestmark = pytest.mark.usefixtures("replayed_once")

@@ -19,8 +19,9 @@ from typing import Any
 
 from capgame.i18n import tr
 from capgame.records.allowance import CannotRead
-from capgame.records.decoding import has_code_page
-from capgame.records.mail_text import (
+from capgame.records.share_code import contains_code
+from capgame.submissions.decoding import has_code_page
+from capgame.submissions.mail_text import (
     decode_exactly,
     decode_leniently,
     encodings_for,
@@ -28,8 +29,7 @@ from capgame.records.mail_text import (
     header_text,
     join_flowed_lines,
 )
-from capgame.records.senders import split_address, tidy_name
-from capgame.records.share_code import contains_code
+from capgame.submissions.senders import split_address, tidy_name
 
 RAW_BYTES = "latin-1"  # keeps each byte as one character, until its character set is known
 PARTS_MAX, DEPTH_MAX = 1_000, 20  # in one message

@@ -13,17 +13,17 @@ from typing import TYPE_CHECKING
 from capgame.errors import BadInput, Problem, shorten
 from capgame.i18n import tr
 from capgame.records.allowance import Allowance, CannotRead
-from capgame.records.copies import TEXT_SUFFIXES, merge_copies, without_suffix
-from capgame.records.decoding import TEXT_ENCODINGS, Decoder, has_code_page
-from capgame.records.recording import NothingSubmitted, Recording, run_identity
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
-from capgame.records.senders import credit, forwarded_author, tidy_name
 from capgame.records.share_code import decode_run
-from capgame.records.text_search import find_lines, is_report, read_replay, search_text
+from capgame.submissions.copies import TEXT_SUFFIXES, merge_copies, without_suffix
+from capgame.submissions.decoding import TEXT_ENCODINGS, Decoder, has_code_page
+from capgame.submissions.recording import NothingSubmitted, Recording, run_identity
+from capgame.submissions.senders import credit, forwarded_author, tidy_name
+from capgame.submissions.text_search import find_lines, is_report, read_replay, search_text
 
 if TYPE_CHECKING:  # `email` and `zipfile` are slow to import
-    from capgame.records.archives import Member
-    from capgame.records.mail import Mail
+    from capgame.submissions.archives import Member
+    from capgame.submissions.mail import Mail
 
 NESTING_MAX = 4  # archives and attached files inside each other
 FALLBACK_ENCODING = "cp1252"  # where names don't matter; share codes are ASCII in any encoding
@@ -131,14 +131,14 @@ class _Reader:
         return [Submission(name, tuple(recordings), is_report=is_report(text))] if recordings else []
 
     def _read_raw_mailbox(self, data: bytes, name: str) -> list[Submission]:
-        from capgame.records.mail import RAW_BYTES
+        from capgame.submissions.mail import RAW_BYTES
 
         guess_encoding = cache(partial(self.decoder.choose_encoding, data, name, TEXT_ENCODINGS))
         return self._read_mailbox(_with_line_feeds(data.decode(RAW_BYTES)), name, guess_encoding)
 
     def _read_mailbox(self, text: str, name: str, guess_encoding: Callable[[], str] | None = None) -> list[Submission]:
         """Return [] if the text is not mail."""
-        from capgame.records.mail import read_mails, split_mailbox
+        from capgame.submissions.mail import read_mails, split_mailbox
 
         sources = split_mailbox(text)
         numbers = count(1)
@@ -163,7 +163,7 @@ class _Reader:
         return search_text(text, name, self.allowance, lines=lines)
 
     def _read_archive(self, data: bytes, name: str) -> list[Submission]:
-        from capgame.records.archives import list_archive
+        from capgame.submissions.archives import list_archive
 
         submissions = []
         for member in list_archive(data, name, self.allowance, self.decoder):

@@ -14,11 +14,11 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from capgame.i18n import join_names, tr
-from capgame.records.path_owners import Tokens, find_path_owners, holds_full_name, tokenize
-from capgame.records.recording import NothingSubmitted, Recording, folder_owner, run_identity
 from capgame.records.replay_file import Replay
-from capgame.records.senders import split_address
-from capgame.records.tables import without_number_format
+from capgame.submissions.path_owners import Tokens, find_path_owners, holds_full_name, tokenize
+from capgame.submissions.recording import NothingSubmitted, Recording, folder_owner, run_identity
+from capgame.submissions.senders import split_address
+from capgame.submissions.tables import without_number_format
 from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
 
 _FIELD_SEPARATOR = re.compile(r'[,;|<>()\[\]"，（）]')
