@@ -15,11 +15,11 @@ from types import SimpleNamespace
 
 import pytest
 from hypothesis import settings
-from sampling import SHORT_SOAKS
 
 from capgame.i18n import ENGLISH, NO_WORDS, set_language, set_level_words
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
+from tests.support.sampling import SHORT_SOAKS
 
 os.environ["CAPGAME_LANG"] = "en"  # whatever the machine's locale is
 os.environ["TERM"] = "xterm"  # on a terminal with 256 colours, the game would round the theme's

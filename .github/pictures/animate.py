@@ -30,9 +30,9 @@ from capgame.views.debrief.plays import measure_play
 from capgame.views.debrief.what_if import WhatIf
 
 FOLDER = Path(__file__).parent
-sys.path[:0] = [str(FOLDER.parents[1]), str(FOLDER.parents[1] / "tests")]
+sys.path.insert(0, str(FOLDER.parents[1]))
 
-from players import Player, playing  # noqa: E402
+from tests.support.players import Player, playing  # noqa: E402
 
 SIZE = (100, 26)
 FRAME_S = 0.25

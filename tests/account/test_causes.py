@@ -5,8 +5,6 @@ from __future__ import annotations
 from itertools import combinations
 
 import pytest
-from own_units import HOTEL
-from quotes import QuotableText, quote
 
 from capgame.account.causes import MoveCause
 from capgame.account.investigation import account_of, observed_account
@@ -17,6 +15,8 @@ from capgame.levels.loader import load_text
 from capgame.report.text import text_report
 from tests.account.fund import FUND
 from tests.account.reading import main_view, views_of
+from tests.support.own_units import HOTEL
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 RUSH = """

@@ -7,10 +7,10 @@ import sys
 from pathlib import Path
 
 import pytest
-from command import capgame as command
 
 import capgame
 from capgame.strategies import STRATEGIES
+from tests.support.command import capgame as command
 
 ROOT = Path(__file__).parents[2]
 PAGE = (ROOT / "docs" / "api.md").read_text(encoding="utf-8")

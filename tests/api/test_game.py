@@ -8,13 +8,13 @@ import sys
 from datetime import timedelta
 
 import pytest
-from command import capgame as command
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import capgame
 from capgame import strategies
 from capgame.strategies import STRATEGIES, Read, on
+from tests.support.command import capgame as command
 
 LEVEL = """
 capgame: 1

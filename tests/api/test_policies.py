@@ -5,10 +5,10 @@ import shlex
 from types import SimpleNamespace
 
 import pytest
-from command import capgame as command
 
 import capgame
 from capgame.strategies import STRATEGIES
+from tests.support.command import capgame as command
 
 BOT = """
 calls = []

@@ -14,9 +14,7 @@ import tempfile
 from itertools import cycle, islice
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[1]))
-
-from players import playing
+sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from capgame.levels.campaign import is_main_level
 from capgame.render.glyphs import RenderMode
@@ -24,6 +22,7 @@ from capgame.runtime.gc import collect_less_often
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.messages import OpenBriefing, StartShift
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.players import playing
 
 EARLY, LATE = 5, 30
 READING_S = 1.5  # spent on each debrief

@@ -12,11 +12,10 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[1]))
-
-from players import playing
+sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from capgame.tui.playground.start import open_new_playground
+from tests.support.players import playing
 
 ROUND = "wrcwrwrhwr"
 MESSAGE_ROUND = ("wml", "rmd")  # each loses or repeats its request, which makes two steps

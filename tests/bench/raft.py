@@ -18,11 +18,10 @@ from statistics import median
 
 from yardstick import with_slowdown
 
-sys.path.insert(0, str(Path(__file__).parents[1]))
-
-from fault_runs import SECOND, Scenario, run_with_faults
+sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from capgame.strategies.raft import Raft
+from tests.support.fault_runs import SECOND, Scenario, run_with_faults
 
 FLOOR = 90
 GOAL = 150

@@ -59,7 +59,8 @@ def compare(other: Path, rounds: int) -> None:
 
 if __name__ == "__main__":
     if sys.argv[1] == "--measure":
-        sys.path[:0] = [sys.argv[2], str(Path(sys.argv[2]) / "tests")]
+        # Older commits have `players` at the top of `tests`.
+        sys.path[:0] = [str(Path(sys.argv[2], folder)) for folder in ("", "tests/support", "tests")]
         with tempfile.TemporaryDirectory() as saves:
             print(asyncio.run(seconds_until_complete(sys.argv[3], Path(saves))))
     else:

@@ -16,9 +16,7 @@ import time
 from dataclasses import replace
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[1]))
-
-from players import Player, playing
+sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from capgame.game.headless import run_level
 from capgame.game.scoring.budgets import RunOutcome
@@ -26,6 +24,7 @@ from capgame.levels.catalogue import load_all_levels
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.messages import ShiftOver
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import Player, playing
 
 
 async def wait_for_screen(player: Player, screen: type) -> None:

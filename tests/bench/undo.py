@@ -15,15 +15,14 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[1]))
-
-from players import Player, playing
+sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from capgame.levels.catalogue import load_all_levels
 from capgame.levels.level import Level
 from capgame.moves.validation import enumerate_moves
 from capgame.tui.engine import frame_clock, rewind_history
 from capgame.tui.shift import screen
+from tests.support.players import Player, playing
 
 PAUSE_S, PRESS_INTERVAL_S, END_MARGIN_US = 1.0, 0.15, 3_000_000
 

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from fault_runs import FIVE, SECOND, Scenario, default_fault_mix
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.sim.requests import Read, Reply
 from capgame.strategies.chain import Chain
@@ -13,6 +11,7 @@ from capgame.strategies.chain.configuration import ChainConfiguration
 from capgame.strategies.chain.roles import ChainMember, Head, Middle
 from capgame.strategies.state_machine import StateMachine
 from tests.broken_variants.variant import Twin, crash, cut, link
+from tests.support.fault_runs import FIVE, SECOND, Scenario, default_fault_mix
 
 
 class WithoutEpochs(Chain):

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from fault_runs import FIVE, SECOND, Scenario, default_fault_mix
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
@@ -15,6 +13,7 @@ from capgame.strategies.majority.strategy import Majority
 from capgame.values.vector import EMPTY_VECTOR
 from capgame.values.version import Version
 from tests.broken_variants.variant import Twin, crash, cut, link
+from tests.support.fault_runs import FIVE, SECOND, Scenario, default_fault_mix
 
 
 class CountsTwice(Majority):

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from fault_runs import FIVE, SECOND, Scenario, default_fault_mix
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.strategies.causal import Causal
 from capgame.strategies.causal.messages import Dependencies
@@ -16,6 +14,7 @@ from capgame.strategies.gossip.messages import Delta
 from capgame.values.crdt import DotContext, DotStore, ORSet
 from capgame.values.rights import EscrowRights
 from tests.broken_variants.variant import Twin, cut, link
+from tests.support.fault_runs import FIVE, SECOND, Scenario, default_fault_mix
 
 
 class CountsAgain(Crdt):

@@ -5,8 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import ClassVar
 
-from fault_runs import FIVE, SECOND, Scenario, default_fault_mix
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.sim.cluster import Cluster
 from capgame.sim.geography import MonitorConfig
@@ -24,6 +22,7 @@ from capgame.strategies.primary_backup.messages import (
 )
 from capgame.strategies.primary_backup.witness import WitnessNode
 from tests.broken_variants.variant import Twin, crash, cut
+from tests.support.fault_runs import FIVE, SECOND, Scenario, default_fault_mix
 
 
 class UnfencedController(FailoverController):

@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from fault_runs import FIVE, SECOND, Scenario, default_fault_mix
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.sim.handlers import on
 from capgame.strategies.quorum import Quorum
@@ -15,6 +13,7 @@ from capgame.strategies.quorum.polls import ReplicaPoll
 from capgame.values.sequential import State
 from capgame.values.siblings import VersionSet
 from tests.broken_variants.variant import Twin, cut, link
+from tests.support.fault_runs import FIVE, SECOND, Scenario, default_fault_mix
 
 
 class CalledLinearizable(Quorum):

@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from fault_runs import FIVE, SECOND, Scenario, default_fault_mix
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.sim.handlers import Role, on
 from capgame.sim.requests import Ok, Reply, Write
@@ -14,6 +12,7 @@ from capgame.strategies.raft import AppendEntries, AppendEntriesReply, Candidate
 from capgame.strategies.raft.server import RaftServer
 from capgame.values.quorum import Membership
 from tests.broken_variants.variant import Twin, crash, cut, link
+from tests.support.fault_runs import FIVE, SECOND, Scenario, default_fault_mix
 
 
 class VotesBlindly(Raft):

@@ -6,8 +6,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from golden import check_golden_with_messages
-from harness import GOLDEN
 
 import capgame.game.service
 from capgame.checkers.anomaly import AnomalyKind
@@ -17,6 +15,8 @@ from capgame.levels.loader import load_text
 from capgame.sim.handlers import on
 from capgame.sim.requests import Ok, Reply, Write
 from capgame.strategies.resource import ProtectedResource
+from tests.support.golden import check_golden_with_messages
+from tests.support.harness import GOLDEN
 
 SEEDS = 200
 NIGHT = """

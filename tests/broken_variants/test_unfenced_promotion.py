@@ -7,11 +7,11 @@ isolated node. The broken variant makes the same moves except the fence.
 from __future__ import annotations
 
 import pytest
-from fault_runs import SECOND, THREE, Outcome, Scenario, run_with_faults
 
 from capgame.nemesis.faults import Fault
 from capgame.sim.rng import RandomStreams, random_below
 from capgame.strategies.primary_backup import PrimaryBackup
+from tests.support.fault_runs import SECOND, THREE, Outcome, Scenario, run_with_faults
 
 SEEDS = 200
 GROUND = Scenario(THREE, keys=4, retry=0)

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from fault_runs import run_case
-from sampling import sample_cases, seeds
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.strategies.quorum import Quorum
@@ -18,6 +16,8 @@ from tests.broken_variants import (
 )
 from tests.broken_variants.quorum_variants import CalledLinearizable
 from tests.broken_variants.variant import Twin
+from tests.support.fault_runs import run_case
+from tests.support.sampling import sample_cases, seeds
 
 SEEDS = 200  # within so many a twin must be caught
 MOST = 4  # faults that it takes

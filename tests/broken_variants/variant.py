@@ -9,8 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from fault_runs import SECOND, Scenario, build_case, random_faults, run_case
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.errors import CapgameError
 from capgame.levels.level import Level
@@ -18,6 +16,7 @@ from capgame.nemesis.faults import Fault
 from capgame.nemesis.swarm import FaultMix
 from capgame.puzzles.claims import ClaimViolation
 from capgame.strategies.strategy import Strategy
+from tests.support.fault_runs import SECOND, Scenario, build_case, random_faults, run_case
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,6 @@
 """No shift is lost before the player can act, unless the briefing warns about the offer."""
 
 import pytest
-from sampling import level_names, sample_cases, soak_size
 
 from capgame.game.config import configure_run
 from capgame.game.session import Session
@@ -9,6 +8,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import winning_offers
 from capgame.sim.stepped import run_headless
+from tests.support.sampling import level_names, sample_cases, soak_size
 
 SOON_US = 2_000_000  # a probe, and a second to think
 

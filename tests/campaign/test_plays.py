@@ -8,7 +8,6 @@ from itertools import groupby
 from pathlib import Path
 
 import pytest
-from sampling import level_names, sample_cases
 
 from capgame.game.headless import RunChoices
 from capgame.game.rerun import rerun_command_for_play
@@ -17,6 +16,7 @@ from capgame.levels.level import Level
 from capgame.levels.sections.plays import Play
 from capgame.trials.branching import run_trials
 from capgame.trials.plays import claims_by_trial, trial_of_play
+from tests.support.sampling import level_names, sample_cases
 
 LEVELS = Path(__file__).parent.parent / "levels"
 # By authors who had only `levels/README.md`, with what no shipped level has: one-way cuts, a bridge, a witness, lag.

@@ -3,11 +3,11 @@
 from itertools import islice
 
 import pytest
-from sampling import soak_size
 
 import capgame
 from capgame.game.headless import run_level
 from capgame.levels.nights import seeds_with_cause
+from tests.support.sampling import soak_size
 
 LEVEL = capgame.load_level("read-the-room")
 CUT_S, HEAL_S = 4, 35

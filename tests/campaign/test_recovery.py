@@ -5,7 +5,6 @@ from functools import cache
 from itertools import islice
 
 import pytest
-from sampling import soak_size
 
 import capgame
 from capgame.game.headless import run_level
@@ -14,6 +13,7 @@ from capgame.lint.variations import reference_play, timed_moves
 from capgame.trials.plays import run_play, trial_of_play
 from capgame.values.units import SECOND_US
 from tests.campaign.recovery_policies import POLICIES
+from tests.support.sampling import soak_size
 
 NAMES = list(POLICIES)
 RECOVERY_VERBS = ("reconcile", "refund")

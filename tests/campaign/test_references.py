@@ -5,13 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from run_cache import replayed_once  # noqa: F401 - a fixture
-from sampling import level_names
 
 from capgame.levels.catalogue import find_level
 from capgame.records.replay_file import REPLAY_SUFFIX, parse_replay
 from capgame.records.share_code import encode_run
 from capgame.records.verification import verify
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
+from tests.support.sampling import level_names
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

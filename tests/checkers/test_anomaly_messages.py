@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from quotes import answer_time, quote
-
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages import phrases
 from capgame.checkers.registers import durability
 from capgame.i18n import tr
 from tests.checkers.scripted import Scripted
+from tests.support.quotes import answer_time, quote
 
 
 def cut_off(node, at):

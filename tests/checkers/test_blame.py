@@ -8,7 +8,6 @@ import random
 from dataclasses import replace
 
 import pytest
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.culprit import with_one_culprit
@@ -16,6 +15,7 @@ from capgame.checkers.explanation.explainer import explain_first_anomaly
 from capgame.checkers.models import MODELS
 from tests.checkers.planting import PLANTS, plant
 from tests.checkers.random_models import SERVED, honest, right
+from tests.support.sampling import seeds
 
 
 def planted(model, seed):

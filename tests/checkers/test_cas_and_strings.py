@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from quotes import answer_time, quote
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.objects import append_kv
@@ -14,6 +12,7 @@ from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from tests.checkers.recording import Recording
+from tests.support.quotes import answer_time, quote
 
 
 def op(number, f, value, called, returned, completion=Completion.OK, no="", key="x"):

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.messages.operations import describe_operation, operation_label
 from capgame.history.operation import EdnLiteral
 from capgame.i18n import tr
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, quote
 
 TRANSFER = ((EdnLiteral(":amount"), 5), (EdnLiteral(":from"), 0), (EdnLiteral(":to"), 1))
 

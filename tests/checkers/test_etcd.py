@@ -6,7 +6,6 @@ import io
 import random
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -24,6 +23,7 @@ from tests.checkers.etcd_reports import (
     simulate,
     txn,
 )
+from tests.support.quotes import QuotableText, quote
 
 
 def check(report, model="etcd"):

@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from golden import check_golden_with_messages
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
@@ -16,6 +15,7 @@ from capgame.cli.checking.text_report import slice_lines
 from capgame.render.glyphs import RenderMode
 from tests.checkers.recording import Recording
 from tests.checkers.wrong_histories import WRONG
+from tests.support.golden import check_golden_with_messages
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "explained"
 

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, answer_time, quote
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.checkers.registers.cas import CasRegisterChecker
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, answer_time, quote
 
 
 def cas_from_a_failed_cas(shift):

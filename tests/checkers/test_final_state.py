@@ -5,7 +5,6 @@ from __future__ import annotations
 import random
 
 import pytest
-from quotes import QuotableText, answer_time, quote, refusal
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.final_state import FinalState
@@ -17,6 +16,7 @@ from capgame.checkers.sets import final_state
 from capgame.checkers.verdict import Verdict
 from capgame.i18n import tr
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, answer_time, quote, refusal
 
 END = 90_000_000
 

@@ -6,8 +6,6 @@ import random
 from collections import Counter
 
 import pytest
-from quotes import QuotableText, quote
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER
@@ -22,6 +20,8 @@ from capgame.i18n import tr
 from capgame.values.sequential import READ_OPERATIONS, Bank, Cart, Register, Tickets
 from capgame.values.sequential import Counter as CounterObject
 from tests.checkers import random_cas
+from tests.support.quotes import QuotableText, quote
+from tests.support.sampling import seeds
 
 
 def every_order(calls, step, initial):

@@ -7,8 +7,6 @@ from dataclasses import replace
 from itertools import product
 
 import pytest
-from quotes import QuotableText, is_not, quote
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -21,6 +19,8 @@ from capgame.values.sequential import Register, StepResult
 from tests.checkers import brute
 from tests.checkers.random_service import Service, cas_question, register_question, scrambled
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, is_not, quote
+from tests.support.sampling import seeds
 
 
 class AnyRegister(Register):

@@ -7,14 +7,14 @@ from collections import Counter
 from functools import partial
 
 import pytest
-from quotes import QuotableText, quote
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
 from tests.checkers.jepsen_definitions import DEFINITIONS, linearizable, set_
+from tests.support.quotes import QuotableText, quote
+from tests.support.sampling import seeds
 
 SAID = {True: "valid", False: "invalid", None: "unknown"}
 KEYS = (1, 2, 3)

@@ -10,9 +10,6 @@ from operator import itemgetter
 from typing import Any
 
 import pytest
-from command import capgame
-from quotes import Quote, quote, refusal, verbatim
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -22,6 +19,9 @@ from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from tests.checkers.jepsen_definitions import kafka
 from tests.checkers.log_store import FAULTS, LogStore
+from tests.support.command import capgame
+from tests.support.quotes import Quote, quote, refusal, verbatim
+from tests.support.sampling import seeds
 
 SENT = 'send [[:send "x" 1] [:send "x" 2] [:send "x" 3]] [[:send "x" [0 1]] [:send "x" [1 2]] [:send "x" [2 3]]]'
 ALL = 'poll [[:poll]] [[:poll {"x" [[0 1] [1 2] [2 3]]}]]'

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, answer_time, quote
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, answer_time, quote
 
 
 def verdict(model, shift):

@@ -6,7 +6,6 @@ import io
 from dataclasses import replace
 
 import pytest
-from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -14,6 +13,7 @@ from capgame.checkers.verdict import Verdict
 from capgame.errors import BadInput
 from capgame.history.read import read_history
 from capgame.i18n import tr
+from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 OWN = {  # (operation, argument, answer) of each object
     "cas-register": [("write", "1", "1"), ("read", "nil", "1"), ("cas", "[1 2]", "[1 2]")],

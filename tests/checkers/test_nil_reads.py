@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, quote
 
 MODELS_OF_REGISTERS = ("register", "cas-register", "sequential", "causal", "causal-convergence", "sessions")
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.numeric.bank import BANK_TYPE, BankChecker, is_jepsen_transfer, postings, transfer_target
@@ -11,6 +10,7 @@ from capgame.checkers.numeric.bank_final_state import bank_final_anomalies
 from capgame.checkers.numeric.counter import CounterChecker, counter_final_anomalies
 from capgame.errors import Undecided
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, quote
 
 JEPSEN_TRANSFER = (("from", 1), ("to", 2), ("amount", 5))
 

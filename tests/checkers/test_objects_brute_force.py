@@ -6,7 +6,6 @@ import random
 from collections import Counter as Tally
 
 import pytest
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.numeric import bank, counter
@@ -22,6 +21,7 @@ from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import Bank, Cart, Counter, Tickets
 from tests.checkers import definitions
 from tests.checkers.random_service import Service
+from tests.support.sampling import seeds
 
 OPENING = 5
 SEATS = 2

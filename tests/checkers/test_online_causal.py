@@ -6,8 +6,6 @@ from collections import Counter
 from dataclasses import replace
 
 import pytest
-from quotes import QuotableText, Quote, answer_time, quote
-from sampling import seeds
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
@@ -27,6 +25,8 @@ from capgame.values.sequential import Register
 from tests.checkers import brute
 from tests.checkers.random_service import Service, register_question, scrambled
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, Quote, answer_time, quote
+from tests.support.sampling import seeds
 
 PLAIN, RUNS = 200, 5_000
 JUDGES = {"causal": (CausalChecker, brute.causal), "sessions": (RegisterSessionChecker, brute.sessions)}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, answer_time, quote
 
 from capgame.checkers.numeric.bank import BankChecker
 from capgame.checkers.numeric.counter import CounterChecker
@@ -13,6 +12,7 @@ from capgame.checkers.sets.linearizable import SetChecker
 from capgame.errors import Undecided
 from capgame.i18n import tr
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, answer_time, quote
 
 # ── counter
 

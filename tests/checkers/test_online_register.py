@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from quotes import quote
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
@@ -12,6 +11,7 @@ from capgame.checkers.verdict import Verdict
 from capgame.errors import Undecided
 from capgame.history.recorded import RecordedHistory
 from tests.checkers.scripted import Scripted
+from tests.support.quotes import quote
 
 
 def test_the_initial_value_is_zero():

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 
 import pytest
-from sampling import seeds
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
@@ -17,6 +16,7 @@ from capgame.history.operation import Completion
 from capgame.history.recorded import RecordedHistory
 from tests.checkers import plain_search as search
 from tests.checkers.random_store import run
+from tests.support.sampling import seeds
 
 RUNS = pytest.mark.parametrize("numbers", seeds(600, 5_000))
 

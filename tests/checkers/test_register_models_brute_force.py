@@ -6,7 +6,6 @@ from collections import Counter
 from dataclasses import replace
 
 import pytest
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -20,6 +19,7 @@ from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS, Register
 from tests.checkers import brute
 from tests.checkers.random_service import Service, Text, cas_question, register_question, scrambled, text_question
+from tests.support.sampling import seeds
 
 CHUNK = 250
 CHUNKS, FEWER = 80, 32

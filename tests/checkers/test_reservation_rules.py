@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.reservations.lock import LockChecker
 from capgame.checkers.reservations.tickets import TicketsChecker, format_seats
 from capgame.checkers.reservations.tickets_final_state import tickets_final_anomalies
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, quote
 
 FREE_TICKET, TAKEN_TICKET = 9, 1
 

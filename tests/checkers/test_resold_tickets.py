@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from quotes import answer_time, quote
-
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from tests.checkers.recording import Recording
+from tests.support.quotes import answer_time, quote
 
 
 def sold_again():

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from quotes import answer_time
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.messages.timed_text import disambiguate_times, format_seconds, join_names, without_timestamps
 from capgame.checkers.models import MODELS
 from tests.checkers.recording import Recording
+from tests.support.quotes import answer_time
 
 FORK = [("txn", (("r", 1, one), ("r", 2, two))) for one, two in ((5, None), (None, 5))]
 

@@ -7,7 +7,6 @@ from collections import Counter
 from dataclasses import replace
 
 import pytest
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -17,6 +16,7 @@ from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS
 from tests.checkers import random_models, test_jepsen_workloads
 from tests.checkers.jepsen_definitions import DEFINITIONS
+from tests.support.sampling import seeds
 
 
 def history(model, seed):

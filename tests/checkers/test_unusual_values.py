@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
+from tests.support.quotes import QuotableText, quote
 
 
 def first_anomaly(model, *did):

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
 from tests.checkers.recording import Recording
+from tests.support.quotes import QuotableText, quote
 
 WEAKER = ("sequential", "causal", "causal-convergence", "sessions")
 

@@ -10,8 +10,6 @@ import sys
 from pathlib import Path
 
 import pytest
-from platforms import needs_posix_shell
-from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.cli import arguments
 from capgame.cli.app import run
@@ -20,6 +18,8 @@ from capgame.cli.output import print_table
 from capgame.cli.run_options import parse_knobs
 from capgame.errors import BadInput, CapgameError
 from capgame.runtime.named_files import read_text, write_text
+from tests.support.platforms import needs_posix_shell
+from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 ROOT = Path(__file__).parents[2]
 CAPGAME = [sys.executable, "-m", "capgame"]

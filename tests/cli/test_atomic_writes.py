@@ -7,10 +7,10 @@ import threading
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.runtime import files
+from tests.support.quotes import QuotableText, quote
 
 resource = pytest.importorskip("resource", reason="needs POSIX resource limits")
 SMALL = str(Path(__file__).parents[1] / "lint" / "small.yaml")

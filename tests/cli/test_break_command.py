@@ -9,10 +9,10 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from quotes import QuotableText, is_not, quote
 
 from capgame.cli.app import run
 from capgame.strategies import STRATEGIES
+from tests.support.quotes import QuotableText, is_not, quote
 
 LEVEL = """\
 capgame: 1

@@ -9,7 +9,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, is_not, quote
 
 from capgame.checkers import models
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
@@ -21,6 +20,7 @@ from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.cli.app import run
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
+from tests.support.quotes import QuotableText, is_not, quote
 
 VALID = """
 {:process 1, :type :invoke, :f :write, :value 5, :time 1000}

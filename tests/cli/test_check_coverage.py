@@ -6,11 +6,11 @@ import json
 from xml.etree import ElementTree
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.models import MODELS
 from capgame.cli.app import run
 from capgame.i18n import tr
+from tests.support.quotes import QuotableText, quote
 
 REGISTER = ("write 1 1", "read nil 1")
 READS, WRITES = "txn [[:r 1 nil] [:r 2 nil]] [[:r 1 5] [:r 2 nil]]", "txn [[:w 1 5]] [[:w 1 5]]"

@@ -7,9 +7,9 @@ import shutil
 from pathlib import Path
 
 import pytest
-from command import capgame as command
 
 import capgame
+from tests.support.command import capgame as command
 
 REPORT = Path(__file__).parent / "histories" / "etcd-member-id"
 

@@ -8,11 +8,11 @@ import shutil
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import quote
 
 from capgame.history.skipped import NIL_READS
 from capgame.i18n import tr
+from tests.support.command import capgame
+from tests.support.quotes import quote
 
 HISTORIES = Path(__file__).parent / "histories"
 OPS = "--operation 0=read --operation 1=write"

@@ -5,10 +5,10 @@ from __future__ import annotations
 import random
 
 import pytest
-from sampling import seeds
 
 from capgame.checkers.models import MODELS
 from capgame.cli.app import run
+from tests.support.sampling import seeds
 
 NAMES = {
     "register": ["read", "write", "cas"],

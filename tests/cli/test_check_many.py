@@ -7,11 +7,11 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.checkers.models import MODELS
 from capgame.cli.app import run
 from capgame.i18n import tr
+from tests.support.quotes import QuotableText, quote
 
 VALID = "0 :invoke :write 5\n0 :ok :write 5\n1 :invoke :read nil\n1 :ok :read 5\n"
 INVALID = VALID.replace(":ok :read 5", ":ok :read 7")

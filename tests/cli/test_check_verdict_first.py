@@ -5,12 +5,12 @@ from __future__ import annotations
 import json
 
 import pytest
-from command import capgame
 
 from capgame.checkers.search import linearizability
 from capgame.cli.app import run
 from capgame.cli.checking import pipeline
 from tests.checkers.kv_histories import kv_history
+from tests.support.command import capgame
 
 VALID = "0 :invoke :write 5\n0 :ok :write 5\n1 :invoke :read nil\n1 :ok :read 5\n"
 INVALID = VALID + "0 :invoke :cas [5 6]\n0 :ok :cas [5 6]\n" + "1 :invoke :read nil\n1 :ok :read 5\n"

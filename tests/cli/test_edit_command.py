@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.cli.commands import edit
 from capgame.levels.discovery import shipped_folder
+from tests.support.quotes import QuotableText, quote
 
 
 @pytest.mark.parametrize(

@@ -4,13 +4,13 @@ import json
 import shlex
 
 import pytest
-from command import capgame
 
 from capgame.errors import BadInput
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.playtest import resolve_playtest
 from capgame.levels.template import new_level_text
+from tests.support.command import capgame
 
 SECOND, CURRENT = "03a82c2ada17e0a3", "f5dcde007c517ef8"  # of first-cut: a shift of 60 s, and one of 46 s
 LATE = ("--move", "50s route eu home")

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.i18n import tr
@@ -13,6 +12,7 @@ from capgame.levels.template import new_level_text
 from capgame.moves import VERBS
 from capgame.nemesis.kinds import FAULTS
 from capgame.strategies import STRATEGIES
+from tests.support.quotes import QuotableText, quote
 
 TABLES = (
     "strategies",

@@ -9,7 +9,6 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.cli.app import COMMANDS, load_command
 from capgame.errors import BadInput
@@ -17,6 +16,7 @@ from capgame.runtime.pools.processes import ProcessPool
 from capgame.runtime.user_files import match_loaded_files
 from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies
+from tests.support.command import capgame
 
 MINE = str(Path(__file__).parents[1] / "released" / "3483796" / "read_one_write_all.py")
 CASES = Path(__file__).parents[1] / "api" / "cases"

@@ -13,8 +13,6 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from command import capgame
-from platforms import needs_posix_shell
 
 from capgame.game.crashes import describe_crash
 from capgame.game.headless import RunChoices
@@ -32,6 +30,8 @@ from capgame.submissions.extraction import extract_recordings
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE, replay_command, save_run_crash
+from tests.support.command import capgame
+from tests.support.platforms import needs_posix_shell
 
 pytestmark = [pytest.mark.slow, needs_posix_shell]
 

@@ -6,13 +6,13 @@ import json
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import is_not, quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from tests.support.command import capgame
+from tests.support.quotes import is_not, quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -9,11 +9,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quotes import QuotableText, is_not, quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.app import run
 from capgame.i18n import tr
+from tests.support.quotes import QuotableText, is_not, quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 from aiohttp.test_utils import TestClient, TestServer
-from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.i18n import tr
 from capgame.levels.catalogue import Catalogue, find_level
 from capgame.web.server.access import PlayerStore
 from capgame.web.server.app import GameServer
+from tests.support.quotes import QuotableText, quote
 
 
 def test_missing_serve_extra_gets_install_advice(

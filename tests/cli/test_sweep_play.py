@@ -6,7 +6,8 @@ import json
 from pathlib import Path
 
 import pytest
-from command import capgame
+
+from tests.support.command import capgame
 
 LEVEL = """\
 capgame: 1

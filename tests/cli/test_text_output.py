@@ -4,12 +4,12 @@ import json
 from pathlib import Path
 
 import pytest
-from command import capgame
-from golden import check_golden
-from quotes import quote
 
 from capgame.cli.checking.workers import job_count
 from capgame.cli.output import print_table
+from tests.support.command import capgame
+from tests.support.golden import check_golden
+from tests.support.quotes import quote
 
 COMMANDS = [
     "moves --help",

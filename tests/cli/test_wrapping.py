@@ -5,13 +5,13 @@ import unicodedata
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.cli.app import COMMANDS
 from capgame.cli.wrapping import wrap_message
 from capgame.errors import BadInput
 from capgame.levels.loader import load_file
 from capgame.runtime.user_errors import print_notice
+from tests.support.command import capgame
 
 LISTINGS = (
     "levels",

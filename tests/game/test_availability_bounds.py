@@ -6,11 +6,11 @@ from itertools import combinations, pairwise, permutations, product
 from time import process_time
 
 import pytest
-from sampling import seeds
 
 from capgame.game.scoring.bounds import AvailabilityBound, AvailabilityBounds, OfferedOperation, compute_bounds
 from capgame.game.scoring.reachability import NetworkSegment, Reachability
 from tests.game.timelines import MS, S, Shift, random_shift
+from tests.support.sampling import seeds
 
 N3 = ("n1", "n2", "n3")
 FAR = {("us", "us"): 1 * MS, ("eu", "eu"): 1 * MS, ("us", "eu"): 40 * MS, ("eu", "us"): 40 * MS}

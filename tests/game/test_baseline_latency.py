@@ -7,7 +7,6 @@ from itertools import product
 from statistics import median
 
 import pytest
-from sampling import few_levels, sample_cases
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -16,6 +15,7 @@ from capgame.levels.level import Level
 from capgame.levels.sections.offers import Offer
 from capgame.strategies import STRATEGIES
 from capgame.strategies.latency import majority_round_trip_us, nearest_replies_us, round_trip_us
+from tests.support.sampling import few_levels, sample_cases
 
 S, MS = 1_000_000, 1_000
 LEVELS = few_levels()

@@ -9,7 +9,6 @@ import shlex
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.game.config import configure_run
 from capgame.game.crashes import RunCrash
@@ -26,6 +25,7 @@ from capgame.strategies.raft import Raft
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.engine.outlooks import OutlookRunner
 from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
+from tests.support.command import capgame
 
 LEVEL = """
 capgame: 1

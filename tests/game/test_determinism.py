@@ -11,7 +11,6 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from every_verb import level
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -21,6 +20,7 @@ from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.sim.stepped import run_headless, run_stepped
 from capgame.strategies import STRATEGIES
+from tests.support.every_verb import level
 
 S = 1_000_000
 FAULTS = (
@@ -44,7 +44,6 @@ def whole(strategy: str) -> RunResult:
 
 PROGRAM = """
 import sys
-sys.path.insert(0, "tests")
 sys.path.insert(0, ".")
 from tests.game.test_determinism import digests
 print(digests())

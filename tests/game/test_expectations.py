@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.errors import BadInput
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from decimal import Decimal
 
 import pytest
-from harness import S
 
 from capgame.checkers.numeric.bank import BankChecker
 from capgame.game.events import EventLog
@@ -18,6 +17,7 @@ from capgame.levels.validation.requests import workload_for
 from capgame.sim.requests import Ok
 from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.trace import Trace
+from tests.support.harness import S
 
 BANK = """
 capgame: 1

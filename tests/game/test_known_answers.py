@@ -1,7 +1,6 @@
 """Runs that leave out final reads get the verdict of a full run."""
 
 import pytest
-from sampling import soak_size
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
@@ -9,6 +8,7 @@ from capgame.records.replay_file import format_replay, parse_replay
 from capgame.records.verification import verify
 from capgame.strategies.crdt import Crdt
 from tests.game.final_read_runs import full_and_background_runs, verdict
+from tests.support.sampling import soak_size
 
 ONCE_WRONG = [90, 175, 183, 201, 448]  # answers that change although no audited copy does
 EQUAL_BY_CHANCE = [1553, 1683]  # sums of different updates, which read repair makes the same

@@ -8,7 +8,6 @@ from itertools import pairwise
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, answer_time, quote
 
 from capgame.game.config import configure_run
 from capgame.game.headless import HeadlessRun, run_level
@@ -17,6 +16,7 @@ from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr, tr_reason, tr_term
 from capgame.levels.loader import load_file, load_text
 from capgame.sim.stepped import run_stepped
+from tests.support.quotes import QuotableText, answer_time, quote
 
 WHOLE = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
 LEVEL = replace(WHOLE, faults=WHOLE.faults[:2], duration_us=45_000_000)  # one sleeps, and one dies

@@ -5,8 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from every_verb import run_until
-from quotes import QuotableText, Quote, is_not, quote, refusal
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -17,6 +15,8 @@ from capgame.levels.loader import load_bytes, load_text
 from capgame.sim.monitor import console_monitor
 from capgame.sim.stepped import run_headless
 from capgame.views.briefing.details import briefing_view
+from tests.support.every_verb import run_until
+from tests.support.quotes import QuotableText, Quote, is_not, quote, refusal
 
 LEVELS = [
     load_bytes(path.read_bytes(), str(path))

@@ -8,8 +8,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quotes import QuotableText, quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.account.items import Account
 from capgame.cli.app import run as run_command
@@ -24,6 +22,8 @@ from capgame.records.share_code import encode_run, read_replay_or_code
 from capgame.records.verification import verify
 from capgame.report.text import debrief_text
 from capgame.views.debrief.summary import DebriefSummary
+from tests.support.quotes import QuotableText, quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 LEVEL = load_file(Path(__file__).parent.parent / "levels" / "two-products.yaml")
 

@@ -7,9 +7,6 @@ from decimal import Decimal
 from functools import cache
 
 import pytest
-from every_verb import level
-from every_verb import play as played
-from quotes import QuotableText, quote
 
 from capgame.game.frontier import compute_frontier, summarize_unattended
 from capgame.game.headless import HeadlessRun, run_level
@@ -17,6 +14,9 @@ from capgame.game.scoring.budgets import compute_score
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import call_with_level, load_text
+from tests.support.every_verb import level
+from tests.support.every_verb import play as played
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 FIRST_CUT = find_level("first-cut")

@@ -6,9 +6,6 @@ import csv
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import QuotableText, is_not, quote, refusal
-from results import make_result
 
 from capgame.cli.app import run
 from capgame.game.headless import run_level
@@ -17,6 +14,9 @@ from capgame.levels.catalogue import find_level
 from capgame.report.spreadsheet import csv_line, summarize_sweep
 from capgame.runtime.pools.base import WorkerLost
 from capgame.strategies import STRATEGIES
+from tests.support.command import capgame
+from tests.support.quotes import QuotableText, is_not, quote, refusal
+from tests.support.results import make_result
 
 SMALL = Path(__file__).parents[1] / "lint" / "small.yaml"
 

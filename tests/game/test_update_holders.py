@@ -19,9 +19,9 @@ from capgame.values.units import SECOND_US
 from capgame.views.sequence.recording import sample_service
 from capgame.views.sequence.tracing import Loss, OperationTrail, trace_operations
 from capgame.workloads import WORKLOADS
-from tests.item_examples import case_of, diagram_of, item_of
-from tests.quotes import QuotableText, quote
 from tests.strategies.test_strategy_workload_pairs import ASKED, PLAYED, level_of
+from tests.support.item_examples import case_of, diagram_of, item_of
+from tests.support.quotes import QuotableText, quote
 from tests.workloads.test_new_workload import FlagsWorkload
 
 MISSING, DOWN, UNKNOWN, SUPERSEDED, LOGGED, REPLACED, SHOWN = Holding

@@ -5,12 +5,12 @@ from __future__ import annotations
 import io
 
 import pytest
-from quotes import is_not, refusal
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import CheckResult
 from capgame.history.read import read_history
+from tests.support.quotes import is_not, refusal
 
 
 def format_completions(*answers: tuple[int, str], type_: str = "ok") -> str:

@@ -6,9 +6,6 @@ import io
 from collections import Counter
 
 import pytest
-from every_verb import run_until
-from quotes import QuotableText, quote
-from sampling import sample_cases, soak_size
 
 from capgame.api.history_export import HISTORY_WRITERS, history_metadata
 from capgame.checkers.budget import CheckBudget
@@ -20,6 +17,9 @@ from capgame.soak.generation.case import generate_case
 from capgame.soak.runner import case_seed
 from capgame.strategies import STRATEGIES
 from capgame.workloads.base import SESSION_ANOMALIES
+from tests.support.every_verb import run_until
+from tests.support.quotes import QuotableText, quote
+from tests.support.sampling import sample_cases, soak_size
 
 FEW, MANY = range(1), range(1, soak_size(60, 3))  # cases of each strategy; they draw workload, knobs, faults and moves
 ALIKE = ("sequential", "causal", "transactional-causal", "sessions")

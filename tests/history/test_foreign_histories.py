@@ -6,13 +6,13 @@ import io
 import re
 
 import pytest
-from quotes import QuotableText, is_not, quote
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.errors import BadInput
 from capgame.history.read import read_history
 from capgame.i18n import tr
+from tests.support.quotes import QuotableText, is_not, quote
 
 WRITE = "{:process 0, :type :invoke, :f :write, :value 1}\n"
 WROTE = WRITE.replace(":invoke", ":ok")

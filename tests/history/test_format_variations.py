@@ -8,11 +8,11 @@ from collections import Counter
 from collections.abc import Callable
 
 import pytest
-from sampling import seeds, soak_size
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.history.read import read_history
+from tests.support.sampling import seeds, soak_size
 
 Row = tuple[int, str, str, int, str]  # process, type, f, key, value
 KEYS = (6, 7, 8)

@@ -6,12 +6,12 @@ import io
 from fractions import Fraction
 
 import pytest
-from quotes import is_not, quote, refusal
 
 from capgame.history.edn import EdnReader
 from capgame.history.operation import TRUE, Completion, EdnLiteral
 from capgame.history.read import DEFAULT_INITIAL, read_history
 from capgame.history.source import HistorySource
+from tests.support.quotes import is_not, quote, refusal
 
 OK, FAIL, INFO = Completion.OK, Completion.FAIL, Completion.INFO
 

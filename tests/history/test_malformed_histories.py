@@ -7,10 +7,10 @@ import io
 import time
 
 import pytest
-from quotes import QuotableText, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.history.read import read_history
+from tests.support.quotes import QuotableText, is_not, quote
 
 
 def refused(content: bytes, format_: str | None = None) -> str:

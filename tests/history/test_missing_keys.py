@@ -6,13 +6,13 @@ import io
 from collections.abc import Callable
 
 import pytest
-from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.checkers.specs.sensitivity import sensitivity_notes
 from capgame.history.read import read_history
 from capgame.history.recorded import RecordedHistory
+from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 Line = tuple[int, str, str, str]  # process, type, f, value
 KEYED: list[Line] = [

@@ -7,13 +7,13 @@ import json
 from typing import Any
 
 import pytest
-from quotes import is_not, quote, refusal
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.errors import BadInput
 from capgame.history.read import read_history
 from capgame.history.recorded import RecordedHistory
+from tests.support.quotes import is_not, quote, refusal
 
 GET_PUT = {"0": "read", "1": "write"}
 

@@ -8,7 +8,6 @@ import re
 from collections.abc import Callable
 
 import pytest
-from quotes import QuotableText, quote, refusal
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -16,6 +15,7 @@ from capgame.errors import BadInput
 from capgame.history.read import DEFAULT_INITIAL, read_history
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
+from tests.support.quotes import QuotableText, quote, refusal
 
 
 def history(text: str | bytes, **how: object) -> RecordedHistory:

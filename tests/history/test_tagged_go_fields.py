@@ -2,7 +2,7 @@
 
 import json
 
-from command import capgame
+from tests.support.command import capgame
 
 
 def test_lower_case_fields_are_detected_as_porcupines_json(tmp_path):

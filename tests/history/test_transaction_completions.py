@@ -3,11 +3,11 @@
 import io
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.errors import BadInput
 from capgame.history.read import read_history
 from capgame.i18n import tr
+from tests.support.quotes import QuotableText, quote
 
 EDN = "{{:process 3, :type :{0}, :f :txn, :value {1}}}\n"
 LOG = "3\t:{0}\t:txn\t{1}\n"

@@ -7,14 +7,14 @@ import re
 from pathlib import Path
 
 import pytest
-from chinese import last_translated  # noqa: F401 - a fixture
-from command import capgame
-from quotes import Quote
 
 from capgame.cli.app import COMMANDS, run
 from capgame.levels.discovery import shipped_folder
 from capgame.levels.loader import load_text
 from capgame.render.text import text_width
+from tests.support.chinese import last_translated  # noqa: F401 - a fixture
+from tests.support.command import capgame
+from tests.support.quotes import Quote
 
 pytestmark = pytest.mark.usefixtures("last_translated")
 

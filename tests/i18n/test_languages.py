@@ -12,9 +12,6 @@ from pathlib import Path
 
 import polib
 import pytest
-from chinese import last_translated  # noqa: F401 - a fixture
-from command import capgame
-from quotes import refusal
 
 from capgame import i18n
 from capgame.cli.commands import words
@@ -36,6 +33,9 @@ from capgame.records.daily import FIRST_DATE, ROTATIONS
 from capgame.records.progress import Progress
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.views.home import daily_shift_views
+from tests.support.chinese import last_translated  # noqa: F401 - a fixture
+from tests.support.command import capgame
+from tests.support.quotes import refusal
 
 ZH = "zh_CN"
 HEAD = 'msgid ""\nmsgstr ""\n"Content-Type: text/plain; charset=UTF-8\\n"\n"Plural-Forms: {}\\n"\n'

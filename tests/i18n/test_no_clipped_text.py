@@ -12,10 +12,6 @@ from datetime import date
 from pathlib import Path
 
 import pytest
-from clipping import watch_for_clipping
-from players import SECOND_US, Player, playing
-from results import make_result
-from sampling import level_names
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -45,6 +41,10 @@ from capgame.tui.week.screens import DayScreen, NightScreen, WeekListScreen, ope
 from capgame.tui.week.tonight_screen import TonightScreen
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from tests.maelstrom.programs import lost_in_a_cut
+from tests.support.clipping import watch_for_clipping
+from tests.support.players import SECOND_US, Player, playing
+from tests.support.results import make_result
+from tests.support.sampling import level_names
 
 LEAST, ROOMY = (80, 24), (120, 40)
 SOAK = pytest.mark.soak

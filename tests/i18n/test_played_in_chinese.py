@@ -8,9 +8,6 @@ import re
 from pathlib import Path
 
 import pytest
-from chinese import last_translated  # noqa: F401 - a fixture
-from command import capgame
-from players import playing
 
 from capgame.game.headless import run_level
 from capgame.i18n import PSEUDO_LANGUAGE, current_language, punctuate, set_language, tr, tr_reason, using_language
@@ -20,6 +17,9 @@ from capgame.records.share_code import encode_run
 from capgame.render.text import text_width
 from capgame.tui.playground import fault_form
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.chinese import last_translated  # noqa: F401 - a fixture
+from tests.support.command import capgame
+from tests.support.players import playing
 
 pytestmark = pytest.mark.usefixtures("last_translated")
 

@@ -1,7 +1,6 @@
 """What a result says of other strategies, and of three stars, comes from plays that were tried."""
 
 import pytest
-from result_screen import result_on_screen
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
@@ -11,6 +10,7 @@ from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.debrief.plays import best_known_play
 from capgame.views.debrief.verdict import describe_third_star
+from tests.support.result_screen import result_on_screen
 
 TEXT = """
 capgame: 1

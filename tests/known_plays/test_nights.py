@@ -5,7 +5,6 @@ from dataclasses import replace
 from itertools import pairwise
 
 import pytest
-from sampling import level_names, sample_cases, soak_size
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
@@ -16,6 +15,7 @@ from capgame.lint.variations import reference_play
 from capgame.records.progress import Progress
 from capgame.tui.progress.nights import NightPicker
 from tests.known_plays import nights
+from tests.support.sampling import level_names, sample_cases, soak_size
 
 
 def reference_stars(level, seed):

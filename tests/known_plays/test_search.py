@@ -1,7 +1,6 @@
 """Every shipped offer has a searched play, and the search knows no more than a player could."""
 
 import pytest
-from sampling import level_names
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -9,6 +8,7 @@ from capgame.lint.choice_rule import best_plays
 from capgame.trials.plays import run_play
 from tests.known_plays.search import OfferSearch
 from tests.known_plays.writing import with_best_plays
+from tests.support.sampling import level_names
 
 TEXT = """
 capgame: 1

@@ -4,13 +4,13 @@ import random
 from dataclasses import dataclass
 
 import pytest
-from sampling import soak_size
 
 import capgame
 from capgame.game.headless import run_level
 from capgame.levels.parser import parse_level
 from capgame.strategies import STRATEGIES
 from capgame.strategies.registry import BUILTIN_STRATEGIES
+from tests.support.sampling import soak_size
 
 STOCKS = (
     "counter, keys: 1, add: 100%",

@@ -4,10 +4,10 @@ import random
 from dataclasses import astuple
 
 import pytest
-from sampling import soak_size
 
 from tests.ledger.generated import LATE_MS, NODES, generated_case
 from tests.recount.recount_runs import disagreements
+from tests.support.sampling import soak_size
 
 READS = ("read", "view", "balance", "list")
 SAMPLES = [

@@ -3,7 +3,6 @@
 from functools import cache
 
 import pytest
-from sampling import soak_size
 
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.online import replay_anomalies
@@ -17,6 +16,7 @@ from tests.checkers.test_objects_brute_force import bank_question, lock_run, mem
 from tests.ledger.test_charges import judged
 from tests.ledger.test_cheats import play
 from tests.ledger.test_models import blamed
+from tests.support.sampling import soak_size
 
 COUNTER = "counter, add: 100%"
 BANK = "bank, accounts: 2, opening: 5, deposit: 100%"

@@ -7,12 +7,12 @@ from decimal import Decimal
 from itertools import combinations
 
 import pytest
-from sampling import soak_size
 
 from capgame.moves import VERBS
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.workloads import WORKLOADS
 from tests.ledger.priced import END_S, QUIET_S, partition_case, unconfirmed_case
+from tests.support.sampling import soak_size
 
 READS = ("read", "view", "balance", "list")
 LASTING = ("lost-write", "lost-add", "lost-seat", "money-lost", "money-made", "resurrected-item")

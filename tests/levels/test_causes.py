@@ -6,7 +6,6 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
-from quotes import is_not, quote
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
@@ -19,6 +18,7 @@ from capgame.lint.outcome_cache import OutcomeCache
 from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.runtime.pools.base import InlinePool
 from capgame.views.briefing.contract import contract_view
+from tests.support.quotes import is_not, quote
 
 LEVEL = load_file(Path(__file__).parent / "two-causes.yaml")
 CUT = next(seeds_with_cause(LEVEL, "cut"))

@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from quotes import quote
 
 from capgame.errors import BadInput
 from capgame.game.config import build_geography, configure_run
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
+from tests.support.quotes import quote
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 

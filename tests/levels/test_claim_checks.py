@@ -4,7 +4,6 @@ import json
 from dataclasses import replace
 
 import pytest
-from command import capgame
 
 from capgame.errors import BadInput, list_choices
 from capgame.game.headless import run_level
@@ -19,6 +18,7 @@ from capgame.levels.validation.claims import claim_warnings
 from capgame.nemesis.kinds import FAULTS
 from capgame.records import replay_file
 from capgame.records.verification import verify
+from tests.support.command import capgame
 
 LEVEL = find_level("first-cut")  # n1 to n3, no contracts
 # A claim, and what the error suggests.

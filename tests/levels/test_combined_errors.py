@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import quote
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
+from tests.support.command import capgame
+from tests.support.quotes import quote
 
 CASES = Path(__file__).parents[1] / "api" / "cases"
 LEVEL = (CASES / "leader-of-nobody.yaml").read_text()

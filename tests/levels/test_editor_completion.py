@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.editing.completion import help_at
 from capgame.levels.editing.cursor import cursor_context, instant_under_cursor
+from tests.support.quotes import QuotableText, quote
 
 FAULT = "faults:\n  - at: 6s\n    "
 LEVEL = find_level("two-rooms")

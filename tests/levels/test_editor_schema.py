@@ -5,13 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from golden import check_golden
 from jsonschema import Draft7Validator
 from ruamel.yaml import YAML
 
 from capgame.cli.app import run
 from capgame.levels.editing.reference import build_editor_schema, reference_table
 from capgame.levels.template import new_level_text
+from tests.support.golden import check_golden
 
 LEVELS = Path(__file__).parents[2] / "levels"
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")

@@ -9,10 +9,10 @@ from fractions import Fraction
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from quotes import QuotableText, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.expectations import ClaimFailed, ClaimHeld, Expectation
+from tests.support.quotes import QuotableText, is_not, quote
 
 RESULT: dict[str, object] = {
     "outcome": "lost",

@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from quotes import is_not, quote, refusal
 
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.loader import load_bytes, load_text
+from tests.support.quotes import is_not, quote, refusal
 
 FIRST = find_level("first-cut")
 

@@ -1,8 +1,6 @@
 """What a forecast announces, where it is drawn, and how the clock and previews use it."""
 
 import pytest
-from players import playing
-from previews import instant_preview, outlook_of, tried_preview
 
 import capgame
 from capgame.game.config import configure_run
@@ -27,6 +25,8 @@ from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import may_skip, next_decision_time
+from tests.support.players import playing
+from tests.support.previews import instant_preview, outlook_of, tried_preview
 
 LEVEL = """
 capgame: 1

@@ -8,11 +8,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from golden import FOOTER, check_golden_with_messages
-from quotes import QuotableText, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.loader import load_bytes, load_text
+from tests.support.golden import FOOTER, check_golden_with_messages
+from tests.support.quotes import QuotableText, is_not, quote
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 GOLDEN = Path(__file__).parent.parent / "golden" / "level-errors.txt"

@@ -10,7 +10,6 @@ from random import Random
 
 import pytest
 from jsonschema import Draft202012Validator
-from quotes import refusal
 
 from capgame.account.items import Meter
 from capgame.errors import BadInput
@@ -21,6 +20,7 @@ from capgame.nemesis.kinds import COMMON_KEYS
 from capgame.report.text import text_report
 from capgame.strategies import STRATEGIES
 from capgame.views.debrief.summary import summarize_run
+from tests.support.quotes import refusal
 
 SCHEMA = json.loads((Path(__file__).parents[2] / "levels" / "level.schema.json").read_text(encoding="utf-8"))
 # The schema says which of these texts a key takes. Times and rates are small, so that a run is short.

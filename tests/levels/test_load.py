@@ -9,7 +9,6 @@ from enum import StrEnum
 from pathlib import Path
 
 import pytest
-from quotes import is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.i18n import tr
@@ -18,6 +17,7 @@ from capgame.levels.expectations import Expectation
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
 from capgame.levels.sections.cluster import RateStep
+from tests.support.quotes import is_not, quote, refusal
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 

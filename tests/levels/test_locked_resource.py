@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import re
 
-from quotes import refusal
-
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from tests.support.quotes import refusal
 
 
 def test_locks_without_a_resource_are_refused() -> None:

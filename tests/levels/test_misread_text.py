@@ -4,7 +4,6 @@ import io
 from dataclasses import replace
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.errors import BadInput, Notice
 from capgame.history.read import read_history
@@ -16,6 +15,7 @@ from capgame.levels.playtest import load_playtest
 from capgame.levels.validation.swallowed_lines import find_swallowed_lines
 from capgame.levels.yaml.reader import read_yaml
 from capgame.lint.promises import THIRD_STAR_MIN
+from tests.support.quotes import QuotableText, quote
 
 LEVEL = """\
 capgame: 1

@@ -8,10 +8,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quotes import quote, refusal
 
 from capgame.errors import BadInput
 from capgame.levels.editing.open_file import OpenFile
+from tests.support.quotes import quote, refusal
 
 
 def opened(folder: Path, text: str = "id: night\n") -> OpenFile:

@@ -6,9 +6,9 @@ import shutil
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.levels.packs import MANIFEST_KEYS
+from tests.support.command import capgame
 
 DOCS = Path(__file__).parents[2] / "docs"
 

@@ -5,15 +5,15 @@ import shutil
 from pathlib import Path
 
 import pytest
-from command import capgame
-from pack_folders import level_text, write_pack
-from platforms import needs_symlinks
-from quotes import quote, refusal
 
 from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.catalogue import find_level, load_catalogue
 from capgame.levels.index import level_key, with_pack_of
 from capgame.levels.packs import read_pack
+from tests.support.command import capgame
+from tests.support.pack_folders import level_text, write_pack
+from tests.support.platforms import needs_symlinks
+from tests.support.quotes import quote, refusal
 
 
 def own_keys(*folders):

@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.playtest import load_playtest
 from capgame.levels.template import new_level_text
+from tests.support.quotes import QuotableText, is_not, quote
 
 LATE = "  - {name: late, strategy: raft, moves: [41s route eu n1], expect: [outcome is lost]}\n"
 

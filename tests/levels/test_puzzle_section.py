@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.config import build_topology
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.sections.puzzle import expand_placeholders, script_price
+from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 TEXT = """\
 capgame: 1

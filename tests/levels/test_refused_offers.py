@@ -5,13 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.levels.loader import load_text
 from capgame.levels.validation.cross_checks import sequential_model_of
 from capgame.strategies import STRATEGIES
+from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 PRODUCTS = (Path(__file__).parent / "two-products.yaml").read_text(encoding="utf-8")

@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from typing import Annotated
 
 import pytest
-from quotes import is_not, quote
 
 from capgame.errors import BadInput, list_choices
 from capgame.i18n import tr
@@ -14,6 +13,7 @@ from capgame.levels.schema.models import pydantic_model_for
 from capgame.levels.schema.value_types import DurationField, integer_type
 from capgame.levels.validation.validator import validate_tree
 from capgame.levels.yaml.reader import read_yaml
+from tests.support.quotes import is_not, quote
 
 
 @dataclass(frozen=True)

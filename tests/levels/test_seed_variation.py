@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
@@ -17,6 +16,7 @@ from capgame.levels.paging import console_opens_at, page_times
 from capgame.levels.playtest import load_playtest
 from capgame.levels.template import new_level_text
 from capgame.trials.plays import run_play
+from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 S = 1_000_000
 PLAIN = """

@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from quotes import is_not, quote
 
 from capgame.errors import BadInput
 from capgame.levels.loader import load_text
+from tests.support.quotes import is_not, quote
 
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 

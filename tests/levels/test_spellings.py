@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from jsonschema import Draft7Validator
-from quotes import QuotableText, is_not
 from ruamel.yaml import YAML
 
 from capgame.errors import BadInput
@@ -20,6 +19,7 @@ from capgame.levels.paging import page_times
 from capgame.levels.playtest import load_playtest
 from capgame.levels.yaml.reader import read_yaml
 from capgame.playground.fault_list import raw_faults, remove_fault
+from tests.support.quotes import QuotableText, is_not
 
 SCHEMA = Draft7Validator(build_editor_schema())
 LEVEL = """\

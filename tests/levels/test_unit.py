@@ -7,8 +7,6 @@ import re
 from functools import partial
 
 import pytest
-from command import capgame
-from own_units import ARCADE, FORBIDDEN, HOTEL, forbidden_lines
 
 from capgame import i18n
 from capgame.account.investigation import account_of
@@ -29,6 +27,8 @@ from capgame.report.trade_off import comparison_text
 from capgame.runtime.pools.base import pack_task, run_packed_task, unpack_result
 from capgame.views.debrief.notes import describe_first_case, illustrate_item
 from capgame.views.wording.values import format_value
+from tests.support.command import capgame
+from tests.support.own_units import ARCADE, FORBIDDEN, HOTEL, forbidden_lines
 
 BARE = """\
 capgame: 1

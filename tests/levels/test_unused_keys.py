@@ -5,13 +5,13 @@ import warnings
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame import run
 from capgame.game.config import configure_run
 from capgame.i18n import tr
 from capgame.levels.loader import load_file, load_text
 from capgame.runtime.user_errors import print_notice
+from tests.support.command import capgame
 
 LEVEL = """capgame: 1
 id: unused

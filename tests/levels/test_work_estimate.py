@@ -1,13 +1,13 @@
 """A level's work is estimated before it runs, and limited."""
 
 import pytest
-from quotes import QuotableText, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.levels.validation.run_size import count_operations, estimate_events
+from tests.support.quotes import QuotableText, quote, refusal
 
 SHIFT = """capgame: 1
 id: shift

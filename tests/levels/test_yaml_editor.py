@@ -7,10 +7,10 @@ import re
 
 import pytest
 from ruamel.yaml import YAML
-from sampling import soak_size
 
 from capgame.levels.yaml.editor import edit_yaml
 from capgame.levels.yaml.reader import read_yaml
+from tests.support.sampling import soak_size
 
 WORDS = ["raft", "n1 | n2", "it's", "a # b", "x: y", "[a], b", "", "河 🙂", "two\nlines\n", "page 1 + 2s", "- *"]
 KEYS = ["at", "for", "cut", "us~eu", "moves", "a: b", "say"]

@@ -12,13 +12,13 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_file
 from capgame.levels.template import new_level_text
+from tests.support.quotes import QuotableText, quote
 
 ROOT = Path(__file__).parents[2]
 CAPGAME = [sys.executable, "-m", "capgame"]

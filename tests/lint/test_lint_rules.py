@@ -7,8 +7,6 @@ from pathlib import Path
 from typing import TypeAlias
 
 import pytest
-from quotes import QuotableText, quote, verbatim
-from sampling import sample_cases
 
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
@@ -16,6 +14,8 @@ from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.report import LintReport
 from capgame.runtime.pools.processes import ProcessPool
+from tests.support.quotes import QuotableText, quote, verbatim
+from tests.support.sampling import sample_cases
 
 SOUND = (Path(__file__).parents[1] / "lint" / "small.yaml").read_text(encoding="utf-8")
 REFERENCE = "moves: [page 1 + 2s route eu n1], expect: [stars is 3]"

@@ -8,8 +8,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quotes import is_not, quote
-from results import make_result
 
 from capgame.errors import BadInput, Undecided
 from capgame.game.headless import RunChoices
@@ -39,6 +37,8 @@ from capgame.lint.variations import (
 from capgame.runtime.pools.base import InlinePool, WorkerLost
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.plays import trial_of_play
+from tests.support.quotes import is_not, quote
+from tests.support.results import make_result
 
 S = 1_000_000
 FIRST_CUT = find_level("first-cut")

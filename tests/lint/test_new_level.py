@@ -5,13 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.cli.app import run
 from capgame.i18n import tr, using_language
 from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
 from capgame.render.text import text_width
+from tests.support.command import capgame
 
 
 @pytest.mark.slow

@@ -4,9 +4,6 @@ from __future__ import annotations
 
 from concurrent.futures import Future
 
-from quotes import QuotableText, quote
-from results import make_result
-
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -17,6 +14,8 @@ from capgame.lint.variations import other_night_trials, reference_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.trials.outcome import OutcomeDict, TrialOutcome
 from capgame.trials.plays import trial_of_play
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
 
 LEVEL = find_level("first-cut")
 PLAY = reference_play(LEVEL)

@@ -7,13 +7,13 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from results import make_result
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.expectations import ClaimFailed
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.trials.outcome import LOST_EARLY, TrialOutcome
 from capgame.trials.plays import make_trial, trial_of_play
+from tests.support.results import make_result
 
 LEVEL = find_level("first-cut")
 IDLE = trial_of_play(LEVEL, LEVEL.plays[0])

@@ -7,8 +7,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
-from results import make_result
 
 from capgame.cli.app import run
 from capgame.game.headless import RunChoices
@@ -20,6 +18,8 @@ from capgame.lint.pack_rules import best_win_per_strategy, outclassed_strategies
 from capgame.lint.variations import idle_trials
 from capgame.trials.outcome import LOST_EARLY, TrialOutcome
 from capgame.trials.plays import trial_of_play
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
 
 FIRST_CUT = find_level("first-cut")
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from results import make_result
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.lint.rules import LINT_RULES
 from capgame.trials.outcome import TrialOutcome
+from tests.support.results import make_result
 
 LEVEL = find_level("first-cut")
 DISORDER = {"ceilings": {"majority": 0.9, "one_history": 0.8, "any_replica": 1.0}}

@@ -10,10 +10,10 @@ import textwrap
 from pathlib import Path
 
 import pytest
-from command import CommandResult, capgame
 
 from capgame import maelstrom
 from capgame.maelstrom.recorder import RecordingWriter
+from tests.support.command import CommandResult, capgame
 
 EXAMPLES = Path(__file__).parents[2] / "examples" / "nodes"
 PRELUDE = """

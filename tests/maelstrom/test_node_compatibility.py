@@ -8,12 +8,12 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import quote
 
 from capgame import maelstrom
 from capgame.i18n import join_names, tr
 from tests.maelstrom.programs import Story, lost_in_a_cut, run, script, text, verdict
+from tests.support.command import capgame
+from tests.support.quotes import quote
 
 needs_processes = pytest.mark.skipif(os.name != "posix", reason="capgame test needs process groups")
 TXN = "-w txn-rw-register --node-count 1 --time-limit 0.3 --rate 200 --key-count 1 --max-txn-length 20 --seed MANGO"

@@ -8,8 +8,6 @@ import selectors
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import quote
 
 from capgame import maelstrom
 from capgame.maelstrom.faults import FaultEvent, unreachable_nodes
@@ -17,6 +15,8 @@ from capgame.maelstrom.runner.nemesis import run_nemesis
 from capgame.maelstrom.transport.services import SEQ_KV_HISTORY_LENGTH, create_services
 from capgame.maelstrom.workloads import build_neighbours
 from capgame.sim.rng import RandomStreams
+from tests.support.command import capgame
+from tests.support.quotes import quote
 
 
 def service(name: str):

@@ -13,14 +13,14 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import QuotableText, quote
-from sampling import soak_size
 
 from capgame import maelstrom
 from capgame.i18n import tr, tr_term
 from capgame.maelstrom.runner import cluster
 from tests.maelstrom.programs import example, run, script, verdict
+from tests.support.command import capgame
+from tests.support.quotes import QuotableText, quote
+from tests.support.sampling import soak_size
 
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="capgame test needs process groups")
 ECHO = "-w echo --node-count 1 --time-limit 0.2 --rate 50"
@@ -303,7 +303,7 @@ def test_interpreter_script_path_is_resolved_and_other_arguments_are_not(tmp_pat
 
 @pytest.mark.slow
 def test_terminal_run_is_interactive_and_prints_the_verdict_on_exit(tmp_path: Path) -> None:
-    from terminals import Terminal
+    from tests.support.terminals import Terminal
 
     words = ["test", "-w", "echo", "--node-count", "2", "--time-limit", "600", "--out", str(tmp_path / "run.captest")]
     terminal = Terminal(tmp_path, *words, *script(tmp_path))

@@ -7,11 +7,11 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame import maelstrom
 from capgame.i18n import tr
 from tests.maelstrom.programs import Story, text
+from tests.support.command import capgame
 
 HOP_US = 100_000
 

@@ -7,12 +7,12 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import QuotableText, answer_time, quote
 
 from capgame import maelstrom
 from capgame.i18n import tr, tr_term
 from tests.maelstrom.programs import Story, lost_in_a_cut, text
+from tests.support.command import capgame
+from tests.support.quotes import QuotableText, answer_time, quote
 
 RELEASED = sorted(Path(__file__).parents[1].glob("released/*.captest"))
 

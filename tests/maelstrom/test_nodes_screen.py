@@ -6,8 +6,6 @@ import asyncio
 from pathlib import Path
 
 import pytest
-from players import ManualFrameClock
-from quotes import QuotableText, quote
 
 from capgame import maelstrom
 from capgame.i18n import tr
@@ -21,6 +19,8 @@ from capgame.render.state import RenderState
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.options import PlayerOptions
 from tests.maelstrom.programs import Story, lost_in_a_cut
+from tests.support.players import ManualFrameClock
+from tests.support.quotes import QuotableText, quote
 
 
 class Orders(list):

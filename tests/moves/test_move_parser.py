@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.moves import VERBS, Move, parse_move
 from capgame.moves.parser import parse_move_script, parse_timed_move
+from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 
 def test_a_move_may_have_a_time() -> None:

@@ -14,7 +14,6 @@ from pathlib import Path
 from string import ascii_letters
 
 import pytest
-from every_verb import PROTOCOL_MOVES, PROTOCOL_OUTCOMES, level, run_until
 from textual.binding import Binding
 
 from capgame.game.operator.handlers import HANDLERS
@@ -28,6 +27,7 @@ from capgame.tui.playground.request_keys import TAKEN_KEYS
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.preview.dispatch import PREVIEWERS
 from capgame.views.preview.risks import RISKS
+from tests.support.every_verb import PROTOCOL_MOVES, PROTOCOL_OUTCOMES, level, run_until
 
 SCHEMA = Path(__file__).parents[2] / "levels" / "level.schema.json"
 
@@ -91,10 +91,10 @@ def check_schema(verb: Verb) -> Iterator[str]:
 
 def check_examples(verb: Verb) -> Iterator[str]:
     if verb.protocol and verb.name not in PROTOCOL_MOVES:
-        yield "an example in PROTOCOL_MOVES, in tests/every_verb.py"
+        yield "an example in PROTOCOL_MOVES, in tests/support/every_verb.py"
     for name, strategy in STRATEGIES.items():
         if verb.name in strategy.verbs and (name, verb.name) not in PROTOCOL_OUTCOMES:
-            yield f"its outcome on {name} in PROTOCOL_OUTCOMES, in tests/every_verb.py"
+            yield f"its outcome on {name} in PROTOCOL_OUTCOMES, in tests/support/every_verb.py"
 
 
 REQUIREMENTS = (

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.moves import VERBS, LegalMoves, parse_move
 from capgame.moves.validation import complete_command, enumerate_moves, validate_move
+from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 FIRST_CUT = LegalMoves(allow=("route",), groups=("us", "eu"), nodes=("n1", "n2", "n3"))
 TUNED = LegalMoves(

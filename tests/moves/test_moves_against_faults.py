@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from every_verb import level, move_status, play, run_until
-from quotes import quote
 
 from capgame.game.headless import HeadlessRun
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_reason, tr_term
+from tests.support.every_verb import level, move_status, play, run_until
+from tests.support.quotes import quote
 
 S = 1_000_000
 

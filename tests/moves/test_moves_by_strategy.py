@@ -5,13 +5,13 @@ from __future__ import annotations
 from itertools import product
 
 import pytest
-from every_verb import DONE, PROTOCOL_MOVES, PROTOCOL_OUTCOMES, TUNED, level, move_status, play
-from quotes import QuotableText, quote
-from sampling import sample_cases
 
 from capgame.i18n import tr
 from capgame.moves import VERBS
 from capgame.strategies import STRATEGIES
+from tests.support.every_verb import DONE, PROTOCOL_MOVES, PROTOCOL_OUTCOMES, TUNED, level, move_status, play
+from tests.support.quotes import QuotableText, quote
+from tests.support.sampling import sample_cases
 
 # What an operator does to customers, knobs and machines is done whatever runs there.
 ALIKE = {

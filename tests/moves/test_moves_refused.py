@@ -5,8 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from every_verb import edition, level, move_status, play, run_until
-from quotes import QuotableText, quote
 
 from capgame.game.headless import HeadlessRun, run_level
 from capgame.game.operator.console import MoveResponse
@@ -14,6 +12,8 @@ from capgame.i18n import tr, tr_term
 from capgame.levels.loader import load_file
 from capgame.moves import MoveStatus, parse_move
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import edition, level, move_status, play, run_until
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 CUT = ("at: 5s, for: 20s, cut: us | eu",)

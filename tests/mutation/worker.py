@@ -24,7 +24,7 @@ class IgnoreGoldens:
     """A golden trace changes with nearly any mutant and doesn't say which rule broke, so it doesn't count."""
 
     def pytest_sessionstart(self) -> None:
-        import golden
+        from tests.support import golden
 
         compare = golden.check_golden_with_messages
         golden.check_golden = lambda *_: None

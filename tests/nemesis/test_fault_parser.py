@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.errors import BadInput
 from capgame.i18n import tr
@@ -14,6 +13,7 @@ from capgame.nemesis.parser import FaultMapping, parse_fault
 from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
 from capgame.nemesis.partitions.topology import Topology
 from capgame.values.units import parse_instant
+from tests.support.quotes import QuotableText, quote
 
 LEVEL = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, groups=("us", "eu"))
 

@@ -6,8 +6,6 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from every_verb import level, run_until
-from quotes import QuotableText, Quote, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
@@ -22,6 +20,8 @@ from capgame.nemesis.kinds import FAULTS
 from capgame.playground.state import with_unlimited_moves
 from capgame.sim.stepped import run_headless
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import level, run_until
+from tests.support.quotes import QuotableText, Quote, is_not, quote
 
 S = 1_000_000
 PATH = Path(__file__).parents[1] / "levels" / "brown-night.yaml"

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from quotes import QuotableText, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.i18n import tr
@@ -22,6 +21,7 @@ from capgame.nemesis.partitions.syntax import (
     RingCut,
     SymmetricCut,
 )
+from tests.support.quotes import QuotableText, quote, refusal
 
 
 def side(text: str) -> CutSide:

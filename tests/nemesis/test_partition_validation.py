@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.i18n import tr
 from capgame.nemesis.partitions.parser import parse_cut, parse_machines
 from capgame.nemesis.partitions.topology import Topology
 from capgame.nemesis.partitions.validation import check_cut, check_machines
+from tests.support.quotes import QuotableText, quote
 
 LEVEL = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, groups=("us", "eu"))
 

@@ -5,15 +5,15 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from chinese import last_translated  # noqa: F401 - a fixture
-from harness import MS, THREE, Lab, S
-from quotes import quote
 
 from capgame.i18n import tr, tr_capitalized, using_language
 from capgame.nemesis.descriptions import describe_cut, describe_past_fault
 from capgame.nemesis.faults import Fault, Flap
 from capgame.nemesis.partitions.topology import Topology
 from capgame.nemesis.runner import Nemesis
+from tests.support.chinese import last_translated  # noqa: F401 - a fixture
+from tests.support.harness import MS, THREE, Lab, S
+from tests.support.quotes import quote
 
 TOPOLOGY = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, ("us", "eu"))
 SLOW = (("factor", 100),)

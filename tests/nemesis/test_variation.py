@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.nemesis.faults import Fault, draw_faults, reset_variation
@@ -11,6 +10,7 @@ from capgame.nemesis.parser import parse_variable_fault
 from capgame.nemesis.partitions.topology import Topology
 from capgame.nemesis.variation import TimeRange, parse_start_time
 from capgame.sim.rng import RandomStreams
+from tests.support.quotes import QuotableText, is_not, quote
 
 S = 1_000_000
 THREE = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, ("us", "eu"))

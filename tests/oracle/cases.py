@@ -10,7 +10,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.product_run import ProductRun
 from capgame.views.case.selection import cases_of_item
-from tests.quotes import QuotableText, quote
+from tests.support.quotes import QuotableText, quote
 
 CASES_PER_RUN = 3
 TENTH_US = 100_000  # a heading's precision

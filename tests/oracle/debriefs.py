@@ -31,7 +31,7 @@ from tests.oracle.causes import dirty_reads_behind, failed_over, promoted_nobody
 from tests.oracle.facts import differs
 from tests.oracle.mechanisms import mechanism_at_work
 from tests.oracle.truth import Truth
-from tests.quotes import QuotableText, quote
+from tests.support.quotes import QuotableText, quote
 
 # The messages that count, blame or advise, by the claim that must come with them.
 MESSAGES = {

@@ -12,7 +12,7 @@ from capgame.views.preview.dispatch import preview_move
 from capgame.views.preview.known import KnownState
 from tests.oracle.facts import contradictions
 from tests.oracle.truth import Truth
-from tests.previews import preview_now
+from tests.support.previews import preview_now
 
 STAGE_US = 6_000_000
 

@@ -7,7 +7,6 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from sampling import soak_size
 
 from capgame.account import attribution, harms, investigation
 from capgame.account.investigation import account_of
@@ -35,6 +34,7 @@ from tests.oracle.report import Report
 from tests.oracle.runs import check_generated, check_level, check_run, check_runs
 from tests.oracle.scenarios import STYLES, levels, scenario
 from tests.oracle.truth import Truth
+from tests.support.sampling import soak_size
 
 S = 1_000_000
 ROUND = len(levels()) + 1  # every level, then a week

@@ -7,12 +7,12 @@ from collections import Counter
 from dataclasses import replace
 
 import pytest
-from result_screen import result_on_screen
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.reference_plays import winning_plays
 from capgame.views.debrief.plays import plays_on_night
+from tests.support.result_screen import result_on_screen
 
 METER = r"([█·]+)┃(█*) +([\d,.]+|broken)"
 ROW = re.compile(rf"{METER} +(?:{METER}( pts)?|✕.*?) +(lost|[★☆]{{3}}) +(\d+)")

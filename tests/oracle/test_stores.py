@@ -5,7 +5,6 @@ import re
 from dataclasses import replace
 
 import pytest
-from experiments import Experiment
 
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
@@ -21,6 +20,7 @@ from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.stores.lines import store_lines
 from capgame.views.shift.stores.pictures import with_stores
 from capgame.views.wording.versions import format_vector
+from tests.support.experiments import Experiment
 
 CUT = "cut eu | us"
 SMALL, LARGE = (80, 24), (200, 60)

@@ -3,10 +3,10 @@
 import re
 
 import pytest
-from experiments import Experiment
 
 from capgame.views.experiment.strip import StepStrip
 from capgame.views.wording.regions import client_label
+from tests.support.experiments import Experiment
 
 LEVEL = """
 capgame: 1

@@ -3,9 +3,6 @@
 import zlib
 
 import pytest
-from command import capgame
-from quotes import quote
-from shared_playground import FIVE_STEPS, SAMPLE_CODE, WITH_MOVES
 
 from capgame.errors import BadInput
 from capgame.game.results.schema import RULES_VERSION
@@ -14,6 +11,9 @@ from capgame.playground.codes import decode_playground, encode_playground
 from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
 from capgame.records.share_code import encode_frame
+from tests.support.command import capgame
+from tests.support.quotes import quote
+from tests.support.shared_playground import FIVE_STEPS, SAMPLE_CODE, WITH_MOVES
 
 LEVEL = FIVE_STEPS.encode()
 

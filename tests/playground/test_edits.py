@@ -1,7 +1,6 @@
 """How an edit changes the playground's level and its clock, at the boundary of each rule."""
 
 import pytest
-from every_verb import run_until
 
 from capgame.game.config import build_topology
 from capgame.levels.level import has_traffic
@@ -24,6 +23,7 @@ from capgame.playground.state import (
     without_overruled_tuning,
 )
 from capgame.playground.traffic import with_traffic, without_traffic
+from tests.support.every_verb import run_until
 
 S = 1_000_000
 REGIONS = "us: {nodes: n1 n2, clients: 3/s}, eu: {nodes: n3, clients: 2/s}"

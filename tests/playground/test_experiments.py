@@ -4,10 +4,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from experiments import Experiment
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from same_steps import step_table_text
 
 import capgame
 from capgame.errors import BadInput
@@ -24,6 +22,8 @@ from capgame.strategies.crdt import Crdt
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.views.experiment.steps import list_steps
 from capgame.views.experiment.strip import StepStrip
+from tests.support.experiments import Experiment
+from tests.support.same_steps import step_table_text
 
 STRATEGIES = ("raft", "majority", "primary-backup", "quorum", "crdt", "causal", "chain")
 CUT = "cut eu | us"

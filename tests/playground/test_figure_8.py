@@ -1,8 +1,7 @@
 """The shipped experiment goes through the stages of figure 8 of the Raft paper."""
 
-from experiments import Experiment, raft_logs
-
 from capgame.playground.experiments import FOLDER
+from tests.support.experiments import Experiment, raft_logs
 
 TEXT = (FOLDER / "figure-8.yaml").read_text(encoding="utf-8")
 

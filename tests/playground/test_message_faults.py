@@ -3,7 +3,6 @@
 import random
 
 import pytest
-from experiments import Experiment
 
 import capgame
 from capgame.cli.app import run
@@ -27,6 +26,7 @@ from capgame.sim.stepped import run_stepped
 from capgame.soak.trial import run_case
 from capgame.tui.playground.fault_script import move_fault
 from capgame.views.requests import LabelledMessage
+from tests.support.experiments import Experiment
 
 REGISTERS = ("raft", "majority", "primary-backup", "quorum", "crdt", "causal", "chain")
 LOST_ANSWER = "at: 4s, lose: answer n1 -> client"

@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quotes import QuotableText, quote, refusal
 
 from capgame.game.results.builder import build_result
 from capgame.game.session import Session
@@ -43,6 +42,7 @@ from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets.fields import match_choice
 from capgame.values.units import SECOND_US
 from capgame.workloads import WORKLOADS
+from tests.support.quotes import QuotableText, quote, refusal
 
 CUT = {"at": "3s", "for": "2s", "cut": "leader | *"}
 

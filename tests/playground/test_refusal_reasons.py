@@ -4,7 +4,6 @@ import re
 from itertools import product
 
 import pytest
-from experiments import Experiment
 
 from capgame.game.session import Session
 from capgame.i18n import using_language
@@ -13,6 +12,7 @@ from capgame.strategies.raft.strategy import RaftInspector
 from capgame.tui.engine.rewind_history import CatchUpRun, current_moment
 from capgame.views.experiment.messages import describe_message
 from capgame.views.experiment.rejections import is_split
+from tests.support.experiments import Experiment
 
 RAFT = """
 capgame: 1

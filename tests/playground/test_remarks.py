@@ -1,7 +1,8 @@
 """The headline names what a request did out of sight."""
 
 import pytest
-from experiments import Experiment
+
+from tests.support.experiments import Experiment
 
 LEVEL = """\
 capgame: 1

@@ -1,7 +1,6 @@
 """The panel for one request: before its answer, with several products, and in a large cluster."""
 
 import pytest
-from experiments import Experiment
 
 from capgame.game.request_path import RequestHop
 from capgame.playground.cluster_form import supported_workloads
@@ -11,6 +10,7 @@ from capgame.render.shift.request_panel import draw_request_panel
 from capgame.sim.stepped import run_stepped
 from capgame.tui.playground.request_panel import RequestSelection
 from capgame.views.experiment.short_path import shorten_path
+from tests.support.experiments import Experiment
 
 TWO_PRODUCTS = """
 capgame: 1

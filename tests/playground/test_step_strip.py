@@ -3,7 +3,6 @@
 import random
 
 import pytest
-from experiments import Experiment
 
 from capgame.errors import BadInput
 from capgame.game.requests import Fate
@@ -14,6 +13,7 @@ from capgame.render.charts.request import explain_answer
 from capgame.sim.stepped import run_stepped
 from capgame.strategies.progress import MessageKind
 from capgame.views.experiment.strip import StepStrip
+from tests.support.experiments import Experiment
 
 REGISTERS = "raft", "primary-backup", "chain", "majority", "quorum", "crdt", "causal"
 FAULTS = "cut: n1 | n2 n3", "cut: n3 | n1 n2", "cut: n2 | n1 n3", "crash: n1", "crash: n3", "pause: n1", "pause: n3"

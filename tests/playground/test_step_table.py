@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from same_steps import FIVE_STEPS, NO_STEPS
 
 import capgame
 from capgame.levels.loader import load_text
@@ -17,6 +16,7 @@ from capgame.playground.step_table import list_columns, run_steps
 from capgame.render.pages.step_table import answer_cell
 from capgame.sim.stepped import SteppedTimeline
 from capgame.values.units import SECOND_US
+from tests.support.same_steps import FIVE_STEPS, NO_STEPS
 
 LATE_FAILOVER = NO_STEPS.replace("raft: {leader: n1}", "primary-backup: {primary: n1, failover: auto, detect: 30s}") + (
     "faults: [{at: 1s, cut: n1 | n2 n3}]\nrequests: [{at: 2s, to: n1, op: write, key: x, value: 1}]\n"

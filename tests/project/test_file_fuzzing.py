@@ -12,7 +12,6 @@ from time import process_time
 from unicodedata import category
 
 import pytest
-from sampling import soak_size
 
 from capgame.api.history_export import HISTORY_WRITERS
 from capgame.checkers.budget import CheckBudget
@@ -37,6 +36,7 @@ from capgame.tui.preferences.store import (
     SETTINGS_SAVE_KEY,
     PreferenceStore,
 )
+from tests.support.sampling import soak_size
 
 RELEASED = Path(__file__).parents[1] / "released"
 ODD = (

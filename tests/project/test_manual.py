@@ -9,16 +9,16 @@ import sys
 from pathlib import Path
 
 import pytest
-from chinese import last_translated  # noqa: F401 - a fixture
-from command import capgame
-from golden import check_golden
-from quotes import quote
 
 from capgame.cli.commands.docs import manual_topics, wide_tables_to_lists
 from capgame.cli.man_page import man_page
 from capgame.i18n import set_language, tr
 from capgame.levels.editing.reference import reference_rows
 from tests.project.keys_page import keys_page
+from tests.support.chinese import last_translated  # noqa: F401 - a fixture
+from tests.support.command import capgame
+from tests.support.golden import check_golden
+from tests.support.quotes import quote
 
 pytestmark = pytest.mark.usefixtures("last_translated")
 

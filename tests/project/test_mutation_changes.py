@@ -3,10 +3,9 @@
 import subprocess
 from pathlib import Path
 
-from platforms import needs_git
-
 from tests.mutation.changes import changed_lines
 from tests.mutation.scopes import scope_around
+from tests.support.platforms import needs_git
 
 
 @needs_git

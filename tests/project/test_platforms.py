@@ -54,7 +54,7 @@ def run_python(folder, startup, *words):
 @pytest.mark.slow
 @pytest.mark.parametrize("startup", [WITHOUT_POSIX, LIKE_MACOS], ids=["without POSIX", "like macOS"])
 def test_shift_gives_the_same_digest_on_imitated_platforms(tmp_path, startup):
-    digest = run_python(tmp_path, startup, ROOT / "tests" / "portable_shift.py").splitlines()[-1]
+    digest = run_python(tmp_path, startup, "-m", "tests.support.portable_shift").splitlines()[-1]
     assert digest == run_level(find_level("first-cut"), moves=["14s route eu n1"]).result.digest
 
 
@@ -73,7 +73,7 @@ def test_lint_does_not_fork_on_macos(tmp_path):
     ("first_line", "code"), [(f"#!{sys.executable}", 0), ("#!/no/interpreter", 254)], ids=["runs", "refused"]
 )
 def test_a_watched_node_test_does_not_fork_on_macos(tmp_path, first_line, code):
-    from terminals import Terminal
+    from tests.support.terminals import Terminal
 
     run_python(tmp_path, LIKE_MACOS, "-m", "capgame", "new", "node.py")
     node = tmp_path / "node.py"

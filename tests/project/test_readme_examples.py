@@ -5,9 +5,9 @@ import shlex
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.cli.commands.docs import manual_topics
+from tests.support.command import capgame
 
 README = (Path(__file__).parents[2] / "README.md").read_text(encoding="utf-8")
 

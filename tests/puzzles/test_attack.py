@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from quotes import QuotableText, is_not, quote
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
@@ -14,6 +13,7 @@ from capgame.levels.loader import load_text
 from capgame.puzzles.puzzle import ANY_CLAIM, build_puzzle, script_to_level_text
 from capgame.puzzles.runner import run_attack
 from tests.puzzles.clusters import ASKS, ASYNC, LEASE, puzzle, script
+from tests.support.quotes import QuotableText, is_not, quote
 
 WATCH, CUT = "{at: 3s, clock: n1, drift: -80%}", "{at: 4s, cut: n1 | *}"
 

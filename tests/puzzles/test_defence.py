@@ -7,7 +7,6 @@ from dataclasses import replace
 from functools import cache
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.errors import BadInput, NotVerified
@@ -27,6 +26,7 @@ from capgame.puzzles.runner import run_attack
 from capgame.records.share_code import decode_run, encode_run
 from capgame.records.verification import Unverified, verify
 from tests.puzzles.clusters import LEASE, script
+from tests.support.quotes import QuotableText, quote
 
 WATCH = find_level("the-slow-watch")
 PAR = WATCH.chair.script

@@ -6,7 +6,11 @@ from collections import Counter
 from itertools import pairwise
 
 import pytest
-from fault_runs import (
+
+from capgame.nemesis.faults import Fault
+from capgame.nemesis.swarm import swarm_kinds
+from capgame.strategies.chain import Chain
+from tests.support.fault_runs import (
     FIVE,
     SECOND,
     THREE,
@@ -17,11 +21,7 @@ from fault_runs import (
     default_fault_mix,
     run_with_faults,
 )
-from sampling import soak_size
-
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.swarm import swarm_kinds
-from capgame.strategies.chain import Chain
+from tests.support.sampling import soak_size
 
 FOUR = {"us": ("n1", "n2"), "eu": ("n3", "n4")}
 SCENARIOS = {"3 nodes": Scenario(regions=THREE), "4 nodes": Scenario(regions=FOUR), "5 nodes": Scenario(regions=FIVE)}

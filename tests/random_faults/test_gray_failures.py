@@ -7,12 +7,12 @@ happens without them.
 from __future__ import annotations
 
 import pytest
-from fault_runs import FIVE, SECOND, THREE, Scenario, default_fault_mix, run_with_faults
-from sampling import seeds
 
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.swarm import swarm_kinds
 from capgame.strategies import STRATEGIES
+from tests.support.fault_runs import FIVE, SECOND, THREE, Scenario, default_fault_mix, run_with_faults
+from tests.support.sampling import seeds
 
 # Machines that can do 250 operations a second: drawn load and slowness drown them now and then.
 BUSY = [Scenario(nodes, retry=0, service_us=4_000) for nodes in (THREE, FIVE)]

@@ -10,7 +10,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 import pytest
-from fault_runs import (
+
+from capgame.game.config import configure_run
+from capgame.levels.loader import load_text
+from capgame.strategies.primary_backup import PrimaryBackup
+from tests.support.fault_runs import (
     FIVE,
     SECOND,
     Outcome,
@@ -21,11 +25,7 @@ from fault_runs import (
     random_faults,
     run_config,
 )
-from sampling import soak_size
-
-from capgame.game.config import configure_run
-from capgame.levels.loader import load_text
-from capgame.strategies.primary_backup import PrimaryBackup
+from tests.support.sampling import soak_size
 
 SCENARIO = Scenario(regions=FIVE, duration_us=40 * SECOND)
 # Longer than a lease: before it is over, nobody is replaced.

@@ -6,10 +6,10 @@ Clients don't retry here. A retry through another node may be stored twice, whic
 from __future__ import annotations
 
 import pytest
-from fault_runs import FIVE, THREE, Outcome, Scenario, assert_no_anomalies, run_with_faults
-from sampling import soak_size
 
 from capgame.strategies.majority.strategy import Majority
+from tests.support.fault_runs import FIVE, THREE, Outcome, Scenario, assert_no_anomalies, run_with_faults
+from tests.support.sampling import soak_size
 
 SCENARIOS = {"3 nodes": Scenario(regions=THREE, retry=0), "5 nodes": Scenario(regions=FIVE, retry=0)}
 WAITS = ("900ms", "100ms", "3s")  # shorter than a deadline, longer than a client waits

@@ -9,8 +9,6 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 import pytest
-from fault_runs import FIVE, Outcome, Scenario, default_fault_mix, run_with_faults
-from sampling import sample_cases, soak_size
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.nemesis.faults import Fault
@@ -18,6 +16,8 @@ from capgame.strategies.causal import Causal
 from capgame.strategies.crdt import Crdt
 from capgame.strategies.escrow.strategy import Escrow
 from capgame.strategies.strategy import Strategy
+from tests.support.fault_runs import FIVE, Outcome, Scenario, default_fault_mix, run_with_faults
+from tests.support.sampling import sample_cases, soak_size
 
 LIKES = Scenario(
     regions=FIVE,

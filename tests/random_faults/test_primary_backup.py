@@ -10,7 +10,10 @@ from dataclasses import replace
 from itertools import product
 
 import pytest
-from fault_runs import (
+
+from capgame.sim.geography import MonitorConfig
+from capgame.strategies.primary_backup import PrimaryBackup
+from tests.support.fault_runs import (
     FIVE,
     THREE,
     Outcome,
@@ -20,10 +23,7 @@ from fault_runs import (
     default_fault_mix,
     run_with_faults,
 )
-from sampling import sample_cases, soak_size
-
-from capgame.sim.geography import MonitorConfig
-from capgame.strategies.primary_backup import PrimaryBackup
+from tests.support.sampling import sample_cases, soak_size
 
 SITES = MonitorConfig(sites=("us", "eu", "cloud"))
 PAIR = {"us": ("n1",), "eu": ("n2", "w")}

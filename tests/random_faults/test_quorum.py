@@ -6,11 +6,11 @@ Clients don't retry here, because a retry through another node is stored as a se
 from __future__ import annotations
 
 import pytest
-from fault_runs import FIVE, THREE, Outcome, Scenario, default_fault_mix, run_with_faults
-from sampling import sample_cases, soak_size
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.strategies.quorum import Quorum
+from tests.support.fault_runs import FIVE, THREE, Outcome, Scenario, default_fault_mix, run_with_faults
+from tests.support.sampling import sample_cases, soak_size
 
 STRICT = {"sloppy": "off"}
 SCENARIOS = {"3 nodes": Scenario(regions=THREE, retry=0), "5 nodes": Scenario(regions=FIVE, retry=0)}

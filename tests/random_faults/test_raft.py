@@ -6,7 +6,10 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 
 import pytest
-from fault_runs import (
+
+from capgame.sim.rng import RandomStreams, random_below
+from capgame.strategies.raft import Raft
+from tests.support.fault_runs import (
     FIVE,
     SECOND,
     THREE,
@@ -17,10 +20,7 @@ from fault_runs import (
     default_fault_mix,
     run_with_faults,
 )
-from sampling import soak_size
-
-from capgame.sim.rng import RandomStreams, random_below
-from capgame.strategies.raft import Raft
+from tests.support.sampling import soak_size
 
 SeedRunner = Callable[[Scenario, int], Outcome]
 

@@ -7,7 +7,6 @@ from contextlib import chdir
 from itertools import pairwise
 from unittest import mock
 
-from players import playing
 from textual import events
 
 from capgame.i18n import tr
@@ -19,6 +18,7 @@ from capgame.tui.terminal.crashes import CRASH_REPORT_FILE
 from capgame.tui.widgets import clipboard
 from tests.random_input.events import QUIT_KEYS, SIZES, draw_events, key_event, resize_event
 from tests.random_input.scenes import COMMANDS, SCENES, open_scene
+from tests.support.players import playing
 
 STARTS = (*SCENES, *COMMANDS)
 MAX_EVENTS_AWAY = 40  # since the first screen closed; otherwise most games would end up in the same shift

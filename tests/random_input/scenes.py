@@ -2,8 +2,6 @@
 
 from typing import Any
 
-from players import FIRST_CUT, idle_result
-
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
@@ -13,6 +11,7 @@ from capgame.tui.lookback.screen import LOADING_TEXT
 from capgame.tui.messages import CodePasted, OpenBriefing, OpenEnding, OpenLevel, StartShift
 from capgame.tui.viewers.recorded import replay_screen
 from tests.puzzles.clusters import LEASE
+from tests.support.players import FIRST_CUT, idle_result
 
 PUZZLE = load_text(f"{LEASE}  par: 5\n")
 CODE = "the code of a run"

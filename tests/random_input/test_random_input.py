@@ -3,13 +3,13 @@
 from unittest import mock
 
 import pytest
-from sampling import soak_size
 
 from capgame.moves.plan import MovePlan
 from capgame.tui.shift.markers import MarkerDrag
 from capgame.tui.shift.planner import Planner
 from tests.random_input.events import draw_copying, draw_planning
 from tests.random_input.game import STARTS, RandomGame
+from tests.support.sampling import soak_size
 
 SOAKS = [pytest.param(seed, soak_size(300, 50), marks=pytest.mark.soak) for seed in range(5)]
 TYPING_STARTS = ("tuning", "form", "moves")

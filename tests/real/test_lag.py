@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 import trio
-from harness import MS, S
 from trio.testing import MockClock
 
 from capgame.real.lag import LagReport
 from capgame.real.timeline import WallTimeline
+from tests.support.harness import MS, S
 
 
 def play(deadline_us, stalls_s):

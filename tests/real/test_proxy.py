@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 import trio
-from harness import MS, Lab
 
 from capgame.real.links import Links
 from capgame.real.proxy import LOOPBACK, Route, open_proxy
+from tests.support.harness import MS, Lab
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="real servers need Unix")
 

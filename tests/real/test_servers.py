@@ -18,9 +18,6 @@ from pathlib import Path
 
 import pytest
 import trio
-from command import capgame as command
-from harness import S
-from quotes import quote, refusal
 
 import capgame
 from capgame.api.levels import load_level
@@ -28,6 +25,9 @@ from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.real import BACKENDS, find_program
 from capgame.real.resends import RESENT_REASON
+from tests.support.command import capgame as command
+from tests.support.harness import S
+from tests.support.quotes import quote, refusal
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="these tests find processes in /proc")
 

@@ -7,8 +7,6 @@ import sys
 from contextlib import nullcontext
 
 import pytest
-from command import capgame as command
-from quotes import quote, refusal
 
 import capgame
 from capgame.game.config import configure_run
@@ -16,6 +14,8 @@ from capgame.levels.catalogue import find_level
 from capgame.real import BACKENDS, backends, choose_offer, installed, is_supported
 from capgame.real.version import check_version
 from capgame.strategies import STRATEGIES
+from tests.support.command import capgame as command
+from tests.support.quotes import quote, refusal
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="real servers need Unix")
 

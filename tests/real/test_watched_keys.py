@@ -1,8 +1,7 @@
 """The values that screens show for a real server."""
 
-from harness import S
-
 from capgame.real.watched_keys import MAX_KEYS_PER_POLL, WatchedKeys
+from tests.support.harness import S
 
 
 def poll(watched, server, now_us=0):

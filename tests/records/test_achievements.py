@@ -6,8 +6,6 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from results import make_result
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
@@ -17,6 +15,8 @@ from capgame.levels.sections.plays import Play
 from capgame.records.achievements import ACHIEVEMENTS, RunEvidence, new_achievements
 from capgame.records.save_entries import RecentRun
 from capgame.views.home import achievement_views
+from tests.support.results import make_result
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -4,14 +4,14 @@ import json
 from pathlib import Path
 
 import pytest
-from command import capgame
-from results import make_result
 
 from capgame import verify
 from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.submissions.extraction import read_first_recording
 from tests.submissions.inbox import code, in_empty_folder, replay, rows  # noqa: F401 - a fixture
+from tests.support.command import capgame
+from tests.support.results import make_result
 
 
 @pytest.mark.parametrize("went_back", [True, False, None])

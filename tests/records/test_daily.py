@@ -5,9 +5,6 @@ from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
-from golden import check_golden
-from quotes import refusal
-from results import make_result
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
@@ -22,6 +19,9 @@ from capgame.records.daily import (
     shift_for_date,
 )
 from capgame.records.progress import Progress
+from tests.support.golden import check_golden
+from tests.support.quotes import refusal
+from tests.support.results import make_result
 
 GOLDEN = Path(__file__).parents[1] / "golden" / "tonight.txt"
 DAY = date(2026, 12, 20)

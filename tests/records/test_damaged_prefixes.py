@@ -5,8 +5,6 @@ import string
 from urllib.parse import quote as percent_encode
 
 import pytest
-from command import capgame
-from quotes import refusal
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
@@ -21,6 +19,8 @@ from capgame.records.share_code import (
     encode_run,
 )
 from capgame.submissions.extraction import extract_recordings
+from tests.support.command import capgame
+from tests.support.quotes import refusal
 
 LEVEL = find_level("first-cut")
 PREFIXES = ["cap1%3A", "cap1%3a", "cap1%253A", "cap1：", "CAP1：", "cap1%EF%BC%9A", "cap1: ", "1:", ":", ""]

@@ -7,9 +7,9 @@ from importlib.metadata import PathDistribution
 from pathlib import Path
 
 import pytest
-from platforms import needs_git
 
 from capgame.records.homepage import homepage_of
+from tests.support.platforms import needs_git
 
 GIT = {"vcs_info": {"vcs": "git", "commit_id": "1dcd161"}}
 

@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from command import capgame
-from players import FIRST_CUT, idle_result
-from quotes import quote, refusal
 
 from capgame.cli.commands import play
 from capgame.errors import BadInput
@@ -14,6 +11,9 @@ from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
 from capgame.submissions.extraction import extract_recordings
 from capgame.tui.terminal.capabilities import configured_site_url
+from tests.support.command import capgame
+from tests.support.players import FIRST_CUT, idle_result
+from tests.support.quotes import quote, refusal
 
 SITE = "https://example.org/capgame/"
 

@@ -7,8 +7,6 @@ from contextlib import suppress
 from dataclasses import replace
 
 import pytest
-from quotes import QuotableText, is_not, quote, refusal, verbatim
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.errors import BadInput, NotVerified, Undecided
 from capgame.game.headless import HeadlessRun, run_level
@@ -19,6 +17,8 @@ from capgame.levels.loader import load_text
 from capgame.records import replay_file
 from capgame.records.replay_file import BYTES_MAX, Replay, claims_of_result, format_replay, parse_replay
 from capgame.records.verification import Unverified, verify
+from tests.support.quotes import QuotableText, is_not, quote, refusal, verbatim
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 MOVES = ("16s route eu n1", "30.000001s route us n2", "30.000001s route us home")

@@ -8,9 +8,6 @@ import shlex
 from pathlib import Path
 
 import pytest
-from command import capgame
-from platforms import needs_symlinks
-from results import make_result
 
 from capgame.cli.app import run
 from capgame.i18n import tr
@@ -18,6 +15,9 @@ from capgame.records.progress import Progress
 from capgame.records.reset import BACKUP_FILE_NAME
 from capgame.records.save_file import SAVE_FILE_NAME
 from capgame.tui.progress.first_launch import is_first_launch, record_tutorial
+from tests.support.command import capgame
+from tests.support.platforms import needs_symlinks
+from tests.support.results import make_result
 
 
 class TerminalInput(io.StringIO):

@@ -7,8 +7,6 @@ from itertools import pairwise
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
-from results import make_result
 
 from capgame.errors import BadInput
 from capgame.game.results.schema import RunResult
@@ -19,6 +17,8 @@ from capgame.records.save_file import COUNTER_KEYS, SAVE_BYTES_MAX, SAVE_FILE_NA
 from capgame.runtime import files
 from capgame.runtime.files import saves_folder
 from tests.released.unlock_rules import FIRST_ORDER, ON_CALL_ACTS, SECOND_ORDER
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
 
 
 def ending(

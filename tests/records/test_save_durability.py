@@ -12,13 +12,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quotes import QuotableText, quote
-from results import make_result
-from sampling import soak_size
 
 from capgame.game.results.schema import RunResult
 from capgame.records.progress import Progress
 from capgame.records.save_file import SAVE_FILE_NAME
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
+from tests.support.sampling import soak_size
 
 resource = pytest.importorskip("resource", reason="needs POSIX resource limits and fork")
 SYSTEM = ("posix", "_io", "fcntl")  # modules whose functions reach the system

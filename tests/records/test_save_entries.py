@@ -4,13 +4,13 @@ from functools import reduce
 from operator import getitem
 
 import pytest
-from results import make_result
 
 from capgame.records.progress import Progress
 from capgame.records.puzzle_progress import puzzle_entry, puzzle_stars, record_puzzle_stars, update_puzzle_entry
 from capgame.records.save_entries import best_without_rewind, fewest_moves, recent_runs, record_result
 from capgame.records.save_file import is_valid_save
 from capgame.records.save_merge import merge_saves
+from tests.support.results import make_result
 
 
 def save_of(*runs):

@@ -8,12 +8,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from results import make_result
-from sampling import seeds
 
 from capgame.records.progress import Progress
 from capgame.records.save_file import SAVE_FILE_NAME, is_from_newer_version, parse_save
 from capgame.records.save_merge import merge_saves
+from tests.support.results import make_result
+from tests.support.sampling import seeds
 
 SAVES = [
     json.loads(path.read_text())

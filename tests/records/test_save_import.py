@@ -6,8 +6,6 @@ import json
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
-from results import make_result
 
 from capgame.cli.app import run
 from capgame.game.results.schema import RunResult
@@ -20,6 +18,8 @@ from capgame.records.progress import Progress
 from capgame.records.save_file import SAVE_FILE_NAME
 from capgame.records.save_merge import merge_saves
 from capgame.values.units import SECOND_US
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
 
 RELEASED = sorted((Path(__file__).parents[1] / "released").glob("*/save"))
 

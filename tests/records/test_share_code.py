@@ -11,9 +11,6 @@ from typing import Any
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from quotes import QuotableText, is_not, quote, refusal
-from results import make_result
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.errors import BadInput, NotVerified, Undecided
 from capgame.game.headless import run_level
@@ -25,6 +22,9 @@ from capgame.records.replay_file import claims_of_result, format_replay
 from capgame.records.share_code import RUN_CODE_PREFIX, contains_code, decode_run, encode_run, read_replay_or_code
 from capgame.records.verification import Unverified, verify
 from capgame.values.seed import SEED_ALPHABET
+from tests.support.quotes import QuotableText, is_not, quote, refusal
+from tests.support.results import make_result
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 FIRST = find_level("first-cut")

@@ -4,7 +4,6 @@ import random
 from pathlib import Path
 
 import pytest
-from sampling import soak_size
 
 import capgame
 from capgame.game.headless import run_level
@@ -15,6 +14,7 @@ from capgame.values.sequential import READ_OPERATIONS, Register
 from tests.ledger.test_rules import close_keys
 from tests.recount.recount_runs import TRAFFIC, compare, disagreements, make_level
 from tests.recount.test_broken_strategies import CASES, NeverReplicates
+from tests.support.sampling import soak_size
 
 LEVELS = Path(__file__).parent / "cases"
 BANK = "bank, accounts: 3, opening: 5000, deposit: 30%, withdraw: 40%, balance: 30%"

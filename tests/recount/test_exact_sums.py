@@ -3,10 +3,10 @@
 import random
 
 import pytest
-from sampling import soak_size
 
 from capgame.game.headless import run_level
 from capgame.levels.parser import parse_level
+from tests.support.sampling import soak_size
 
 UPDATES, OPENING = 16, 100_000
 CUT = "{at: 1s, for: 7s, cut: a | b}"

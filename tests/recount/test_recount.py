@@ -3,13 +3,13 @@
 from pathlib import Path
 
 import pytest
-from sampling import soak_size
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.scoring.judge import Judge
 from capgame.levels.catalogue import find_level
 from capgame.strategies.inspector import ReplicaInspector
 from tests.recount.recount_runs import compare, disagreements, generated_run, make_level
+from tests.support.sampling import soak_size
 
 LEVELS = sorted((Path(__file__).parents[2] / "levels").glob("*/*.yaml"))
 

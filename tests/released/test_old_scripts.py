@@ -6,7 +6,8 @@ import shlex
 from pathlib import Path
 
 import pytest
-from command import capgame
+
+from tests.support.command import capgame
 
 HERE = Path(__file__).parent
 with (HERE / "scripts-3483796.tsv").open(encoding="utf-8", newline="") as file:

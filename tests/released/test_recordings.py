@@ -9,8 +9,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quotes import QuotableText, quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.app import run
 from capgame.game.headless import run_level
@@ -36,6 +34,8 @@ from capgame.tui.preferences.store import PreferenceStore
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.sharing.screens import replay_best_run
 from capgame.week.rival import load_rival
+from tests.support.quotes import QuotableText, quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 FOLDERS = sorted(path for path in Path(__file__).parent.iterdir() if path.is_dir() and not path.name.startswith("_"))
 REPLAYS = {path.stem: path.read_text(encoding="ascii") for folder in FOLDERS for path in folder.glob("*.capreplay")}

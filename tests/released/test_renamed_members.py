@@ -12,7 +12,6 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-from harness import Lab, S
 
 import capgame
 from capgame.checkers.specs.object_types import ValueSpec
@@ -27,6 +26,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.requests import Ok
 from capgame.strategies.majority.strategy import Majority
 from capgame.submissions.recording import Recording
+from tests.support.harness import Lab, S
 
 PACKAGE = Path(capgame.__file__).parent
 CONFIG = configure_run(find_level("first-cut"))

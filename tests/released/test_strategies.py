@@ -7,9 +7,9 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from command import capgame
 
 from capgame.strategies import STRATEGIES
+from tests.support.command import capgame
 
 FILES = sorted(Path(__file__).parent.glob("*/*.py"))
 

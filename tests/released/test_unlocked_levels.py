@@ -6,12 +6,12 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from results import make_result
 
 from capgame.levels.catalogue import find_level, load_catalogue
 from capgame.records.progress import Progress
 from capgame.tui.progress.campaign import Campaign
 from tests.released.unlock_rules import ON_CALL_ACTS, RELEASES, SECOND_ORDER, open_in_release
+from tests.support.results import make_result
 
 pytestmark = pytest.mark.slow
 

@@ -4,10 +4,10 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.submissions.dropped_files import first_as_pasted, read_dropped_file
 from capgame.week import codes
+from tests.support.command import capgame
 
 WEEKS = {
     f"{path.name}:{number}": f"#capgame{text}"

@@ -7,9 +7,6 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
-from accounts import failed_item, wrong_item
-from results import SMALL_CUT, make_result
-
 from capgame.account.causes import FaultCause
 from capgame.account.items import Account, Basis
 from capgame.game.results.schema import RunResult
@@ -18,6 +15,8 @@ from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.rules import Debrief, ScoreRules
 from capgame.nemesis.faults import Fault
 from capgame.views.debrief.view import DebriefView, WinScore, debrief_view
+from tests.support.accounts import failed_item, wrong_item
+from tests.support.results import SMALL_CUT, make_result
 
 S = 1_000_000
 OFFERED, UPTIME, TRUTH = 1_800, Decimal(126), Decimal(18)  # total requests, and the budgets for 93% and 99%

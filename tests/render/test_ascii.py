@@ -4,7 +4,6 @@ import ast
 from pathlib import Path
 
 import pytest
-from players import playing
 
 import capgame
 from capgame.i18n import tr
@@ -16,6 +15,7 @@ from capgame.render.state import RenderState
 from capgame.tui.playground.my_levels_screen import MyLevelsScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.widgets.appearance import key_label_overrides
+from tests.support.players import playing
 
 
 def strings(path):

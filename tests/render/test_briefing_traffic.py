@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from players import briefing_text
-from quotes import QuotableText, quote
-
 from capgame.levels.features import introduced_features
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night, seeds_with_cause
 from capgame.render.glyphs import RenderMode
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.briefing.details import LoadStep, briefing_view
+from tests.support.players import briefing_text
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 TEXT = """

@@ -6,7 +6,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from golden import check_golden_with_messages
 
 from capgame.levels.catalogue import find_edition
 from capgame.levels.editing.draft_check import DraftProblem
@@ -17,6 +16,7 @@ from capgame.render.pages.editor import EditorPanelView, LintView, UnattendedRun
 from capgame.render.timeline.script import draw_script, script_height
 from capgame.views.debrief.view import AvailabilitySegment
 from tests.render.shift_views import first_cut, look
+from tests.support.golden import check_golden_with_messages
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw" / "author.txt"
 VIEW = EditorPanelView(

@@ -5,10 +5,9 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
-from quotes import QuotableText, quote
-
 from capgame.views.debrief.ending import describe_ending
 from tests.render.report_views import LEVEL, lost_by_uptime, won
+from tests.support.quotes import QuotableText, quote
 
 
 def test_weighted_requests_are_reported_with_their_weighted_total() -> None:

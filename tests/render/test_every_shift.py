@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from sampling import sample_cases
 
 from capgame.game.config import build_workload, configure_run
 from capgame.game.session import Session
@@ -16,6 +15,7 @@ from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
+from tests.support.sampling import sample_cases
 
 LEVEL = """
 capgame: 1

@@ -11,13 +11,13 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from golden import check_golden_with_messages
 
 from capgame.render.canvas import Canvas
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.views.shift.view import ShiftView
 from tests.render.shift_views import VIEWS, first_cut, fork, look, picking
+from tests.support.golden import check_golden_with_messages
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
 SIZE = 120, 40

@@ -3,8 +3,6 @@
 from types import SimpleNamespace
 
 import pytest
-from every_verb import run_until
-from sampling import level_names, sample_cases
 
 from capgame.i18n import tr, tr_term, using_language
 from capgame.levels.catalogue import find_level
@@ -18,6 +16,8 @@ from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
 from tests.render.shift_views import first_cut
+from tests.support.every_verb import run_until
+from tests.support.sampling import level_names, sample_cases
 
 LANGUAGES = ("en", "zh_CN")
 FIRST_LINE = "a" * 70 + "."  # fills the row beside "PAGE"

@@ -5,9 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from every_verb import run_until
-from quotes import QuotableText, quote
-from sampling import level_names
 
 from capgame.levels.catalogue import find_level
 from capgame.render.shift.move_bar import draw_move_bar
@@ -15,6 +12,9 @@ from capgame.render.shift.screen import draw_shift
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import AttentionView
 from tests.render.shift_views import first_cut, look
+from tests.support.every_verb import run_until
+from tests.support.quotes import QuotableText, quote
+from tests.support.sampling import level_names
 
 
 def test_attention_counter_is_hidden_without_a_budget() -> None:

@@ -9,8 +9,6 @@ from tempfile import TemporaryDirectory
 from unittest import mock
 
 import pytest
-from golden import check_golden_with_messages
-from players import playing
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.flow import Flow
@@ -23,6 +21,8 @@ from capgame.tui.puzzles import screens
 from capgame.views.puzzles.runs import AttackTimeline, LaneState, MachineLane, StrategyTrial
 from capgame.views.puzzles.view import FaultChoiceView, PlacedFaultView, PuzzleView, StatusMessage, StatusMood
 from tests.random_input.scenes import PUZZLE
+from tests.support.golden import check_golden_with_messages
+from tests.support.players import playing
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
 SIZES = ((80, 24), (120, 40))

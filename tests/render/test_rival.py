@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.i18n import tr
 from capgame.render.budget import Gauge, draw_bar
@@ -14,6 +13,7 @@ from capgame.render.shift.screen import draw_shift
 from capgame.rewind.race import OLD_RUN_NAME, RivalSample, ScoreSample
 from capgame.views.shift.view import ShiftView
 from tests.render.shift_views import first_cut, look, two_products
+from tests.support.quotes import QuotableText, quote
 
 
 def top(view: ShiftView, ahead: int, size: tuple[int, int] = (120, 40)) -> list[str]:

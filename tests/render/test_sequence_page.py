@@ -8,11 +8,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from debriefs import screen_text, words
-from golden import check_golden_with_messages
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from quotes import quote
 
 from capgame.account.items import Account, Basis, Item, Meter
 from capgame.checkers.anomaly import AnomalyKind
@@ -25,6 +22,9 @@ from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.views.debrief.view import DebriefView, debrief_view
 from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView
 from tests.render.report_views import LEVEL, lost_by_truth
+from tests.support.debriefs import screen_text, words
+from tests.support.golden import check_golden_with_messages
+from tests.support.quotes import quote
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
 S = 1_000_000

@@ -7,7 +7,6 @@ from dataclasses import replace
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from quotes import QuotableText, quote
 from rich.cells import cell_len
 
 from capgame.i18n import tr, tr_term
@@ -24,6 +23,7 @@ from capgame.render.timeline.axis import screen_axis, timeline_column
 from capgame.render.timeline.shift import draw_timeline
 from capgame.views.shift.view import CutView, Headline, KeySuggestion, MoveMark, NodeView, RegionView, ShiftView
 from tests.render.shift_views import VIEWS, first_cut, fork, look, one_region, picking, routed, three_regions
+from tests.support.quotes import QuotableText, quote
 
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 

@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import cache
 
 import pytest
-from every_verb import run_until
 
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_level
@@ -14,6 +13,7 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import CutView
+from tests.support.every_verb import run_until
 
 SIZES = pytest.mark.parametrize("size", [(120, 40), (80, 24)])
 

@@ -9,9 +9,7 @@ import subprocess
 from functools import cache
 from pathlib import Path
 
-import chinese
 import pytest
-from accounts import failed_item
 from rich.cells import cell_len
 
 import capgame
@@ -25,6 +23,8 @@ from capgame.report.card import social_card
 from capgame.report.svg import canvas_to_svg
 from capgame.report.text import debrief_text
 from capgame.views.debrief.summary import DebriefSummary
+from tests.support import chinese
+from tests.support.accounts import failed_item
 
 PLACED = re.compile(r"\x1b\[(\d+);(\d+)H")
 STYLE = re.compile(r"\x1b\[[\d;?]*[a-zA-Z]")

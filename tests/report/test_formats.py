@@ -10,8 +10,6 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
-from command import capgame
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.recordings import load_one_recording, load_recordings
 from capgame.game.headless import run_level
@@ -34,6 +32,8 @@ from capgame.report.text import text_report
 from capgame.runtime import shell
 from capgame.views.account.items import describe_theorem
 from tests.report.taken import EVIL, shot
+from tests.support.command import capgame
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -11,9 +11,9 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from command import capgame
 
 from capgame.report import history_page
+from tests.support.command import capgame
 
 STALE = """{"process": 1, "type": "invoke", "f": "write", "key": "<b>x</b>", "value": 5}
 {"process": 1, "type": "ok", "f": "write", "key": "<b>x</b>", "value": 5}

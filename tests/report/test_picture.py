@@ -7,7 +7,6 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.frontier import compute_frontier
 from capgame.game.headless import run_level
@@ -19,6 +18,7 @@ from capgame.render.state import RenderState
 from capgame.report.frontier_chart import frontier_svg
 from capgame.report.svg import canvas_to_svg
 from capgame.views.shift.builder import build_shift_view
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

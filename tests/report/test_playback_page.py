@@ -15,11 +15,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.headless import run_level
 from capgame.report.playback_page import playback_page
 from tests.report.taken import EVIL, shot
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

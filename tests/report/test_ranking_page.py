@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import re
 
-from results import make_result
-
 from capgame.errors import BadInput
 from capgame.i18n import tr
 from capgame.report.ranking_page import ranking_page as page
 from capgame.submissions.ranking import JudgedRecording, rank_recordings
 from capgame.submissions.recording import Recording
+from tests.support.results import make_result
 
 
 def judged(name: str, score: int) -> JudgedRecording:

@@ -7,11 +7,11 @@ import re
 from pathlib import Path
 
 import pytest
-from platforms import needs_posix
-from quotes import QuotableText, quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.app import run
+from tests.support.platforms import needs_posix
+from tests.support.quotes import QuotableText, quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

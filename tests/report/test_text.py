@@ -6,9 +6,6 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from accounts import failed_item, wrong_item
-from quotes import QuotableText, quote
-from results import SMALL_CUT, make_result
 
 from capgame.account.items import Account
 from capgame.game.rerun import rerun_command
@@ -18,6 +15,9 @@ from capgame.levels.level import Level
 from capgame.levels.sections.rules import Debrief
 from capgame.report.text import debrief_text, min_wrong_answers_line
 from capgame.views.debrief.summary import DebriefSummary
+from tests.support.accounts import failed_item, wrong_item
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import SMALL_CUT, make_result
 
 NO_ITEMS = DebriefSummary(Account())
 

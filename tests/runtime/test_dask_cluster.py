@@ -15,7 +15,6 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.cli.arguments import EXIT_INTERRUPTED
@@ -25,6 +24,7 @@ from capgame.i18n import tr
 from capgame.runtime.cache import code_digest
 from capgame.runtime.pools.base import InlinePool, Pool, PoolUnavailable, WorkerLost, submit_in_order
 from capgame.runtime.pools.dask import DaskPool, _forward_result, _run_on_dask_worker
+from tests.support.quotes import QuotableText, quote
 
 SMALL = str(Path(__file__).parents[1] / "lint" / "small.yaml")
 

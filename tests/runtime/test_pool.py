@@ -9,12 +9,12 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from quotes import quote
 
 from capgame.cli.app import run
 from capgame.cli.run_options import make_pool
 from capgame.runtime.pools.base import InlinePool, Pool, WorkerLost, submit_in_order
 from capgame.runtime.pools.processes import ProcessPool
+from tests.support.quotes import quote
 
 ONCE = """
 import os, pathlib

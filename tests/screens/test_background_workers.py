@@ -12,9 +12,6 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from players import CONSOLE_OPEN, playing
-from quotes import quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.config import configure_run
 from capgame.game.frontier import compute_frontier
@@ -35,6 +32,9 @@ from capgame.tui.messages import ShiftOver
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.renderer import RepaintScope, ShiftRenderer
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE
+from tests.support.players import CONSOLE_OPEN, playing
+from tests.support.quotes import quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

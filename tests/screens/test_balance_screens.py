@@ -3,7 +3,6 @@
 from functools import cache
 
 import pytest
-from players import playing
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -14,6 +13,7 @@ from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.values.units import SECOND_US
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 

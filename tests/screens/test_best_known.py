@@ -1,8 +1,6 @@
 """Matching or beating the best known play: celebrated, saved, shown at home and shared."""
 
 import pytest
-from players import playing
-from quotes import quote
 
 from capgame.game.headless import run_level
 from capgame.levels.index import level_key
@@ -16,6 +14,8 @@ from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.sharing import screens
 from capgame.tui.widgets.clipboard import CopyResult
 from capgame.views.share_code import CodeState, verify_pasted_code
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 LEVEL = load_text("""
 capgame: 1

@@ -6,9 +6,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from golden import check_golden_with_messages
-from players import briefing_text, playing
-from quotes import QuotableText, quote, verbatim
 from rich.cells import cell_len
 
 from capgame.i18n import current_language, tr, tr_prose, tr_term
@@ -21,6 +18,9 @@ from capgame.tui.preferences.keys import Keymap
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.briefing.details import briefing_view
 from tests.screens.briefing_levels import LEVELS, SMALL, WIDE
+from tests.support.golden import check_golden_with_messages
+from tests.support.players import briefing_text, playing
+from tests.support.quotes import QuotableText, quote, verbatim
 
 pytestmark = pytest.mark.slow
 

@@ -7,10 +7,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from players import FIRST_CUT, Player, idle_result, playing
-from quotes import quote
-from results import make_result
-from sampling import few_levels
 
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
@@ -24,6 +20,10 @@ from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import FIRST_CUT, Player, idle_result, playing
+from tests.support.quotes import quote
+from tests.support.results import make_result
+from tests.support.sampling import few_levels
 
 S = 1_000_000
 

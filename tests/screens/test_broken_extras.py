@@ -1,12 +1,12 @@
 """A bug in a preview, forecast, case or piece of advice is reported, and the game goes on."""
 
 import pytest
-from players import CONSOLE_OPEN, playing
 
 from capgame.i18n import tr
 from capgame.tui.engine.extras import Extra
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE
 from tests.random_input.scenes import SCENES, open_scene
+from tests.support.players import CONSOLE_OPEN, playing
 
 pytestmark = pytest.mark.slow
 

@@ -1,11 +1,11 @@
 """Navigating by mouse alone on the smallest terminal."""
 
 import pytest
-from players import playing
 
 from capgame.i18n import tr
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.playground.screen import PlaygroundScreen
+from tests.support.players import playing
 
 
 @pytest.mark.slow

@@ -6,8 +6,6 @@ import asyncio
 from pathlib import Path
 
 import pytest
-from players import idle_result, playing
-from quotes import quote
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -16,6 +14,8 @@ from capgame.render.actions import WATCH
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.screen import DebriefScreen
+from tests.support.players import idle_result, playing
+from tests.support.quotes import quote
 
 pytestmark = pytest.mark.slow
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import chinese
 import pytest
-from players import Player, playing
 from rich.cells import cell_len
 
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support import chinese
+from tests.support.players import Player, playing
 
 
 async def whole(player: Player) -> str:

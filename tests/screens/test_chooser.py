@@ -8,14 +8,14 @@ from types import SimpleNamespace
 from unittest.mock import AsyncMock
 
 import pytest
-from players import idle_result, playing
-from quotes import quote
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.playground.screen import PlaygroundScreen
+from tests.support.players import idle_result, playing
+from tests.support.quotes import quote
 
 SOLD_OUT = find_level("sold-out")  # 1 is crdt, 2 is raft
 SIZES = [(80, 24), (120, 40)]

@@ -3,7 +3,6 @@
 from contextlib import asynccontextmanager
 
 import pytest
-from players import playing
 from textual.events import MouseDown, MouseMove, MouseUp
 
 from capgame.tui.playground.menu_screen import MenuScreen
@@ -11,6 +10,7 @@ from capgame.tui.playground.screen import PARTITION_KEY
 from tests.random_input.events import click_events, drag_events, key_event, mouse_event
 from tests.random_input.scenes import SCENES, open_scene
 from tests.screens.test_planning import enter, send, shift
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 

@@ -6,12 +6,12 @@ import asyncio
 from pathlib import Path
 
 import pytest
-from players import TIMEOUT_S, playing
 from textual import events
 
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.widgets.help_screen import HelpScreen
 from tests.random_input.events import mouse_event
+from tests.support.players import TIMEOUT_S, playing
 
 
 async def test_extra_close_key_does_not_close_the_screen_below(tmp_path: Path) -> None:

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import pytest
-from players import FIRST_CUT, idle_result, playing
-from quotes import quote
 
 from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.views.share_code import CodeState, CodeView, code_verdict_view, own_code_view, result_facts
+from tests.support.players import FIRST_CUT, idle_result, playing
+from tests.support.quotes import quote
 
 LINE = "cap1:" + "0123456789ABCDEF" * 40 + " ★★☆ 750 night KIWI"
 FACTS = (("level", "The First Cut (first-cut)"), ("moves", "16s route eu n1 · 20s route eu home · and 12 more"))

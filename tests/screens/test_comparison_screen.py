@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from players import Player, playing
-from same_steps import FIVE_STEPS, NO_STEPS, with_more_requests
 
 from capgame.i18n import tr
 from capgame.playground.cluster_form import level_text_from_form
@@ -14,6 +12,8 @@ from capgame.playground.state import PlaygroundState
 from capgame.tui.playground.comparison_screen import CandidatesScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground
+from tests.support.players import Player, playing
+from tests.support.same_steps import FIVE_STEPS, NO_STEPS, with_more_requests
 
 pytestmark = pytest.mark.slow
 SMALL = (80, 24)

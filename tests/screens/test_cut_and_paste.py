@@ -5,7 +5,6 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
 import pytest
-from players import CONSOLE_OPEN, playing
 from textual import events
 from textual.widgets import Input
 
@@ -13,6 +12,7 @@ from capgame.tui.widgets import clipboard
 from tests.random_input.events import key_event
 from tests.random_input.scenes import SCENES, open_scene
 from tests.screens.test_editor_screen import writing
+from tests.support.players import CONSOLE_OPEN, playing
 
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("place", ["editor", "form", "command line", "palette"])]
 

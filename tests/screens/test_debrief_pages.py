@@ -7,11 +7,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from accounts import failed_item, wrong_item
-from debriefs import FixedAnalysis, debrief_text, words
-from golden import check_golden_with_messages
-from players import idle_result, playing
-from quotes import quote
 
 from capgame.account.items import Account
 from capgame.game.results.schema import MoveResult
@@ -23,6 +18,11 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.debrief.view import WinScore, debrief_view
 from capgame.views.shift.view import MoveMark
 from tests.render.report_views import LEVEL, REPORTS, account, anomaly, lost_by_truth, refusal, report, result, won
+from tests.support.accounts import failed_item, wrong_item
+from tests.support.debriefs import FixedAnalysis, debrief_text, words
+from tests.support.golden import check_golden_with_messages
+from tests.support.players import idle_result, playing
+from tests.support.quotes import quote
 
 pytestmark = pytest.mark.slow
 

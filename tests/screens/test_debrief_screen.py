@@ -7,9 +7,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from debriefs import FixedAnalysis, screen_text, words
-from players import FIRST_CUT, idle_result, playing
-from quotes import QuotableText, quote
 
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
@@ -21,6 +18,9 @@ from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.views.debrief.other_causes import CauseOutcome
 from capgame.views.debrief.view import debrief_view
+from tests.support.debriefs import FixedAnalysis, screen_text, words
+from tests.support.players import FIRST_CUT, idle_result, playing
+from tests.support.quotes import QuotableText, quote
 
 
 @pytest.fixture(scope="module")

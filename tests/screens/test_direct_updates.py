@@ -6,12 +6,12 @@ import re
 from pathlib import Path
 
 import pytest
-from players import Player, playing
 from textual.drivers.headless_driver import HeadlessDriver
 
 from capgame.levels.catalogue import find_level
 from capgame.render.glyphs import RenderMode
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.players import Player, playing
 
 SEQUENCE = re.compile(r"\x1b\[([\d;?]*)([A-Za-z])|\x1b[^\[]|\n|[^\x1b\n]+")
 # Targets, drawers, the command line, a question over the map, a notice over all of it.

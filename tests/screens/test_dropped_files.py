@@ -11,9 +11,6 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from command import capgame
-from platforms import needs_posix
-from players import FIRST_CUT, idle_result, playing
 from textual import events
 
 from capgame.game.headless import RunChoices
@@ -30,6 +27,9 @@ from capgame.tui.sharing import pasting
 from capgame.tui.sharing.screens import unverified_view, verdict_screen
 from capgame.tui.terminal.capabilities import Platform
 from capgame.views.share_code import CodeState, verify_pasted_code
+from tests.support.command import capgame
+from tests.support.platforms import needs_posix
+from tests.support.players import FIRST_CUT, idle_result, playing
 
 STYLES = {
     "bare": str,

@@ -3,7 +3,6 @@
 import json
 
 import pytest
-from players import playing
 
 import capgame
 from capgame.game.headless import run_level
@@ -16,6 +15,7 @@ from capgame.rewind.race import Opponent
 from capgame.strategies import STRATEGIES
 from capgame.tui.app import launch
 from capgame.tui.progress.campaign import Campaign
+from tests.support.players import playing
 
 TEXT = """
 capgame: 1

@@ -7,8 +7,6 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 import pytest
-from players import ManualFrameClock, Player
-from quotes import quote
 from textual import events
 
 from capgame.i18n import tr
@@ -22,6 +20,8 @@ from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.editor.text_area import LevelTextArea
 from capgame.tui.shift.screen import ShiftScreen
 from tests.search.test_frontier_search import LEVEL
+from tests.support.players import ManualFrameClock, Player
+from tests.support.quotes import quote
 
 
 @asynccontextmanager

@@ -3,8 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from players import idle_result, playing
-from quotes import quote
 
 from capgame.game.headless import RunChoices, ScriptRunner, build_move_script
 from capgame.game.results.builder import build_result
@@ -18,6 +16,8 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.sharing import screens
 from capgame.tui.widgets.clipboard import CopyResult
 from tests.game.final_read_runs import generated_night
+from tests.support.players import idle_result, playing
+from tests.support.quotes import quote
 
 pytestmark = pytest.mark.slow
 

@@ -1,8 +1,6 @@
 """The ending of an act."""
 
 import pytest
-from players import playing
-from results import make_result
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -14,6 +12,8 @@ from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.ending_screen import EndingScreen
 from capgame.tui.messages import OpenBriefing
 from tests.released.unlock_rules import FIRST_ORDER, SECOND_ORDER
+from tests.support.players import playing
+from tests.support.results import make_result
 
 pytestmark = pytest.mark.slow
 

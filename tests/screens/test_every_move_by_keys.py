@@ -7,10 +7,6 @@ from functools import lru_cache
 from pathlib import Path
 
 import pytest
-from every_verb import run_until
-from players import playing
-from previews import input_state, instant_preview
-from quotes import quote
 
 from capgame.game.config import configure_run
 from capgame.game.operator.rules import check_move
@@ -24,6 +20,10 @@ from capgame.tui.shift.input_state import InputState
 from capgame.tui.shift.picture import draft_command_row
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import run_until
+from tests.support.players import playing
+from tests.support.previews import input_state, instant_preview
+from tests.support.quotes import quote
 
 LEVEL = """
 capgame: 1

@@ -1,7 +1,6 @@
 """A new user's first minutes in the playground, by keys alone and by mouse alone."""
 
 import pytest
-from players import playing
 
 from capgame.moves import VERBS
 from capgame.render.glyphs import RenderMode
@@ -10,6 +9,7 @@ from capgame.tui.playground.start import open_new_playground
 from capgame.tui.preferences.keys import Keymap
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.experiment.steps import list_steps
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 SIZES = pytest.mark.parametrize("size", [(80, 24), (120, 40)])

@@ -5,8 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from players import CONSOLE_OPEN, FULL_SCREEN, Player, idle_result, playing
-from quotes import quote, verbatim
 
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_term
@@ -17,6 +15,8 @@ from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import CONSOLE_OPEN, FULL_SCREEN, Player, idle_result, playing
+from tests.support.quotes import quote, verbatim
 
 S = 1_000_000
 DETOUR = tr("plan.detour", time="112 ms", operation=tr_term("read"), usual=84)

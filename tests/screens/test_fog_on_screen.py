@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from players import Player, playing
-from quotes import quote
 
 from capgame.i18n import tr_term
 from capgame.levels.loader import load_text
 from capgame.moves import VERBS
+from tests.support.players import Player, playing
+from tests.support.quotes import quote
 
 CLEAR = (Path(__file__).parent.parent / "levels" / "robot-awake.yaml").read_text(encoding="utf-8")
 FOGGED = CLEAR.replace("allow: [tune", "allow: [probe, tune").replace("  monitor:", "  fog: on\n  monitor:")

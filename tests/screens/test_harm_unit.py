@@ -5,7 +5,6 @@ from decimal import Decimal
 from unittest import mock
 
 import pytest
-from players import idle_result
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
@@ -20,6 +19,7 @@ from capgame.report.result_text import meter_lines
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 from capgame.views.wording.correctness import usage_wordings
+from tests.support.players import idle_result
 
 pytestmark = pytest.mark.slow
 

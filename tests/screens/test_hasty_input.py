@@ -3,7 +3,6 @@
 import gc
 
 import pytest
-from players import CONSOLE_OPEN, idle_result, playing
 from textual import events
 
 from capgame.game.session import Session
@@ -19,6 +18,7 @@ from capgame.views.shift.decisions import timing_matters
 from tests.random_input.events import click_events, key_event
 from tests.random_input.scenes import open_scene
 from tests.screens.test_editor_screen import editor, writing
+from tests.support.players import CONSOLE_OPEN, idle_result, playing
 
 pytestmark = pytest.mark.slow
 

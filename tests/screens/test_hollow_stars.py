@@ -1,10 +1,10 @@
 """Going back warns of hollow stars exactly where it leads to them."""
 
 import pytest
-from players import CONSOLE_OPEN, idle_result, playing
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from tests.support.players import CONSOLE_OPEN, idle_result, playing
 
 pytestmark = pytest.mark.slow
 

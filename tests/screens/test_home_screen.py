@@ -6,9 +6,6 @@ import re
 from dataclasses import replace
 
 import pytest
-from players import playing
-from quotes import quote
-from results import make_result
 
 from capgame.i18n import tr
 from capgame.levels.campaign import levels_in_campaign
@@ -19,6 +16,9 @@ from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.players import playing
+from tests.support.quotes import quote
+from tests.support.results import make_result
 
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("size", [(80, 24), (120, 40)], ids=["80", "120"])]
 

@@ -1,7 +1,6 @@
 """The order in which input arrives, and what a screen forgets or keeps between two uses."""
 
 import pytest
-from players import idle_result, playing
 
 from capgame.levels.catalogue import find_level
 from capgame.playground.cluster_form import level_text_from_form
@@ -12,6 +11,7 @@ from capgame.tui.playground.start import open_playground
 from tests.random_input.events import key_event
 from tests.screens.test_hasty_input import stack, write
 from tests.screens.test_playground_screen import built
+from tests.support.players import idle_result, playing
 
 pytestmark = pytest.mark.slow
 

@@ -1,14 +1,14 @@
 """A shared run names its score and its sender, and can be taken on from wherever it is opened."""
 
 import pytest
-from command import capgame
-from players import idle_result, playing
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.share_code import encode_run
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.messages import CodePasted
+from tests.support.command import capgame
+from tests.support.players import idle_result, playing
 
 pytestmark = pytest.mark.slow
 

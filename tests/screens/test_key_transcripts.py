@@ -11,8 +11,6 @@ from tempfile import mkdtemp
 from types import SimpleNamespace
 
 import pytest
-from golden import check_golden_with_messages
-from players import playing
 
 from capgame.records import daily
 from capgame.tui.engine import live_run
@@ -21,6 +19,8 @@ from capgame.tui.playground import form_screen
 from capgame.tui.progress import nights
 from tests.random_input.scenes import SCENES, open_scene
 from tests.screens.test_viewers import judged
+from tests.support.golden import check_golden_with_messages
+from tests.support.players import playing
 
 GOLDENS = Path(__file__).parents[1] / "golden" / "keys"
 SIZE = 80, 24

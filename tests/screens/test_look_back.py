@@ -8,8 +8,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from players import Player, playing
-from quotes import quote
 
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import run_level
@@ -32,6 +30,8 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.sharing import screens
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import Player, playing
+from tests.support.quotes import quote
 
 S = 1_000_000
 # The First Cut in a sixth of its time: every picture of these tests is a run played again.

@@ -3,8 +3,6 @@
 import asyncio
 
 import pytest
-from players import FIRST_CUT, idle_result, playing
-from results import make_result
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level, load_main_campaign
@@ -18,6 +16,8 @@ from capgame.tui.messages import CodePasted, OpenBriefing
 from capgame.tui.progress.first_launch import is_first_launch
 from capgame.tui.sharing import screens
 from capgame.tui.sharing.code_screen import CodeScreen
+from tests.support.players import FIRST_CUT, idle_result, playing
+from tests.support.results import make_result
 
 pytestmark = pytest.mark.slow
 LEVELS = load_main_campaign().levels

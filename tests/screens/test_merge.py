@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 
 import pytest
-from players import playing
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -13,6 +12,7 @@ from capgame.levels.catalogue import find_level
 from capgame.render.glyphs import RenderMode
 from capgame.tui.messages import StartShift
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.players import playing
 
 FRAME_US = 100_000
 

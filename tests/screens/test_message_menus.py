@@ -1,10 +1,10 @@
 """Taking hold of a message in the playground, by keys and by mouse."""
 
 import pytest
-from players import playing
 
 from capgame.tui.playground.start import open_new_playground
 from capgame.views.experiment.steps import list_steps
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 

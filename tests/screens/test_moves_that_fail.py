@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from players import playing
-from quotes import quote
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 S = 1_000_000
 

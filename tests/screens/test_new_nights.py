@@ -8,14 +8,14 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from players import Player, idle_result, playing
-from quotes import quote
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.nights import cause_for_seed
 from capgame.records.progress import Progress
 from capgame.tui.messages import GoHome, StartShift
 from capgame.tui.progress.nights import NightPicker
+from tests.support.players import Player, idle_result, playing
+from tests.support.quotes import quote
 
 
 def night(player: Player) -> str:

@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from players import playing
 
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.playground.start import open_new_playground
+from tests.support.players import playing
 
 
 @pytest.mark.slow

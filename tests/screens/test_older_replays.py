@@ -3,8 +3,6 @@
 from pathlib import Path
 
 import pytest
-from command import capgame
-from players import Player
 
 from capgame.cli import terminal
 from capgame.game.results.schema import RULES_VERSION
@@ -15,6 +13,8 @@ from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.viewers import recorded
 from capgame.views.share_code import CodeState, verify_pasted_code
+from tests.support.command import capgame
+from tests.support.players import Player
 
 OLD_CART = Path(__file__).parents[1] / "released" / "old-cart-rules-5.capreplay"
 

@@ -7,13 +7,13 @@ import sys
 import unicodedata
 
 import pytest
-from terminals import Terminal
 
 from capgame.errors import BadInput
 from capgame.render.glyphs import ASCII_SUBSTITUTES
 from capgame.render.narrow_glyphs import to_narrow
 from capgame.render.text import text_width
 from capgame.tui.terminal.ambiguous_width import PROBE_CHARACTERS, configured_width
+from tests.support.terminals import Terminal
 
 CLUSTER = ("playground", "--strategy", "raft")  # opens on a map
 NODE = "n3"

@@ -8,9 +8,6 @@ from contextlib import asynccontextmanager
 from math import inf
 
 import pytest
-from every_verb import level
-from players import playing
-from quotes import quote
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -19,6 +16,9 @@ from capgame.rewind import keeper, outlooks
 from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 from capgame.tui.messages import StartShift
+from tests.support.every_verb import level
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 pytestmark = pytest.mark.slow
 

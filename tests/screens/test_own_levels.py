@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from players import playing
 from textual.screen import Screen
 
 from capgame.i18n import tr
@@ -17,6 +16,7 @@ from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.playground.my_levels_screen import MyLevelsScreen
 from capgame.tui.playground.screen import PlaygroundScreen
+from tests.support.players import playing
 
 
 def written(folder: Path) -> Path:

@@ -5,8 +5,6 @@ from __future__ import annotations
 import re
 
 import pytest
-from own_units import ARCADE, HOTEL, SIMPLE, forbidden_lines
-from players import playing
 
 from capgame.i18n import NO_WORDS, level_words, set_language
 from capgame.levels.loader import load_text
@@ -14,6 +12,8 @@ from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import GoHome, StartShift
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.own_units import ARCADE, HOTEL, SIMPLE, forbidden_lines
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 

@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from players import playing
 
 from capgame.game.config import configure_run
 from capgame.game.events import ConsoleReport
@@ -18,6 +17,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.decisions import next_decision_time, no_decision_left, timing_matters
 from capgame.views.shift.quiet import is_quiet
+from tests.support.players import playing
 
 S = 1_000_000
 FRAME_US = 250_000

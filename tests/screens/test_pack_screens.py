@@ -1,8 +1,6 @@
 """A pack on the home screen: its page, its progress, and its runs on another player's machine."""
 
 import pytest
-from pack_folders import write_pack
-from players import playing
 from textual import events
 
 from capgame.game.headless import run_level
@@ -19,6 +17,8 @@ from capgame.tui.progress.campaign import Campaign, find_first_level
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.web.server.access import Player
 from capgame.web.server.results import collect_results
+from tests.support.pack_folders import write_pack
+from tests.support.players import playing
 
 
 def open_campaign(saves, *folders):

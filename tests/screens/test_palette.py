@@ -1,13 +1,13 @@
 """The command palette offers what the screen's keys do, in the current render mode."""
 
 import pytest
-from players import playing
-from quotes import quote
 from textual.command import CommandList
 
 from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 
 def _highlighted(player):

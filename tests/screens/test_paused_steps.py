@@ -1,10 +1,10 @@
 """A step on a paused picture acts on that state, so the manual's Raft scenarios can be staged by hand."""
 
 import pytest
-from experiments import raft_logs
 
 from capgame.views.experiment.steps import list_steps
 from tests.screens.test_experiment_screen import act, playground
+from tests.support.experiments import raft_logs
 
 pytestmark = pytest.mark.slow
 

@@ -3,7 +3,6 @@
 from contextlib import asynccontextmanager
 
 import pytest
-from players import playing
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -15,6 +14,7 @@ from capgame.tui.messages import StartShift
 from capgame.tui.playground.screen import PARTITION_KEY
 from tests.random_input.events import click_events, drag_events
 from tests.random_input.scenes import open_scene
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 

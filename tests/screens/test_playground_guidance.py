@@ -3,8 +3,6 @@
 from pathlib import Path
 
 import pytest
-from experiments import Experiment
-from players import playing
 
 from capgame.i18n import tr
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form, supported_workloads
@@ -13,6 +11,8 @@ from capgame.render.copies.merge import MergeAnimation
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.tui.playground.start import open_playground
 from tests.screens.test_experiment_screen import act, labels
+from tests.support.experiments import Experiment
+from tests.support.players import playing
 
 MANUAL = Path(__file__).parents[2] / "docs" / "strategies.md"
 

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from players import Player, playing
-from quotes import quote
 
 from capgame.i18n import tr
 from capgame.playground.cluster_form import level_text_from_form
@@ -14,6 +12,8 @@ from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground
 from capgame.values.units import SECOND_US, WHOLE_PPM
+from tests.support.players import Player, playing
+from tests.support.quotes import quote
 
 pytestmark = pytest.mark.slow
 SMALL = (80, 24)

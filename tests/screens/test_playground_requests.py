@@ -1,8 +1,6 @@
 """Sending single requests in the playground, by keys and clicks."""
 
 import pytest
-from players import playing
-from quotes import quote
 
 from capgame.game.headless import run_level
 from capgame.game.session import Session
@@ -24,6 +22,8 @@ from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground as playground
 from capgame.values.units import SECOND_US
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 QUIET = level_text_from_form({"customers": "0/s", "length": "6s"})
 CUT = add_fault(QUIET, {"at": "1s", "cut": "us | eu"})

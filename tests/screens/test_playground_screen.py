@@ -7,8 +7,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from players import Player, playing
-from quotes import quote
 from textual.screen import Screen
 
 from capgame.i18n import tr
@@ -26,6 +24,8 @@ from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground
+from tests.support.players import Player, playing
+from tests.support.quotes import quote
 
 S = 1_000_000
 

@@ -1,9 +1,6 @@
 """Copying a playground's code, and pasting one."""
 
 import pytest
-from players import SHARED_POOL, playing
-from quotes import quote
-from shared_playground import FIVE_STEPS, SAMPLE_CODE, WITH_MOVES
 from textual import events
 
 from capgame.i18n import tr
@@ -13,6 +10,9 @@ from capgame.playground.state import PlaygroundState
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.terminal.capabilities import Platform
+from tests.support.players import SHARED_POOL, playing
+from tests.support.quotes import quote
+from tests.support.shared_playground import FIVE_STEPS, SAMPLE_CODE, WITH_MOVES
 
 PLATFORM = Platform(lambda: SHARED_POOL, desktop=False)
 

@@ -8,8 +8,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from players import Player, playing
-from quotes import quote, refusal
 from textual import events
 
 from capgame.game.config import build_topology
@@ -35,6 +33,8 @@ from capgame.tui.widgets.clipboard import CopyResult
 from capgame.views.puzzles.view import puzzle_list_entries
 from capgame.views.rival import rival_label
 from tests.puzzles.clusters import ASKS, LEASE
+from tests.support.players import Player, playing
+from tests.support.quotes import quote, refusal
 
 BREAKS = load_text(f"{LEASE}  par: 5\n  afterwards: By its own watch.\n")
 HOLDS = load_text(f"{ASKS}  holds: 3\n".replace("id: small", "id: sound"))

@@ -3,8 +3,6 @@
 from functools import partial
 
 import pytest
-from every_verb import run_until
-from players import playing
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -16,6 +14,8 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.week.screens import opening_screen
 from capgame.views.shift.view import Headline
+from tests.support.every_verb import run_until
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 SMALL = (80, 24)

@@ -3,9 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from every_verb import run_until
-from players import FULL_SCREEN, idle_result, playing
-from quotes import quote
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_catalogue
@@ -18,6 +15,9 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import run_until
+from tests.support.players import FULL_SCREEN, idle_result, playing
+from tests.support.quotes import quote
 
 S = 1_000_000
 SMALL = (80, 24)

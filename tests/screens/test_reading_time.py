@@ -6,10 +6,10 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from players import idle_result, playing
-from quotes import quote
 
 from capgame.levels.catalogue import find_level
+from tests.support.players import idle_result, playing
+from tests.support.quotes import quote
 
 ROOMS = find_level("two-rooms")
 CUT = replace(ROOMS.faults[0], at=200_000, chance=None)

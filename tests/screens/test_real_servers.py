@@ -9,9 +9,6 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 
 import pytest
-from command import capgame as command
-from players import FIRST_CUT, idle_result, playing
-from quotes import quote
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
@@ -33,11 +30,14 @@ from capgame.tui.real.playground import RealPlaygroundScreen, start_playground
 from capgame.tui.real.shift import RealShiftScreen, start_shift
 from capgame.tui.real.starting import StartingScreen
 from capgame.tui.terminal.capabilities import Platform
+from tests.support.command import capgame as command
+from tests.support.players import FIRST_CUT, idle_result, playing
+from tests.support.quotes import quote
 
 if sys.platform == "win32":
     pytest.skip("real servers need Unix", allow_module_level=True)
 
-from fake_servers import ExitingDriver, GuestClock, MemoryDriver, ServerWatch, use_driver
+from tests.support.fake_servers import ExitingDriver, GuestClock, MemoryDriver, ServerWatch, use_driver
 
 pytestmark = pytest.mark.slow
 

@@ -6,8 +6,6 @@ from dataclasses import replace
 from unittest.mock import AsyncMock
 
 import pytest
-from players import SHARED_POOL, playing
-from result_screen import result_on_screen
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level, load_all_levels
@@ -16,6 +14,8 @@ from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.debrief.plays import best_known_play, plays_on_night
 from capgame.views.debrief.verdict import describe_move_effect, describe_third_star
+from tests.support.players import SHARED_POOL, playing
+from tests.support.result_screen import result_on_screen
 
 pytestmark = pytest.mark.slow
 

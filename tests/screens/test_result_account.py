@@ -7,11 +7,6 @@ import re
 from dataclasses import replace
 
 import pytest
-from accounts import failed_item
-from debriefs import FixedAnalysis, debrief_text, words
-from players import FIRST_CUT, SHARED_POOL, idle_result, playing
-from quotes import quote
-from result_screen import result_on_screen
 
 from capgame.account.causes import MoveCause
 from capgame.account.items import Account, Basis
@@ -27,6 +22,11 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.debrief.account_turns import continue_account
 from capgame.views.debrief.view import debrief_view
 from tests.render.report_views import anomaly, lost_by_uptime, report, result, won
+from tests.support.accounts import failed_item
+from tests.support.debriefs import FixedAnalysis, debrief_text, words
+from tests.support.players import FIRST_CUT, SHARED_POOL, idle_result, playing
+from tests.support.quotes import quote
+from tests.support.result_screen import result_on_screen
 
 pytestmark = pytest.mark.slow
 

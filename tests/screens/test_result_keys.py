@@ -1,12 +1,12 @@
 """A key of the shift means the same on the result, or nothing."""
 
 import pytest
-from players import idle_result, playing
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from tests.random_input.events import key_event
 from tests.screens.test_hasty_input import stack, write
+from tests.support.players import idle_result, playing
 
 pytestmark = pytest.mark.slow
 

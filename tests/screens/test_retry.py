@@ -3,7 +3,6 @@
 import random
 
 import pytest
-from players import playing
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
@@ -13,6 +12,7 @@ from tests.random_input.events import resize_event
 from tests.random_input.game import check_plan
 from tests.random_input.scenes import open_scene
 from tests.screens.test_planning import LEVEL, TEXT, S, enter, finish, planned, run_plan, send, shift
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 

@@ -6,8 +6,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from players import playing
-from quotes import quote
 
 import capgame
 from capgame.i18n import tr
@@ -21,6 +19,8 @@ from capgame.tui.sharing import screens
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.widgets.clipboard import CopyResult
 from tests.report.taken import shot
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 
 @pytest.mark.slow

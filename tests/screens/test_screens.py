@@ -6,13 +6,13 @@ import asyncio
 from pathlib import Path
 
 import pytest
-from players import idle_result, playing
-from quotes import QuotableText, quote
 
 from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.players import idle_result, playing
+from tests.support.quotes import QuotableText, quote
 
 
 @pytest.mark.slow

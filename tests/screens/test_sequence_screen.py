@@ -5,14 +5,14 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from players import idle_result, playing
-from quotes import quote
-from result_screen import result_on_screen
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.debrief.sequence_screen import SequenceScreen
+from tests.support.players import idle_result, playing
+from tests.support.quotes import quote
+from tests.support.result_screen import result_on_screen
 
 
 @pytest.mark.slow

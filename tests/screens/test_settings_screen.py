@@ -3,8 +3,6 @@
 import re
 
 import pytest
-from players import playing
-from quotes import quote
 from rich.style import Style
 from textual import events
 from textual.command import CommandList
@@ -13,6 +11,8 @@ from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
 from capgame.tui.app.settings_screen import SettingsScreen
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 
 @pytest.mark.slow

@@ -5,9 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from players import idle_result, playing
-from quotes import quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -19,6 +16,9 @@ from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.courses import COURSES_SAVE_KEY
 from capgame.tui.sharing import screens
 from capgame.tui.widgets.clipboard import CopyResult
+from tests.support.players import idle_result, playing
+from tests.support.quotes import quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -10,9 +10,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from players import Player, playing
-from quotes import QuotableText, quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 from textual import events
 
 from capgame.game.headless import run_level
@@ -29,6 +26,9 @@ from capgame.tui.sharing.screens import PASTED_SCREEN_NAME
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets import clipboard
 from capgame.views.share_code import CodeView, code_verdict_view
+from tests.support.players import Player, playing
+from tests.support.quotes import QuotableText, quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -5,8 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from players import Player, playing
-from quotes import quote
 
 from capgame.errors import SimulationError
 from capgame.game.operator.console import MoveResponse
@@ -18,6 +16,8 @@ from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import Player, playing
+from tests.support.quotes import quote
 
 S = 1_000_000
 

@@ -1,13 +1,13 @@
 """Starting runs the clock, unless there is something to plan first."""
 
 import pytest
-from players import CONSOLE_OPEN, FIRST_CUT, SECOND_US, playing
-from quotes import quote
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.tui.messages import StartShift
 from tests.random_input.scenes import open_scene
+from tests.support.players import CONSOLE_OPEN, FIRST_CUT, SECOND_US, playing
+from tests.support.quotes import quote
 
 
 @pytest.mark.parametrize(

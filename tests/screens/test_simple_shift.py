@@ -3,12 +3,12 @@
 from pathlib import Path
 
 import pytest
-from players import playing
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import playing
 
 TESTS = Path(__file__).parents[1]
 PRICES = (TESTS / "views/prices.yaml").read_text(encoding="utf-8")

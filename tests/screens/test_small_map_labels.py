@@ -1,10 +1,10 @@
 """At 80x24, a label is no more cryptic than its room requires."""
 
 import pytest
-from players import playing
 
 from capgame.levels.catalogue import find_level
 from capgame.tui.messages import StartShift
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 

@@ -4,12 +4,12 @@ import signal
 from unittest.mock import Mock
 
 import pytest
-from platforms import needs_posix
-from players import playing
 from textual.drivers.headless_driver import HeadlessDriver
 
 from capgame.tui.app import application
 from capgame.tui.terminal.capabilities import Platform
+from tests.support.platforms import needs_posix
+from tests.support.players import playing
 
 pytestmark = [pytest.mark.slow, needs_posix]
 

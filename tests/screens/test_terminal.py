@@ -10,11 +10,11 @@ import time
 from pathlib import Path
 
 import pytest
-from terminals import ALTERNATE_OFF, ROOT, Terminal
 
 from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.tui.progress.first_launch import record_tutorial
+from tests.support.terminals import ALTERNATE_OFF, ROOT, Terminal
 
 SHIFT = tr("screens.attention-head").encode()  # is on the screen, once a shift is
 QUIT = tr("game.quit-question").encode()

@@ -4,8 +4,6 @@ import asyncio
 from datetime import timedelta
 
 import pytest
-from players import idle_result, playing
-from quotes import quote
 
 from capgame.records import daily as of
 from capgame.records.daily import daily_best, shift_for_date, today
@@ -13,6 +11,8 @@ from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.week.tonight_screen import TonightScreen
+from tests.support.players import idle_result, playing
+from tests.support.quotes import quote
 
 
 @pytest.mark.slow

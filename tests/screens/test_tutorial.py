@@ -1,8 +1,6 @@
 """The tutorial: when it opens, what it shows, and that its results come from the run."""
 
 import pytest
-from players import playing
-from quotes import quote
 
 from capgame.i18n import using_language
 from capgame.levels.catalogue import load_all_levels
@@ -17,6 +15,8 @@ from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.progress.first_launch import is_first_launch
 from capgame.tutorial.recording import LEVEL_TEXT
 from capgame.tutorial.steps import Tutorial
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 CHOICE = 5  # the index of the step with two actions
 

@@ -3,9 +3,6 @@
 import json
 
 import pytest
-from command import capgame
-from players import playing, winning_result
-from results import make_result
 
 from capgame.i18n import using_language
 from capgame.levels.campaign import CampaignRecord, levels_in_campaign, position_label, required_level
@@ -16,6 +13,9 @@ from capgame.tui.home.manual_screen import MANUAL_PAGES, page_text
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.way_on import find_way_on
+from tests.support.command import capgame
+from tests.support.players import playing, winning_result
+from tests.support.results import make_result
 
 
 def win(progress, level):

@@ -5,8 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from players import CONSOLE_OPEN, playing
 from textual import events
+
+from tests.support.players import CONSOLE_OPEN, playing
 
 
 @pytest.mark.slow

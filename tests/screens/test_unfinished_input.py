@@ -1,8 +1,6 @@
 """Every prefix of valid and invalid values, typed on the real screen while its previews and outlooks run."""
 
 import pytest
-from every_verb import PROTOCOL_MOVES, TUNED
-from players import playing
 
 from capgame.moves import VERBS
 from capgame.moves.validation import enumerate_moves
@@ -13,6 +11,8 @@ from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.start import open_playground
 from tests.random_input.events import key_event
 from tests.random_input.game import KEEPER
+from tests.support.every_verb import PROTOCOL_MOVES, TUNED
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 ODD_VALUES = ("21x", "-1", "0.5s", "1e9")

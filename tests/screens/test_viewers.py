@@ -7,8 +7,6 @@ import io
 from pathlib import Path
 
 import pytest
-from players import Player, idle_result
-from quotes import QuotableText, quote
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.history_cursor import HistoryCursor
@@ -25,6 +23,8 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.viewers.history_screen import HistoryScreen
 from capgame.tui.viewers.recorded import replay_screen
 from capgame.views.share_code import CodeState
+from tests.support.players import Player, idle_result
+from tests.support.quotes import QuotableText, quote
 
 # Two sessions on one key, with so many reads of another one between an old answer and what proves it.
 BETWEEN = 40

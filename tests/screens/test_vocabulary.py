@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from players import idle_result, playing
 
 from capgame.i18n import tr
 from capgame.render import actions
@@ -13,6 +12,7 @@ from capgame.tui.preferences.keys import Keymap, key_label
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.widgets.drawing_screen import DrawingScreen
 from capgame.tui.widgets.widget_screen import WidgetScreen
+from tests.support.players import idle_result, playing
 
 ACTIONS = [value for value in vars(actions).values() if isinstance(value, actions.Action)]
 

@@ -9,11 +9,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from every_verb import level, run_until
-from players import playing
-from previews import instant_preview, tried_preview
-from quotes import QuotableText, quote
-from results import make_result
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -31,6 +26,11 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.share_code import verify_pasted_code
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import level, run_until
+from tests.support.players import playing
+from tests.support.previews import instant_preview, tried_preview
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
 
 S = 1_000_000
 TEXT = (Path(__file__).parent.parent / "levels" / "two-causes.yaml").read_text(encoding="utf-8")

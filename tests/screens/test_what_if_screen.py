@@ -3,7 +3,6 @@
 import asyncio
 
 import pytest
-from players import idle_result, playing
 
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
@@ -13,6 +12,7 @@ from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import StartShift
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import idle_result, playing
 
 pytestmark = pytest.mark.slow
 

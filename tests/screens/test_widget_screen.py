@@ -1,8 +1,6 @@
 """What all pages of widgets share: key hints, scrolling, selection, inks and small terminals."""
 
 import pytest
-from players import playing
-from quotes import quote
 from textual import events
 from textual.binding import Binding
 from textual.geometry import Offset
@@ -16,6 +14,8 @@ from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, facts, heading, key_cap
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from tests.random_input.events import drag_events
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 pytestmark = pytest.mark.slow
 

@@ -3,8 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from players import playing
-from quotes import quote
 from textual import events
 from textual.widgets import Input
 
@@ -26,6 +24,8 @@ from capgame.tui.playground.target_text import describe_target
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.terminal.capabilities import Platform
 from tests.maelstrom.programs import lost_in_a_cut
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 SMALL = (80, 24)
 STATE = PlaygroundState(level_text_from_form({}))

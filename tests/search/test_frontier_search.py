@@ -8,8 +8,6 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from command import capgame
-from results import make_result
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
@@ -26,6 +24,8 @@ from capgame.trials.plays import run_play
 from capgame.trials.runner import Runner
 from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US
+from tests.support.command import capgame
+from tests.support.results import make_result
 
 SCENARIO = """
 capgame: 1

@@ -6,7 +6,6 @@ import sys
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.account.investigation import account_of
 from capgame.errors import BadInput
@@ -22,6 +21,7 @@ from capgame.runtime.user_files import match_loaded_files
 from capgame.search.explorer import Explorer
 from capgame.trials.plays import run_play
 from capgame.views.analysis.weaker_model import describe_weaker_model
+from tests.support.command import capgame
 
 FILE = Path("mine.yaml")
 CLUSTER = """

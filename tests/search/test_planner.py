@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from results import make_result
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.ledger.entries import LedgerTotals
@@ -17,6 +16,7 @@ from capgame.trials.anchors import find_anchors, with_prompt_recovery
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.runner import Runner
 from capgame.trials.space import Candidate, PlaySpace
+from tests.support.results import make_result
 
 CARTS = """
 capgame: 1

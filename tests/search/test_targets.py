@@ -1,12 +1,12 @@
 """The rules by which the search proposes targets, each at its boundary."""
 
 import pytest
-from results import make_result
 
 from capgame.game.headless import RunChoices
 from capgame.lint.promises import Promises
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, best_play, propose_targets
 from capgame.trials.outcome import TrialOutcome
+from tests.support.results import make_result
 
 PROMISES = Promises(0.75, 0.5)  # exact in binary
 FREEZE, ROUTE = RunChoices("raft", moves=("1s freeze n3",)), RunChoices("raft", moves=("1s route eu n1",))

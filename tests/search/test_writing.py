@@ -6,7 +6,6 @@ import shutil
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices, run_level
@@ -21,6 +20,7 @@ from capgame.search.targets import Targets
 from capgame.search.tuning import Tuner
 from capgame.search.writing import require_editable, with_proposal
 from tests.search.test_frontier_search import LEVEL, SCENARIO
+from tests.support.command import capgame
 
 TARGETS = Targets(Promises(0.6, 0.9), (610, 730), (), RunChoices("crdt"))
 FOUND = [{"name": "reference", "strategy": "crdt", "moves": ["page 1 + 0s freeze n3"]}]

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from harness import MS, Lab, S
-
 from capgame.sim.auditor import Auditor
+from tests.support.harness import MS, Lab, S
 
 NODES = ("n1", "n2", "n3")
 

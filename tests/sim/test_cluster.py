@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.cluster import Cluster, Leadership
 from capgame.sim.geography import MonitorConfig, monitor_quorum
 from capgame.sim.monitor import MonitorReport, console_monitor
 from capgame.sim.node import Node
 from capgame.sim.requests import Vitals
+from tests.support.harness import MS, Lab, S
 
 
 @pytest.mark.parametrize(

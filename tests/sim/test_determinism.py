@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from harness import Lab, S
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from capgame.sim.live import LiveTimeline
 from capgame.sim.stepped import SteppedTimeline, run_headless
+from tests.support.harness import Lab, S
 
 
 def storm(kernel: type[SteppedTimeline] | type[LiveTimeline], *stops: int) -> str:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from harness import MS, S
 
 from capgame.sim.network import Link, LinkImpairment
 from capgame.sim.stepped import SteppedTimeline, run_stepped
 from capgame.sim.trace import Trace
+from tests.support.harness import MS, S
 
 ALMOST_ONE = 1 - 1e-9
 ALWAYS = 1_000_000

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.capacity import Capacity
 from capgame.sim.cluster import Cluster
@@ -13,6 +12,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.node import Node
 from capgame.sim.requests import Read, Write
 from capgame.strategies import STRATEGIES
+from tests.support.harness import MS, Lab, S
 
 
 def host_and_tenant(service_us: int = 100 * MS) -> tuple[Lab, Machine, Machine]:

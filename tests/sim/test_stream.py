@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from harness import MS, Lab, S
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -12,6 +11,7 @@ from capgame.sim.cluster import Cluster
 from capgame.sim.handlers import on
 from capgame.sim.machine import Machine
 from capgame.strategies.strategy import Strategy
+from tests.support.harness import MS, Lab, S
 
 TWO = {"n1": "us", "n2": "eu"}
 UNRELIABLE = {"loss_ppm": 300_000, "duplicate_ppm": 300_000, "reorder_ppm": 500_000}

@@ -6,9 +6,9 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from harness import MS
 
 from capgame.sim.stream import ReliableStream, StreamAck, StreamSegment
+from tests.support.harness import MS
 
 
 class Endpoint:

@@ -13,8 +13,6 @@ import shutil
 from pathlib import Path
 
 import pytest
-from command import capgame
-from shared_playground import FIVE_STEPS
 
 from capgame.i18n import set_language, tr
 from capgame.levels.catalogue import find_level, load_all_levels
@@ -23,6 +21,8 @@ from capgame.playground.codes import encode_playground
 from capgame.playground.state import PlaygroundState
 from capgame.render.text import text_width
 from tests.site.browser import CHROMIUM, Visitor, profile, served
+from tests.support.command import capgame
+from tests.support.shared_playground import FIVE_STEPS
 
 ROOT = Path(__file__).parents[2]
 FONT = '100px "capgame mono", "capgame braille", serif'

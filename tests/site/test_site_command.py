@@ -13,17 +13,17 @@ from importlib.metadata import packages_distributions
 from pathlib import Path
 
 import pytest
-from command import capgame
-from pack_folders import write_pack
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
-from quotes import quote, refusal
 
 from capgame.errors import CapgameError
 from capgame.levels.catalogue import load_catalogue
 from capgame.levels.index import level_key
 from capgame.levels.template import new_level_text
 from capgame.web.static import build, packages
+from tests.support.command import capgame
+from tests.support.pack_folders import write_pack
+from tests.support.quotes import quote, refusal
 
 ROOT = Path(__file__).parents[2]
 

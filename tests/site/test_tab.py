@@ -11,10 +11,6 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from command import capgame
-from players import FIRST_CUT, TIMEOUT_S, idle_result, winning_result
-from quotes import QuotableText, quote
-from shared_playground import FIVE_STEPS, SAMPLE_CODE, WITH_MOVES
 from textual.app import App
 
 from capgame.errors import BadInput
@@ -33,6 +29,10 @@ from capgame.tui.playground.sharing import share_playground
 from capgame.values.seed import canonical_seed
 from capgame.web.static.adapters import MirroredFolder, WebWorkers
 from capgame.web.static.tab import BrowserTab
+from tests.support.command import capgame
+from tests.support.players import FIRST_CUT, TIMEOUT_S, idle_result, winning_result
+from tests.support.quotes import QuotableText, quote
+from tests.support.shared_playground import FIVE_STEPS, SAMPLE_CODE, WITH_MOVES
 
 SITE = "https://example.org/capgame/"
 

@@ -11,9 +11,6 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from command import capgame
-from quotes import quote
-from sampling import soak_size
 
 from capgame.levels.hashing import compute_level_hash
 from capgame.levels.level import Level, has_traffic
@@ -27,6 +24,9 @@ from capgame.soak.runner import FailingCase, SoakPlan, SoakTotals, case_seed, ru
 from capgame.soak.trial import run_case
 from capgame.strategies import STRATEGIES
 from tests.soak.classic_bugs import ABD, BUGS, RAFT, loaded
+from tests.support.command import capgame
+from tests.support.quotes import quote
+from tests.support.sampling import soak_size
 
 # What a reader needs to see in the messages of each bug.
 EVIDENCE = {

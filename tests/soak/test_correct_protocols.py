@@ -5,15 +5,15 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import quote
-from sampling import soak_size
 
 from capgame.levels.loader import load_text
 from capgame.soak.generation.timing import generate_timing_case
 from capgame.soak.runner import SoakPlan, run_soak_plan
 from capgame.soak.trial import run_case
 from tests.soak.classic_bugs import CASES, COUNTER, LEASE, PAXOS, TWO_PHASE, Bug, loaded
+from tests.support.command import capgame
+from tests.support.quotes import quote
+from tests.support.sampling import soak_size
 
 each_protocol = pytest.mark.parametrize("protocol", [TWO_PHASE, LEASE, COUNTER, PAXOS], ids=lambda path: path.stem)
 LEVEL = """

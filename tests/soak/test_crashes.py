@@ -8,8 +8,6 @@ from math import gcd
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import quote
 
 from capgame.game.events import ConsoleReport
 from capgame.game.headless import run_level
@@ -22,6 +20,8 @@ from capgame.soak.runner import SoakPlan, run_soak_plan
 from capgame.strategies import STRATEGIES
 from capgame.strategies.raft import Raft
 from capgame.strategies.registry import BUILTIN_STRATEGIES
+from tests.support.command import capgame
+from tests.support.quotes import quote
 
 LEVELS = Path(__file__).parent / "corrupt_logs"
 ABORTING = {  # level: moves, and the node that stops

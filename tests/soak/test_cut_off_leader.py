@@ -4,9 +4,9 @@ import json
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.i18n import tr
+from tests.support.command import capgame
 
 FILE = str(Path(__file__).with_name("viewstamped.py"))
 pytestmark = pytest.mark.slow

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.game.config import configure_run
 from capgame.history.operation import Completion, Operation
@@ -17,6 +16,7 @@ from capgame.soak.case import with_moves
 from capgame.soak.liveness import STUCK, RecoveryWindow, find_liveness_failure, recovery_window
 from capgame.soak.trial import run_case
 from capgame.strategies.majority.strategy import Majority
+from tests.support.quotes import QuotableText, quote
 
 SECOND = 1_000_000
 LEVEL = load_text("""

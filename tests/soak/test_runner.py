@@ -9,9 +9,6 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from command import CommandResult, capgame
-from quotes import QuotableText, is_not, quote
-from sampling import soak_size
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -28,6 +25,9 @@ from capgame.soak.trial import CaseOutcome, run_case
 from capgame.strategies import STRATEGIES
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.strategies.user_strategies import load_strategies
+from tests.support.command import CommandResult, capgame
+from tests.support.quotes import QuotableText, is_not, quote
+from tests.support.sampling import soak_size
 
 PLANTED, AMNESIAC = (str(Path(__file__).parent / name) for name in ("planted.py", "amnesiac.py"))
 

@@ -8,9 +8,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import quote
-from sampling import soak_size
 
 from capgame.levels.loader import load_text
 from capgame.soak.counterexample import message_lines
@@ -20,6 +17,9 @@ from capgame.soak.runner import FailingCase, SoakPlan, SoakTotals, case_seed, ru
 from capgame.soak.summary import strategy_lines
 from capgame.soak.trial import run_case, without_needless_excuses
 from tests.soak.classic_bugs import CASES, TIMING_BUGS, loaded
+from tests.support.command import capgame
+from tests.support.quotes import quote
+from tests.support.sampling import soak_size
 
 WALL_CLOCK = TIMING_BUGS["wall-clock"]
 SKEWED = (CASES / "skewed-clock.yaml").read_text(encoding="utf-8")

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from harness import MS, Lab, S
-
 from capgame.sim.requests import Write
 from capgame.strategies.raft import AppendEntriesReply, Leader, Raft
 from capgame.values.log import LogEntry
+from tests.support.harness import MS, Lab, S
 
 FIVE = {f"n{number}": "us" for number in range(1, 6)}
 

@@ -6,11 +6,11 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from command import CommandResult, capgame
-from quotes import QuotableText, quote
 
 from capgame.runtime.user_errors import print_notice
 from capgame.strategies import STRATEGIES
+from tests.support.command import CommandResult, capgame
+from tests.support.quotes import QuotableText, quote
 
 CASES = Path(__file__).parents[1] / "api" / "cases"
 NIGHT, SOURCE = str(CASES / "abd-night.yaml"), (CASES / "lazy_abd.py").read_text()

@@ -7,12 +7,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
-from harness import MS, Lab, PendingRequest, S
-from quotes import QuotableText, quote
 
 from capgame.i18n import tr
 from capgame.sim.requests import Ok, Read, Refused, Unsure, Write
 from capgame.values.sequential import Cart, Counter, Feed, Lock
+from tests.support.harness import MS, Lab, PendingRequest, S
+from tests.support.quotes import QuotableText, quote
 
 ISLANDS = {"n1": "us", "n2": "eu", "n3": "ap"}
 # Every region has one node for the lists of friends and one for the posts.

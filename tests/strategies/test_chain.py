@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.i18n import tr
 from capgame.sim.requests import Ok, Refused
@@ -13,6 +12,7 @@ from capgame.strategies.chain import forecast as chain_forecast
 from capgame.strategies.chain.configuration import ChainConfiguration, remove_unreachable
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import Counter
+from tests.support.harness import MS, Lab, S
 
 FOUR = {f"n{number}": "dc" for number in range(1, 5)}
 FIVE = {f"n{number}": "dc" for number in range(1, 6)}

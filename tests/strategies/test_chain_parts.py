@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from harness import MS, Lab, S
-
 from capgame.sim.requests import Read, Write
 from capgame.strategies.chain.configuration import ChainConfiguration
 from capgame.strategies.chain.detector import ChainFailureDetector
@@ -14,6 +12,7 @@ from capgame.strategies.chain.log import CommittedLog
 from capgame.strategies.chain.register import ConfigurationRegister
 from capgame.strategies.strategy import Strategy
 from capgame.values.log import LogEntry
+from tests.support.harness import MS, Lab, S
 
 
 class Voter(Strategy):

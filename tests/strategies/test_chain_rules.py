@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.requests import Write
 from capgame.sim.stream import StreamSegment
@@ -21,6 +20,7 @@ from capgame.strategies.chain.messages import (
 from capgame.values.log import LogEntry
 from capgame.values.version import Version
 from tests.strategies.outbox import Outbox
+from tests.support.harness import MS, Lab, S
 
 NODES = ("n1", "n2", "n3", "n4")
 ENTRY = LogEntry(2, Write("k0", 7, 7))

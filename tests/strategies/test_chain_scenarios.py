@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from golden import check_golden
-from harness import GOLDEN, MS, Lab, PendingRequest, S
-
 from capgame.sim.live import LiveTimeline
 from capgame.sim.requests import Ok
 from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import Timeline
 from capgame.sim.trace import Trace
+from tests.support.golden import check_golden
+from tests.support.harness import GOLDEN, MS, Lab, PendingRequest, S
 
 Kernel = Callable[[str, Trace], Timeline]
 FOUR = {f"n{number}": "dc" for number in range(1, 5)}

@@ -5,8 +5,6 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from harness import MS, Lab, PendingRequest, S
-from quotes import QuotableText, quote
 
 from capgame.i18n import tr
 from capgame.sim.requests import Ok, Refused
@@ -14,6 +12,8 @@ from capgame.strategies.gossip.gossiper import MAX_BATCH_DELTAS
 from capgame.strategies.gossip.messages import Delta, DeltaBatch, FullState, FullStateRequest
 from capgame.values.crdt import PNCounter
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Lock, Tickets
+from tests.support.harness import MS, Lab, PendingRequest, S
+from tests.support.quotes import QuotableText, quote
 
 NODES = ("n1", "n2", "n3")
 ISLANDS = {"n1": "us", "n2": "eu", "n3": "ap"}

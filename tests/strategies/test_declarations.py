@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from harness import Lab, S
 
 from capgame.sim.geography import MonitorConfig
 from capgame.sim.monitor import Seat, console_monitor
 from capgame.strategies import STRATEGIES
 from capgame.strategies.strategy import FuzzScenario, Haunt, Strategy
+from tests.support.harness import Lab, S
 
 
 @pytest.mark.parametrize(

@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from harness import MS, Lab, PendingRequest, S
 
 from capgame.i18n import tr
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.values.sequential import Bank, Cart, Counter, Register, Tickets
+from tests.support.harness import MS, Lab, PendingRequest, S
 
 NODES = ("n1", "n2", "n3")
 ISLANDS = {"n1": "us", "n2": "eu", "n3": "ap"}

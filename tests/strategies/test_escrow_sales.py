@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from harness import MS, Lab, S
-
 from capgame.strategies.escrow.stocks import TicketIndex
 from capgame.values.sequential import Tickets
+from tests.support.harness import MS, Lab, S
 
 NODES = ("n1", "n2", "n3")
 

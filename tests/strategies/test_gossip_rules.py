@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.requests import Ok, Refused, Write
 from capgame.strategies.causal.messages import StoredVersion, TimeReply
@@ -15,6 +14,7 @@ from capgame.values.crdt import ORSet
 from capgame.values.sequential import Bank, Counter, Register, Tickets
 from capgame.values.version import MIN_TIMESTAMP
 from tests.strategies.outbox import Outbox
+from tests.support.harness import MS, Lab, S
 
 
 def with_updates(count: int, **options) -> tuple[Lab, Outbox]:

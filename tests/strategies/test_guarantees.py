@@ -6,7 +6,6 @@ from itertools import product
 from typing import Any
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.i18n import tr
 from capgame.strategies import STRATEGIES
@@ -14,6 +13,7 @@ from capgame.strategies.knob import FailureMode
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.strategies.strategy import Strategy, implements
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Lock, Register, Tickets
+from tests.support.harness import MS, Lab, S
 
 SAFE_FAILOVER = "failover=auto fencing=must reads=confirmed"
 REGISTER, FEED, COUNTER, CART = Register(), Feed(), Counter(), Cart()

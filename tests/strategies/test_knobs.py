@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, S
 
 from capgame.errors import BadInput
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Count, Duration, Interval, NodeName, Shares, declare_knobs, parse_knob
 from capgame.strategies.registry import BUILTIN_STRATEGIES
+from tests.support.harness import MS, S
 
 NODES = ("n1", "n2", "n3")
 SHIPPED = {f"{name} {key}": knob for name in BUILTIN_STRATEGIES for key, knob in STRATEGIES[name].knobs.items()}

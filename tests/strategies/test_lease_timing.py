@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.node import Node
 from capgame.sim.requests import Ok, Refused
 from capgame.strategies.primary_backup.directory import Lease
+from tests.support.harness import MS, Lab, S
 
 ONE_REGION = {"n1": "dc", "n2": "dc", "n3": "dc"}
 LEASE_US = 3 * S

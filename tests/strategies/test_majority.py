@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from golden import check_golden
-from harness import GOLDEN, MS, Lab, S
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -17,6 +15,8 @@ from capgame.strategies.majority.recovery import WIPE_VECTOR_KEY
 from capgame.strategies.majority.strategy import Majority
 from capgame.values.vector import EMPTY_VECTOR
 from capgame.values.version import ZERO_VERSION, Version
+from tests.support.golden import check_golden
+from tests.support.harness import GOLDEN, MS, Lab, S
 
 FIRST = Version(1, "n2")
 

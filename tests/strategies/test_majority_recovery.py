@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.strategies.majority.messages import RecoveryRequest, RecoveryResponse
 from tests.strategies.outbox import Outbox
+from tests.support.harness import MS, Lab, S
 
 
 def with_n1_wiped(size: int) -> Lab:

@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
-from golden import check_golden
-from harness import GOLDEN, MS, Lab, S
 
 from capgame.sim.live import LiveTimeline
 from capgame.sim.requests import Ok, Read, Write
@@ -14,6 +12,8 @@ from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import Timeline
 from capgame.sim.trace import Trace
 from capgame.values.sequential import Bank, Cart, Counter, SequentialSpec, Tickets
+from tests.support.golden import check_golden
+from tests.support.harness import GOLDEN, MS, Lab, S
 
 Kernel = Callable[[str, Trace], Timeline]
 ISLANDS = {"n1": "us", "n2": "eu", "n3": "ap"}

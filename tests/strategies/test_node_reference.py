@@ -7,7 +7,7 @@ import re
 from operator import attrgetter
 from pathlib import Path
 
-from harness import Lab
+from tests.support.harness import Lab
 
 PAGE = (Path(__file__).parents[2] / "docs" / "node-api.md").read_text(encoding="utf-8")
 

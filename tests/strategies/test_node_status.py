@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.i18n import tr
 from capgame.sim.requests import Vitals, Write
 from capgame.strategies.resource import ProtectedResource
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.sequential import Counter, Tickets
+from tests.support.harness import MS, Lab, S
 
 NODES = ("n1", "n2", "n3")
 

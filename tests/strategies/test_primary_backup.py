@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.i18n import tr
 from capgame.sim.requests import Ok, Refused, Unsure
+from tests.support.harness import MS, Lab, S
 
 BATCH_AND_MORE = 150
 

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from harness import MS, Lab, S
-
 from capgame.i18n import tr
 from capgame.sim.capacity import Capacity
 from capgame.sim.requests import Ok, Unsure
 from capgame.strategies.primary_backup import PrimaryBackup
 from capgame.values.sequential import Bank, Cart, Register, SequentialSpec, Tickets
+from tests.support.harness import MS, Lab, S
 
 DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
 PAIR = {"n1": "dc", "n2": "dc", "w": "dc"}

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from harness import MS, Lab, S
-
 from capgame.i18n import tr
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.strategies.strategy import NodeStatus
+from tests.support.harness import MS, Lab, S
 
 
 def lab(**knobs: str) -> Lab:

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from harness import MS, Lab, S
-
 from capgame.i18n import tr
 from capgame.sim.geography import MonitorConfig
 from capgame.sim.requests import Ok, Refused
 from capgame.strategies.primary_backup import PrimaryBackup
 from tests.strategies.lone_directory import LoneDirectory
+from tests.support.harness import MS, Lab, S
 
 DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import random
 
 import pytest
-from harness import MS, Lab, S
 
 import capgame
 from capgame.i18n import ReasonCode, reason_code
 from capgame.sim.requests import Ok, Refused
 from capgame.strategies.primary_backup import PrimaryBackup
+from tests.support.harness import MS, Lab, S
 
 NODES = {"n1": "dc", "n2": "dc", "n3": "dc"}
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.i18n import tr
 from capgame.sim.geography import MonitorConfig
@@ -11,6 +10,7 @@ from capgame.sim.live import LiveTimeline
 from capgame.sim.monitor import console_monitor
 from capgame.sim.requests import Ok, Refused
 from capgame.sim.stepped import SteppedTimeline
+from tests.support.harness import MS, Lab, S
 
 COASTS = {"n1": "east", "n2": "east", "n3": "east", "n4": "west", "n5": "west"}
 SITES = MonitorConfig(sites=("east", "west", "cloud"), quorum=2)

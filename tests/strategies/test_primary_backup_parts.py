@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from harness import Lab
-
 from capgame.sim.requests import Write
 from capgame.strategies.primary_backup.knobs import KNOBS
 from capgame.strategies.primary_backup.messages import FenceEpoch, Promote, ShipEntries
 from capgame.strategies.primary_backup.replica import ReplicaState
 from capgame.strategies.strategy import Strategy
 from capgame.values.log import LogEntry
+from tests.support.harness import Lab
 
 
 class OneCopy(Strategy):

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from golden import check_golden
-from harness import GOLDEN, MS, Lab, S
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -12,6 +10,8 @@ from capgame.errors import BadInput
 from capgame.sim.live import LiveTimeline
 from capgame.sim.requests import Ok
 from capgame.sim.stepped import SteppedTimeline
+from tests.support.golden import check_golden
+from tests.support.harness import GOLDEN, MS, Lab, S
 
 NODES = ("n1", "n2", "n3")
 Event = st.tuples(

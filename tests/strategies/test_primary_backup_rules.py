@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.call import NoQuorum
@@ -24,6 +23,7 @@ from capgame.strategies.primary_backup.messages import (
 )
 from capgame.values.log import LogEntry
 from tests.strategies.outbox import Outbox
+from tests.support.harness import MS, Lab, S
 
 FOUR = dict.fromkeys(("n1", "n2", "n3", "n4"), "us")
 

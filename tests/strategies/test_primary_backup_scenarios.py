@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from golden import check_golden
-from harness import GOLDEN, MS, Lab, S
 
 from capgame.sim.geography import MonitorConfig
 from capgame.sim.requests import Ok
 from capgame.strategies.primary_backup import PrimaryBackup
+from tests.support.golden import check_golden
+from tests.support.harness import GOLDEN, MS, Lab, S
 
 DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.cluster import Cluster
 from capgame.strategies.majority.strategy import Majority
 from capgame.strategies.primary_backup.directory import Lease, ProductDirectory
+from tests.support.harness import MS, Lab, S
 
 
 def test_a_directory_request_times_out_even_if_the_clock_slows_meanwhile() -> None:

@@ -5,8 +5,6 @@ from __future__ import annotations
 from statistics import median
 
 import pytest
-from harness import MS, Lab, S
-from quotes import QuotableText, quote
 
 from capgame.i18n import tr
 from capgame.sim.requests import Ok, Refused, Unsure
@@ -15,6 +13,8 @@ from capgame.strategies.quorum import Quorum
 from capgame.strategies.quorum.conflict import why_cannot_reconcile
 from capgame.strategies.quorum.messages import BucketExchange
 from capgame.values.sequential import CAS, Bank, Cart, Counter, Feed, Lock, Register, SequentialSpec, Tickets
+from tests.support.harness import MS, Lab, S
+from tests.support.quotes import QuotableText, quote
 
 HALL = {"n1": "left", "n2": "left", "n3": "left", "n4": "right", "n5": "right"}
 LEFT, RIGHT = "n1 n2 n3", "n4 n5"

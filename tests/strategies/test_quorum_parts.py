@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from harness import Lab, S
-
 from capgame.strategies.quorum.detector import HEARTBEAT_US, QuorumFailureDetector
 from capgame.strategies.strategy import Strategy
 from capgame.values.siblings import EMPTY_VERSION_SET, VersionSet, write_version
 from capgame.values.vector import EMPTY_VECTOR
+from tests.support.harness import Lab, S
 
 FIVE = dict.fromkeys(("n1", "n2", "n3", "n4", "n5"), "us")
 

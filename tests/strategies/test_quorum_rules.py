@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.requests import Ok, Refused
 from capgame.strategies.mechanisms import RareState
@@ -13,6 +12,7 @@ from capgame.values.sequential import Cart, Counter
 from capgame.values.siblings import EMPTY_VERSION_SET, VersionSet, write_version
 from capgame.values.vector import EMPTY_VECTOR
 from tests.strategies.outbox import Outbox
+from tests.support.harness import MS, Lab, S
 
 FIVE = dict.fromkeys(("n1", "n2", "n3", "n4", "n5"), "us")
 

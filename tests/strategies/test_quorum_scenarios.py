@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
-from golden import check_golden
-from harness import GOLDEN, MS, Lab, S
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_edition
@@ -16,6 +14,8 @@ from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import Timeline
 from capgame.sim.trace import Trace
 from capgame.values.sequential import Cart
+from tests.support.golden import check_golden
+from tests.support.harness import GOLDEN, MS, Lab, S
 
 Kernel = Callable[[str, Trace], Timeline]
 HALL = {"n1": "left", "n2": "left", "n3": "left", "n4": "right", "n5": "right"}

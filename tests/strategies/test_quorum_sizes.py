@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from harness import Lab, S
 
 from capgame.sim.requests import Ok
+from tests.support.harness import Lab, S
 
 # (nodes, how many of them n1's side has, whether that is a majority)
 SPLITS = [(2, 1, False), (3, 1, False), (3, 2, True), (4, 2, False), (4, 3, True), (5, 2, False), (5, 3, True)]

@@ -18,7 +18,6 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
 import pytest
-from sampling import sample_cases
 
 from capgame.sim.cluster import Cluster, client_endpoint
 from capgame.sim.geography import Geography
@@ -27,6 +26,7 @@ from capgame.sim.requests import Ok, Read, Write, format_message
 from capgame.sim.stepped import SteppedTimeline, run_stepped
 from capgame.sim.timeline import RANK_ARRIVAL
 from capgame.strategies.quorum import Quorum
+from tests.support.sampling import sample_cases
 
 MS = 1_000
 TRIALS = 3_000

@@ -7,11 +7,11 @@ The two partial partitions are from Howard & Abraham, "Raft does not guarantee l
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.requests import Ok
 from capgame.strategies.raft import RequestVote, RequestVoteReply
 from tests.strategies.raft_lab import FIVE, leaders, led
+from tests.support.harness import MS, Lab, S
 
 
 def half_deaf(**knobs: str) -> Lab:

@@ -5,12 +5,12 @@ from __future__ import annotations
 from statistics import median
 
 import pytest
-from golden import check_golden
-from harness import GOLDEN, MS, Lab, S
 
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.strategies.raft import ConfirmLeadership, RequestVote, RequestVoteReply
 from tests.strategies.raft_lab import fill, leaders, led
+from tests.support.golden import check_golden
+from tests.support.harness import GOLDEN, MS, Lab, S
 
 # ── what the network brings twice
 

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
-from sampling import seeds
 
 from capgame.i18n import tr
 from capgame.sim.requests import Ok, Refused
@@ -13,6 +11,8 @@ from capgame.sim.timeline import RANK_MESSAGE, RANK_TIMER, EventOwner
 from capgame.strategies.raft import AppendEntries, Candidate, RequestVote, RequestVoteReply, TimeoutNow
 from capgame.values.log import LogEntry
 from tests.strategies.raft_lab import FIVE, fill, idle, leaders, led
+from tests.support.harness import MS, Lab, S
+from tests.support.sampling import seeds
 
 # ── elections (5.2)
 

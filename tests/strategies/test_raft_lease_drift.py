@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from golden import check_golden
-from harness import GOLDEN, MS, Lab, S
-
 from capgame.sim.requests import Ok
+from tests.support.golden import check_golden
+from tests.support.harness import GOLDEN, MS, Lab, S
 
 
 def cut_off(lab: Lab, drift_ppm: int) -> None:

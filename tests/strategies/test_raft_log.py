@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 from hypothesis import given
 from hypothesis import strategies as st
-from sampling import seeds
 
 from capgame.sim.requests import Ok
 from capgame.strategies.raft import AppendEntries, Candidate, Leader
 from capgame.values.log import LogEntry, TermLog, first_divergence
 from tests.strategies.raft_lab import FIVE, MemoryStorage, agreed, fill, idle, leaders, led
+from tests.support.harness import MS, Lab, S
+from tests.support.sampling import seeds
 
 # ── replication (5.3)
 

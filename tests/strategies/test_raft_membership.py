@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -13,6 +12,7 @@ from capgame.strategies.raft import AppendEntries, Leader, RequestVote, RequestV
 from capgame.values.log import LogEntry
 from capgame.values.quorum import Membership, majority_position
 from tests.strategies.raft_lab import FIVE, fill, leaders
+from tests.support.harness import MS, Lab, S
 
 NAMES = ("n1", "n2", "n3", "n4", "n5")
 

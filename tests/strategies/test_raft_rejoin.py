@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from harness import MS, Lab, S
-
 from capgame.i18n import tr
 from capgame.sim.requests import Ok
 from capgame.strategies.raft import AppendEntries, AppendEntriesReply, RequestVote, TimeoutNow, WipedReply
 from tests.strategies.raft_lab import FIVE, leaders, led
+from tests.support.harness import MS, Lab, S
 
 
 def five(**knobs: str) -> Lab:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.requests import Write
 from capgame.strategies.raft.membership import MembershipHistory
@@ -19,6 +18,7 @@ from capgame.values.log import LogEntry, TermLog
 from capgame.values.quorum import Membership
 from tests.strategies.outbox import Outbox
 from tests.strategies.raft_lab import FIVE, MemoryStorage, idle, leaders, led
+from tests.support.harness import MS, Lab, S
 
 
 def grants_pre_vote(lab: Lab, name: str) -> bool:

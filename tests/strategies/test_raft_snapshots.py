@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from harness import MS, Lab, S
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -13,6 +12,7 @@ from capgame.values.log import LogEntry, TermLog
 from capgame.values.quorum import Membership
 from capgame.values.sequential import StepResult
 from tests.strategies.raft_lab import MemoryStorage, fill, idle, leaders, led
+from tests.support.harness import MS, Lab, S
 
 ALL = Membership(("n1", "n2", "n3"))
 

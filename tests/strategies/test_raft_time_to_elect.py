@@ -10,7 +10,8 @@ import heapq
 import random
 
 import pytest
-from harness import MS, Lab
+
+from tests.support.harness import MS, Lab
 
 SYNC = 1 * MS
 WAY = 20 * MS

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from harness import MS, Lab, S
 
 from capgame.sim.requests import Ok, Refused, Unsure
+from tests.support.harness import MS, Lab, S
 
 ONE_REGION = dict.fromkeys(("n1", "n2", "n3"), "us")
 CLIENT_ROUND_TRIP_US = 2 * MS

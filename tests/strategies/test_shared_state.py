@@ -8,7 +8,6 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
-from command import capgame
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -19,6 +18,7 @@ from capgame.runtime.user_errors import print_notice
 from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies
 from tests.soak.classic_bugs import ABD, CASES, RAFT, loaded
+from tests.support.command import capgame
 
 pytest_plugins = ["pytester"]
 LEVEL = """

@@ -5,8 +5,6 @@ from __future__ import annotations
 from itertools import product
 
 import pytest
-from quotes import QuotableText, quote
-from sampling import sample_cases
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
@@ -15,6 +13,8 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.strategies import STRATEGIES
 from capgame.workloads import WORKLOADS
+from tests.support.quotes import QuotableText, quote
+from tests.support.sampling import sample_cases
 
 LEVEL = """
 capgame: 1

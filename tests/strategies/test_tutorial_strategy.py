@@ -10,8 +10,6 @@ from types import ModuleType
 from typing import Any
 
 import pytest
-from command import capgame
-from harness import MS, Lab, S
 
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
@@ -19,6 +17,8 @@ from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.strategies import STRATEGIES, Strategy
 from capgame.values.sequential import Counter
 from tests.soak.classic_bugs import loaded
+from tests.support.command import capgame
+from tests.support.harness import MS, Lab, S
 
 PAGE = Path(__file__).parents[2] / "docs" / "writing-a-strategy.md"
 TEXT = PAGE.read_text(encoding="utf-8")

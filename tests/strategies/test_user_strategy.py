@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from harness import MS, Lab, S
-
 from capgame.i18n import tr
 from capgame.sim.handlers import NodeComponent, Role, on
 from capgame.sim.node import Node
@@ -13,6 +11,7 @@ from capgame.sim.requests import Ok, Read, Refused, Reply, Write
 from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.log import LogEntry, TermLog
+from tests.support.harness import MS, Lab, S
 
 
 class Copied(NamedTuple):

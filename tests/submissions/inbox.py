@@ -8,12 +8,12 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
+from tests.support.command import capgame
 
 LEVEL = load_text(
     """

@@ -3,7 +3,6 @@
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -11,6 +10,7 @@ from capgame.levels.loader import load_text
 from capgame.records.share_code import encode_run
 from capgame.values.seed import seed_from_name
 from tests.submissions.inbox import LEVEL, code, in_empty_folder, rows  # noqa: F401 - a fixture
+from tests.support.command import capgame
 
 EASIER = load_text(LEVEL.source.replace("at: 1s", "at: 1900ms"))
 LABEL, EASIER_LABEL = (tr("records.their-own", id="homework", hash=level.hash[:4]) for level in (LEVEL, EASIER))

@@ -5,7 +5,6 @@ import mailbox
 from contextlib import closing
 
 import pytest
-from command import capgame
 
 from capgame.i18n import tr
 from capgame.records.allowance import Allowance, CannotRead
@@ -13,6 +12,7 @@ from capgame.submissions import extraction
 from capgame.submissions.decoding import Decoder
 from capgame.submissions.mail import read_mails
 from tests.submissions.inbox import code, in_empty_folder, mail, names, rank, write, zipped  # noqa: F401
+from tests.support.command import capgame
 
 HEADERS = "From: Eve <eve@example.org>\nTo: Prof\n"
 

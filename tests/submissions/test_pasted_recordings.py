@@ -12,11 +12,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from platforms import needs_posix_shell
-from quotes import QuotableText, is_not, quote
-from results import make_result
-from run_cache import replayed_once  # noqa: F401 - a fixture
-from sampling import seeds, soak_size
 
 from capgame.cli.app import run
 from capgame.errors import BadInput, CapgameError, NotVerified
@@ -31,6 +26,11 @@ from capgame.records.verification import verify
 from capgame.submissions.extraction import extract_recordings
 from capgame.submissions.recording import Recording, assign_unique_names
 from capgame.values.seed import SEED_ALPHABET
+from tests.support.platforms import needs_posix_shell
+from tests.support.quotes import QuotableText, is_not, quote
+from tests.support.results import make_result
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
+from tests.support.sampling import seeds, soak_size
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

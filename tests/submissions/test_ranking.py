@@ -11,9 +11,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from quotes import QuotableText, quote
-from results import make_result
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.app import run
 from capgame.cli.recordings import load_recordings
@@ -33,6 +30,9 @@ from capgame.submissions.extraction import extract_recordings
 from capgame.submissions.ranking import JudgedRecording, judge_recording, judge_recordings, rank_recordings
 from capgame.submissions.recording import Recording
 from capgame.values.seed import seed_from_name
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

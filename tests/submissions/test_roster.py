@@ -7,7 +7,6 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from command import capgame
 
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
@@ -17,6 +16,7 @@ from capgame.records.share_code import encode_run
 from capgame.submissions.roster_file import parse_roster
 from capgame.values.seed import seed_from_name
 from tests.submissions.inbox import code, in_empty_folder, write  # noqa: F401
+from tests.support.command import capgame
 
 ROSTER = "name,email\nZoë One,zoe@example.org\nBo Two,bo@example.org\nCy Three,cy@example.org\n"
 HARD_LEVEL = """

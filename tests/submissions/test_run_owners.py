@@ -6,7 +6,6 @@ from base64 import b64encode
 from pathlib import Path
 
 import pytest
-from command import capgame
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
@@ -15,6 +14,7 @@ from capgame.submissions.extraction import read_submissions
 from capgame.submissions.roster import NotedRun, Roster
 from capgame.submissions.roster_file import parse_roster
 from tests.submissions.inbox import code, in_empty_folder, rows, write  # noqa: F401
+from tests.support.command import capgame
 
 ROSTER = (
     'Student,ID,Login ID,Section ID\n,,,,\n"Quill, Ada",501,aquill,700\n'

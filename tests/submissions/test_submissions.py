@@ -8,8 +8,6 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from command import capgame
-from quotes import QuotableText, quote
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -18,6 +16,8 @@ from capgame.records.allowance import Allowance
 from capgame.records.share_code import encode_run
 from capgame.views.share_code import verify_pasted_code
 from tests.submissions.inbox import LEVEL, code, in_empty_folder, mail, names, rank, replay, rows, write, zipped  # noqa: F401 - a fixture
+from tests.support.command import capgame
+from tests.support.quotes import QuotableText, quote
 
 
 @pytest.mark.parametrize("form", [code, replay])

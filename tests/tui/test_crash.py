@@ -6,11 +6,11 @@ import asyncio
 from pathlib import Path
 
 import pytest
-from players import playing
-from quotes import QuotableText, quote
 
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.terminal import crashes
+from tests.support.players import playing
+from tests.support.quotes import QuotableText, quote
 
 
 def broken() -> ValueError:

@@ -11,10 +11,6 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
-from debriefs import debrief_text, words
-from quotes import QuotableText, Quote, quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
-from sampling import few_levels
 from textual.renderables.digits import DIGITS, DIGITS3X3_BOLD
 
 from capgame.account.investigation import account_of
@@ -28,6 +24,10 @@ from capgame.levels.level import Level
 from capgame.views.debrief.view import debrief_view
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import ANY_KIND
+from tests.support.debriefs import debrief_text, words
+from tests.support.quotes import QuotableText, Quote, quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
+from tests.support.sampling import few_levels
 
 pytestmark = [pytest.mark.usefixtures("replayed_once"), pytest.mark.slow]
 

@@ -13,8 +13,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from platforms import needs_posix
-from quotes import QuotableText, quote
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -27,6 +25,8 @@ from capgame.tui.editor.file_sync import FileSync
 from capgame.tui.editor.preview import PLAY_CHUNK_US, LevelPreview
 from capgame.tui.editor.validation import BackgroundLinter, BackgroundParser
 from capgame.tui.terminal.helper_process import ProcessOutput
+from tests.support.platforms import needs_posix
+from tests.support.quotes import QuotableText, quote
 
 
 class Over(Exception):

@@ -4,9 +4,9 @@ import sys
 from contextlib import contextmanager
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.tui.editor.external_editor import open_external_editor, split_command
+from tests.support.quotes import QuotableText, quote
 
 
 class SuspendingApp:

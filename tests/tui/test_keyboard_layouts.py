@@ -1,13 +1,13 @@
 """Keys from other layouts, input methods and the kitty keyboard protocol."""
 
 import pytest
-from players import CONSOLE_OPEN, playing
 from textual._xterm_parser import XTermParser
 
 from capgame.i18n import tr
 from capgame.tui.app.settings_screen import SettingsScreen
 from capgame.tui.preferences.keys import Keymap
 from capgame.tui.terminal.keyboard_layouts import normalize_key
+from tests.support.players import CONSOLE_OPEN, playing
 
 LEFT_SHIFT = "\x1b[57441;2u"
 

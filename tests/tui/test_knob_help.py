@@ -6,9 +6,6 @@ from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
-from every_verb import level, run_until
-from previews import input_state
-from quotes import QuotableText, quote
 
 from capgame.game.config import configure_run
 from capgame.i18n import tr
@@ -17,6 +14,9 @@ from capgame.strategies import STRATEGIES
 from capgame.tui.shift.headlines import choose_headline
 from capgame.views.preview.help import describe_knobs, describe_verbs
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import level, run_until
+from tests.support.previews import input_state
+from tests.support.quotes import QuotableText, quote
 
 KNOBS = STRATEGIES["raft"].knobs
 RANGE = tr("help.takes", values=KNOBS["election-timeout"].takes)

@@ -6,8 +6,6 @@ from dataclasses import replace
 from decimal import Decimal
 
 import pytest
-from previews import instant_preview
-from quotes import QuotableText, quote
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.config import configure_run
@@ -25,6 +23,8 @@ from capgame.tui.shift.headlines import loss_headline
 from capgame.views.shift.budgets import no_projection
 from capgame.views.shift.builder import ShiftViewCache, build_shift_view
 from capgame.views.shift.view import ProductView
+from tests.support.previews import instant_preview
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 

@@ -5,8 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from every_verb import run_until
-from previews import input_state, instant_preview
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -16,6 +14,8 @@ from capgame.render.shift.headline import draw_headline, headline_height
 from capgame.render.state import RenderState
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline, KeySuggestion
+from tests.support.every_verb import run_until
+from tests.support.previews import input_state, instant_preview
 
 S = 1_000_000
 

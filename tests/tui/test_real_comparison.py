@@ -2,10 +2,9 @@
 
 from pathlib import Path
 
-from golden import check_golden_with_messages
-
 from capgame.tui.real.comparison import RunColumn, comparison_table, mark_if_unfinished
 from tests.render.report_views import lost_by_truth, report, won
+from tests.support.golden import check_golden_with_messages
 
 
 def test_the_table_has_a_column_for_each_run():

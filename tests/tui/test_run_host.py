@@ -8,7 +8,6 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from players import CONSOLE_OPEN
 
 from capgame.errors import SimulationError
 from capgame.game.config import configure_run
@@ -22,6 +21,7 @@ from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.run_host import RunHost
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support.players import CONSOLE_OPEN
 from tests.tui.hosts import Host, in_textual
 
 ZONES = find_edition("odd-one-out", "0350526e35cc1082")  # whose instants these tests know

@@ -4,7 +4,6 @@ import hypothesis
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from quotes import QuotableText, quote
 
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
@@ -12,6 +11,7 @@ from capgame.tui.app.key_catalogue import key_actions
 from capgame.tui.preferences.keys import Keymap, is_rebindable
 from capgame.tui.preferences.options import PlayerOptions, default_options, external_overrides
 from capgame.tui.preferences.store import AUTOPAUSE_PREFERENCES, DISPLAY_PREFERENCES, PreferenceStore
+from tests.support.quotes import QuotableText, quote
 
 BY_NAME = {setting.name: setting for setting in (*DISPLAY_PREFERENCES, *AUTOPAUSE_PREFERENCES)}
 

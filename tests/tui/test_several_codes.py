@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from players import FIRST_CUT, idle_result
-
 from capgame.records.share_code import encode_run
 from capgame.views.share_code import CodeState, verify_pasted_code
+from tests.support.players import FIRST_CUT, idle_result
 
 
 def test_only_the_first_pasted_code_is_verified() -> None:

@@ -10,10 +10,10 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from platforms import needs_posix
 
 from capgame.tui.terminal import capabilities as signals
 from capgame.tui.terminal import signals as terminal_signals
+from tests.support.platforms import needs_posix
 
 
 class WindowsLoop:

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from quotes import refusal
 
 from capgame.values.seed import seed_from_name
+from tests.support.quotes import refusal
 
 
 @pytest.mark.parametrize(

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from quotes import QuotableText, quote, refusal
 
 from capgame.errors import BadInput
 from capgame.i18n import tr
 from capgame.values import units
+from tests.support.quotes import QuotableText, quote, refusal
 
 LENGTHS_US = st.integers(0, 1_000 * units.HOUR_US)
 

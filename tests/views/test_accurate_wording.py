@@ -5,9 +5,6 @@ from __future__ import annotations
 import re
 
 import pytest
-from every_verb import level, run_until
-from previews import change, instant_preview, known_state, outlook_of
-from quotes import quote
 
 from capgame.account import reasons
 from capgame.account.investigation import account_of
@@ -25,6 +22,9 @@ from capgame.views.preview.help import describe_knobs
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.shift.workload_state import spare_share, workload_panel
+from tests.support.every_verb import level, run_until
+from tests.support.previews import change, instant_preview, known_state, outlook_of
+from tests.support.quotes import quote
 
 S = 1_000_000
 BACK = "reconfigure n1 n3 n4 n2"

@@ -3,8 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from every_verb import run_until
-from previews import change, instant_preview, preview_without_outlook, tried_preview
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -15,6 +13,8 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import may_skip, no_decision_left
 from tests.ledger.test_cheats import case_level
+from tests.support.every_verb import run_until
+from tests.support.previews import change, instant_preview, preview_without_outlook, tried_preview
 
 BOTH_SELL = ("5s promote n2", "17s freeze n1")
 

@@ -1,13 +1,13 @@
 """The map labels the stale reads that a level allows, and no others."""
 
 import pytest
-from every_verb import run_until
 
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.state import RenderState
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import run_until
 from tests.views.test_main_shift_screen import SECOND, run, screen
 
 LEVEL = """

@@ -5,8 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from every_verb import level, run_until
-from previews import instant_preview
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.i18n import tr, tr_reason
@@ -15,6 +13,8 @@ from capgame.levels.loader import load_text
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
 from capgame.views.wording.anomalies import describe_anomaly
+from tests.support.every_verb import level, run_until
+from tests.support.previews import instant_preview
 
 S = 1_000_000
 BUSY = """

@@ -6,9 +6,6 @@ from dataclasses import replace
 from decimal import Decimal
 
 import pytest
-from every_verb import edition
-from quotes import refusal
-from sampling import level_names
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr, tr_term
@@ -20,6 +17,9 @@ from capgame.tui.briefing.contract import correctness_allowance
 from capgame.views.briefing.cards import offer_names_by_product
 from capgame.views.briefing.contract import round_down_to_two_digits
 from capgame.views.briefing.details import briefing_view
+from tests.support.every_verb import edition
+from tests.support.quotes import refusal
+from tests.support.sampling import level_names
 
 FIRST = find_edition("first-cut", "03a82c2ada17e0a3")  # of a minute: 1,800 requests are easy to reckon with
 ROOMS, ODD = find_level("two-rooms"), find_level("odd-one-out")

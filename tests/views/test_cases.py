@@ -27,8 +27,8 @@ from capgame.views.case.story import build_case, build_diagram
 from capgame.views.case.wording import wording_for
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.wording.values import format_value
-from tests.item_examples import case_of, diagram_of, item_of
 from tests.ledger.test_cheats import case_level
+from tests.support.item_examples import case_of, diagram_of, item_of
 
 pytestmark = pytest.mark.slow
 

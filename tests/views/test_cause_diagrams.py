@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from quotes import QuotableText, quote
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.account.investigation import account_of
 from capgame.game.headless import HeadlessRun, run_level
@@ -13,7 +11,9 @@ from capgame.levels.catalogue import find_level
 from capgame.views.case.example import example_of_item
 from capgame.views.sequence.tracing import trace_operations
 from capgame.views.sequence.view import SequenceStep, StepKind, format_step_times
-from tests.item_examples import case_of, diagram_of, item_of
+from tests.support.item_examples import case_of, diagram_of, item_of
+from tests.support.quotes import QuotableText, quote
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -7,8 +7,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from players import briefing_text
-from quotes import QuotableText, quote, verbatim
 
 import capgame
 from capgame.game.config import configure_run
@@ -32,6 +30,8 @@ from capgame.views.briefing.cards import DESCRIBERS, offer_names_by_product, str
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.briefing.details import briefing_view
 from capgame.views.wording.knobs import knob_in_words
+from tests.support.players import briefing_text
+from tests.support.quotes import QuotableText, quote, verbatim
 
 LEVELS = load_all_levels()
 

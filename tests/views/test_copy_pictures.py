@@ -5,7 +5,6 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from previews import known_state
 
 import capgame
 from capgame.game.headless import run_level
@@ -25,6 +24,7 @@ from capgame.views.shift.copies.amounts import Block, Standing, Totals, compose
 from tests.oracle.pictures import check_pictures
 from tests.oracle.report import Report
 from tests.oracle.truth import Truth
+from tests.support.previews import known_state
 
 LEVEL = """
 capgame: 1

@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from results import SMALL_CUT, make_result
 
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.lanes import LaneMark, lane_marks
 from capgame.views.wording.anomalies import anomaly_name
+from tests.support.results import SMALL_CUT, make_result
 
 
 def half(points: int, spent: float, budget: float, **more: Any) -> dict[str, Any]:

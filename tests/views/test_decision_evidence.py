@@ -6,9 +6,6 @@ import re
 from dataclasses import replace
 
 import pytest
-from every_verb import level, run_until
-from previews import instant_preview
-from quotes import QuotableText, quote
 
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.game.scoring.windows import GroupWindow, WindowEntry
@@ -21,6 +18,9 @@ from capgame.render.state import RenderState
 from capgame.views.preview.help import describe_verbs
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.findings import current_findings
+from tests.support.every_verb import level, run_until
+from tests.support.previews import instant_preview
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 

@@ -7,9 +7,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from quotes import QuotableText, quote
-from results import make_result
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.cli.app import run
 from capgame.cli.diff_text import _moves_texts
@@ -21,6 +18,9 @@ from capgame.levels.loader import load_text
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
 from capgame.views.debrief.diff import diff_results
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

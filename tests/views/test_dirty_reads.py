@@ -23,10 +23,10 @@ from capgame.report.text import text_report
 from capgame.views.account.items import item_views
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.sequence.view import StepKind
-from tests.item_examples import case_of, diagram_of, item_of
 from tests.oracle.cases import check_cases
 from tests.oracle.debriefs import check_debrief, check_ending
 from tests.oracle.report import Report
+from tests.support.item_examples import case_of, diagram_of, item_of
 
 FOLDER = Path(__file__).with_name("explanations")
 SYNC = "primary-backup: {primary: n1, replication: sync, reads: nearest, failover: auto, detect: 3s}"

@@ -6,7 +6,6 @@ from dataclasses import replace
 from itertools import product
 
 import pytest
-from sampling import few_levels, sample_cases
 
 from capgame.game.config import configure_run
 from capgame.game.headless import HeadlessRun, run_level
@@ -24,6 +23,7 @@ from capgame.views.briefing.forecast import (
     forecast_node_down,
     forecast_region_cut,
 )
+from tests.support.sampling import few_levels, sample_cases
 
 S = 1_000_000
 BEGINS, SETTLED, ENDS = 5 * S, 10 * S, 25 * S

@@ -5,8 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from every_verb import level, run_until
-from quotes import QuotableText, Quote, quote
 
 from capgame.game.headless import run_level
 from capgame.game.session import Session
@@ -16,6 +14,8 @@ from capgame.render.glyphs import RenderMode
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import level, run_until
+from tests.support.quotes import QuotableText, Quote, quote
 
 
 def tag(word: str) -> str:

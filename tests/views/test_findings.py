@@ -6,8 +6,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from every_verb import level, run_until
-from quotes import QuotableText, quote
 
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_edition
@@ -18,6 +16,8 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.headlines import _paused_headline
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.findings import current_findings
+from tests.support.every_verb import level, run_until
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 TAPE = 'at: 1s, link: "[n1 n2 n3] <-> [n4 n5]", delay: 2500ms, unseen: 1m'

@@ -6,8 +6,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from every_verb import level, run_until
-from quotes import refusal
 
 from capgame.game.config import configure_run
 from capgame.game.fog import PROBE_VISIBILITY_US, TALLY_DELAY_US
@@ -20,6 +18,8 @@ from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import NodeView, ShiftView
+from tests.support.every_verb import level, run_until
+from tests.support.quotes import refusal
 
 CLEAR = (Path(__file__).parent.parent / "levels" / "robot-awake.yaml").read_text(encoding="utf-8")
 FOGGED = CLEAR.replace("allow: [tune", "allow: [probe, tune").replace("  monitor:", "  fog: on\n  monitor:")

@@ -7,8 +7,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from every_verb import edition, level, run_until
-from quotes import QuotableText, quote
 
 from capgame.game.config import configure_run
 from capgame.game.results.projection import project_run
@@ -25,6 +23,8 @@ from capgame.views.claims import Culprit, Diverged
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
 from capgame.views.wording.regions import describe_error
+from tests.support.every_verb import edition, level, run_until
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 LEVELS = Path(__file__).parent.parent / "levels"

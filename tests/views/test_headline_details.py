@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from every_verb import run_until
-from quotes import QuotableText, quote
 
 from capgame.game.config import configure_run
 from capgame.game.results.projection import project_run
@@ -14,6 +12,8 @@ from capgame.levels.catalogue import find_edition, find_level
 from capgame.sim.stepped import run_stepped
 from capgame.tui.shift.headlines import loss_headline
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import run_until
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 BLIND = find_level("your-monitor-is-lying")  # the cause of its own night

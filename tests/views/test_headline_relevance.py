@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from every_verb import run_until
-from quotes import quote
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
+from tests.support.every_verb import run_until
+from tests.support.quotes import quote
 
 S = 1_000_000
 FEED = find_edition("unfriend-then-post", "1442b2d494a8ada4")

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from results import SMALL_CUT as LEVEL
 
 from capgame.levels.campaign import CampaignRecord, level_to_resume, next_level
 from capgame.levels.level import Level
@@ -13,6 +12,7 @@ from capgame.levels.packs import Branch
 from capgame.levels.sections.plays import Play
 from capgame.tui.home.arrows import step_vertically
 from capgame.views.home import LevelRecord, home_view
+from tests.support.results import SMALL_CUT as LEVEL
 
 WON = LevelRecord(861, 3, "raft", 1, 4, fewest_moves=1)
 

@@ -1,7 +1,6 @@
 """The preview of a move that leaves two primaries in place."""
 
 import pytest
-from previews import instant_preview, tried_preview
 
 from capgame.game.config import configure_run
 from capgame.game.session import Session
@@ -9,6 +8,7 @@ from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US as S
+from tests.support.previews import instant_preview, tried_preview
 
 LEVEL = """
 capgame: 1

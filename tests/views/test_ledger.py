@@ -4,7 +4,6 @@ import csv
 import json
 
 import pytest
-from command import capgame as run_command
 
 import capgame
 from capgame.game.config import configure_run
@@ -20,6 +19,7 @@ from capgame.views.copy_picture import Mark
 from capgame.views.ledger import ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from tests.ledger.test_cheats import REPLAY, case_level, play, updates
+from tests.support.command import capgame as run_command
 
 PROMOTE = "2s promote n2"
 

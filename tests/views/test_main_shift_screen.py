@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 import pytest
-from previews import instant_preview, preview_without_outlook
 
 import capgame
 from capgame.game.config import configure_run
@@ -20,6 +19,7 @@ from capgame.views.copy_picture import Mark
 from capgame.views.preview.help import describe_knobs
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ReplicaStatus
+from tests.support.previews import instant_preview, preview_without_outlook
 
 SECOND = 1_000_000
 

@@ -1,7 +1,6 @@
 """Walls, link labels and the marks of copies agree with the network and the replicas."""
 
 import pytest
-from every_verb import run_until
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -13,6 +12,7 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import run_until
 
 S = 1_000_000
 LEVEL = """

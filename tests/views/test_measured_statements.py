@@ -5,7 +5,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from previews import change, outlook_of
 
 from capgame.account.investigation import account_of
 from capgame.account.reasons import TooFewReplicas
@@ -29,6 +28,7 @@ from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import may_skip
 from tests.account.reading import cause_seconds, main_view
+from tests.support.previews import change, outlook_of
 
 S = 1_000_000
 NIGHT = """

@@ -5,8 +5,6 @@ from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
-from quotes import QuotableText, quote
-from results import make_result
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
@@ -16,6 +14,8 @@ from capgame.views.analysis.claims import claims_of
 from capgame.views.debrief.mistake import MAX_RUNS, Change, find_mistake
 from capgame.views.debrief.plays import measure_play
 from capgame.views.debrief.what_if import Decision, DecisionKind
+from tests.support.quotes import QuotableText, quote
+from tests.support.results import make_result
 
 pytestmark = pytest.mark.slow
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from every_verb import level, run_until
-from quotes import QuotableText, Quote, quote
 
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import level, run_until
+from tests.support.quotes import QuotableText, Quote, quote
 
 S = 1_000_000
 CUT = "at: 1s, for: 3s, cut: n5 | *"

@@ -3,7 +3,6 @@
 from itertools import product
 
 import pytest
-from every_verb import run_until
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -13,6 +12,7 @@ from capgame.views.shift.hold import HeadlineHold
 from capgame.views.shift.view import Headline
 from tests.oracle.facts import contradictions
 from tests.oracle.truth import Truth
+from tests.support.every_verb import run_until
 
 S = 1_000_000
 LEVEL = """

@@ -6,8 +6,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from every_verb import run_until
-from quotes import QuotableText, quote
 
 from capgame.game.config import configure_run
 from capgame.game.headless import build_move_script, run_level
@@ -26,6 +24,8 @@ from capgame.tui.shift.headlines import _paused_headline
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.anomalies import describe_anomaly
+from tests.support.every_verb import run_until
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 ASYNC = "pb: {is: primary-backup, primary: n1, replication: async}"

@@ -1,7 +1,6 @@
 """Pages that ring after their fault, and wrong answers after `replace`. Scripts keep the released words."""
 
 import pytest
-from every_verb import run_until
 
 from capgame.api.observation import observe
 from capgame.levels.loader import load_text
@@ -9,6 +8,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.pager import read_page
 from capgame.views.wording.anomalies import as_shown
+from tests.support.every_verb import run_until
 
 LEVEL = """
 capgame: 1

@@ -6,9 +6,6 @@ import re
 from dataclasses import replace
 
 import pytest
-from every_verb import WORKLOADS, edition, level, run_until
-from previews import as_move, change, instant_preview, known_state, tried_preview
-from quotes import QuotableText, quote
 
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.game.headless import run_level
@@ -21,6 +18,9 @@ from capgame.moves import Move
 from capgame.moves.validation import suggest_arguments
 from capgame.strategies import STRATEGIES
 from capgame.views.preview.dispatch import preview_move, wants_outlook
+from tests.support.every_verb import WORKLOADS, edition, level, run_until
+from tests.support.previews import as_move, change, instant_preview, known_state, tried_preview
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 ROW = 78  # cells that a sentence has in an 80x24 terminal

@@ -3,12 +3,12 @@
 from pathlib import Path
 
 import pytest
-from every_verb import level, run_until
-from golden import check_golden_with_messages
-from previews import as_move, instant_preview, known_state
-from quotes import QuotableText, quote
 
 from capgame.views.preview.dispatch import preview_move
+from tests.support.every_verb import level, run_until
+from tests.support.golden import check_golden_with_messages
+from tests.support.previews import as_move, instant_preview, known_state
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 FAULTS = "at: 1s, cut: n1 n2 n3 | n4 n5", "at: 1s, crash: n5"

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import pytest
-from every_verb import run_until
-from previews import instant_preview
-from quotes import QuotableText, quote
 
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState, TargetHint
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import run_until
+from tests.support.previews import instant_preview
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 

@@ -4,7 +4,6 @@ from contextlib import closing
 from decimal import Decimal
 
 import pytest
-from sampling import few_levels, sample_cases
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.config import configure_run
@@ -20,6 +19,7 @@ from capgame.sim.stepped import run_stepped
 from capgame.trials.snapshots import TimedMoves
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.builder import build_shift_view
+from tests.support.sampling import few_levels, sample_cases
 
 SECOND_US = 1_000_000
 LATE_US = SECOND_US  # the screen's figure is at most so old while the shift runs

@@ -8,7 +8,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -33,6 +32,7 @@ from capgame.tui.briefing.planning import PlanEditor
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.progress.campaign import Campaign
 from capgame.views.rival import rival_label
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

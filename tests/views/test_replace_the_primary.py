@@ -5,8 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from every_verb import level, run_until
-from previews import change, tried_preview
 
 from capgame.game.headless import run_level
 from capgame.game.operator.console import MoveResponse
@@ -15,6 +13,8 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.sim.geography import MonitorConfig
 from capgame.views.preview.view import MovePreview
+from tests.support.every_verb import level, run_until
+from tests.support.previews import change, tried_preview
 
 S = 1_000_000
 LEFT = tr("console.only-primary", node="n1")

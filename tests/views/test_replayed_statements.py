@@ -5,9 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from debriefs import debrief_text
-from players import briefing_text
-from quotes import QuotableText, quote
 
 from capgame.account.investigation import observed_account
 from capgame.game.headless import run_level
@@ -20,6 +17,9 @@ from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
 from tests.account.reading import views_of
+from tests.support.debriefs import debrief_text
+from tests.support.players import briefing_text
+from tests.support.quotes import QuotableText, quote
 
 LEVELS = Path(__file__).parents[1] / "oracle" / "levels"
 

@@ -6,9 +6,6 @@ import re
 from dataclasses import replace
 
 import pytest
-from every_verb import level, run_until
-from previews import instant_preview
-from quotes import QuotableText, quote
 
 from capgame.game.probes import describe_probe
 from capgame.i18n import tr
@@ -23,6 +20,9 @@ from capgame.render.state import RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.shift.builder import build_shift_view
+from tests.support.every_verb import level, run_until
+from tests.support.previews import instant_preview
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 COPIES = find_edition("stampede", "f208480ccf27f25e")  # an edition keeps its times; its own night has that cause

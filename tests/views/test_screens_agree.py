@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from every_verb import run_until
-from previews import instant_preview, preview_now
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -15,6 +13,8 @@ from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from tests.account.reading import main_view
+from tests.support.every_verb import run_until
+from tests.support.previews import instant_preview, preview_now
 
 
 @pytest.mark.parametrize(("verb", "target"), [("route", "home"), ("route", "n3"), ("shed", "0")])

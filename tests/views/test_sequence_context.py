@@ -14,7 +14,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_file
 from capgame.nemesis.faults import Fault
 from capgame.views.sequence.layout import SurroundingEvents
-from tests.item_examples import diagram_of, item_of
+from tests.support.item_examples import diagram_of, item_of
 
 S = 1_000_000
 CUT = Fault(1 * S, "cut", "n3 | n1 n2", 5 * S)

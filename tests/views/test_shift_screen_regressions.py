@@ -7,7 +7,6 @@ from dataclasses import replace
 from itertools import groupby
 
 import pytest
-from every_verb import level, run_until
 
 from capgame.game.config import configure_run
 from capgame.game.session import Session
@@ -23,6 +22,7 @@ from capgame.views.shift.quiet import QUIET_AFTER_MOVE_US, is_quiet
 from capgame.views.shift.view import Headline, ShiftView
 from capgame.week import Week, week_seed
 from capgame.week.troubles import ORDERS, PROFILES
+from tests.support.every_verb import level, run_until
 
 S = 1_000_000
 GOOD = Headline("ALL GOOD", "calm", "All served.", claims=(Healthy("", 0, S, correct=True),))

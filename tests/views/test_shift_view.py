@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 import pytest
-from every_verb import run_until
-from previews import change, tried_preview
-from quotes import QuotableText, quote
 
 from capgame.errors import sanitize
 from capgame.game.config import configure_run
@@ -20,6 +17,9 @@ from capgame.sim.stepped import run_stepped
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.losses import describe_projected_losses
 from capgame.views.shift.view import ShiftView
+from tests.support.every_verb import run_until
+from tests.support.previews import change, tried_preview
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 LEVEL = find_level("first-cut")

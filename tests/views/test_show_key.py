@@ -5,7 +5,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from golden import check_golden_with_messages
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
@@ -22,6 +21,7 @@ from capgame.views.copy_picture import Mark
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.stores.pictures import with_stores
 from capgame.views.shift.view import ReplicaStatus
+from tests.support.golden import check_golden_with_messages
 
 PRICES = Path(__file__).with_name("prices.yaml").read_text(encoding="utf-8")
 SHOW = "show: {values: [price]}"

@@ -5,8 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from run_cache import replayed_once  # noqa: F401 - a fixture
-from sampling import sample_cases
 
 from capgame.account import reasons
 from capgame.account.evidence import RunEvidence
@@ -22,6 +20,8 @@ from capgame.views.debrief.summary import (
     summarize_run,
 )
 from tests.account.reading import cause_seconds, main_view, mechanism, views_of
+from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
+from tests.support.sampling import sample_cases
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

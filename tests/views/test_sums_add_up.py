@@ -4,7 +4,6 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from previews import outlook_of
 
 from capgame.account.investigation import observed_account
 from capgame.game.headless import run_level
@@ -19,6 +18,7 @@ from capgame.views.debrief.outcome import final_picture, region_outcomes
 from capgame.views.shift.timeline import fault_spans
 from tests.account.reading import views_of
 from tests.recount.recount_runs import generated_run, make_level
+from tests.support.previews import outlook_of
 
 CASES = Path(__file__).parents[1] / "recount" / "cases"
 

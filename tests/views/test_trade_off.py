@@ -6,8 +6,6 @@ import re
 from types import SimpleNamespace
 
 import pytest
-from debriefs import screen_text, words
-from quotes import quote
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
@@ -22,6 +20,8 @@ from capgame.views.debrief.outcome import read_outcome
 from capgame.views.debrief.plays import known_plays
 from capgame.views.debrief.rows import play_row
 from tests.account.reading import views_of
+from tests.support.debriefs import screen_text, words
+from tests.support.quotes import quote
 
 LEVEL = """
 capgame: 1

@@ -4,8 +4,6 @@ import re
 from dataclasses import replace
 
 import pytest
-from previews import instant_preview
-from quotes import QuotableText, quote
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -19,6 +17,8 @@ from capgame.tui.engine.stepping import _has_visible_event
 from capgame.tui.preferences.options import default_options
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.quiet import is_quiet
+from tests.support.previews import instant_preview
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 LEVEL = """

@@ -5,7 +5,6 @@ from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
-from every_verb import run_until
 
 from capgame.account.obstacles import LONG_QUEUE_LENGTH, Trouble
 from capgame.levels.loader import load_text
@@ -15,6 +14,7 @@ from capgame.views.shift.causes import _slowness
 from capgame.views.shift.observe import observe
 from capgame.views.shift.quiet import has_just_changed, is_quiet
 from capgame.views.shift.view import BudgetUsage, BudgetView, FaultSpan, ResyncProgress, fit_faults_in_one_lane
+from tests.support.every_verb import run_until
 
 S = 1_000_000
 CLUSTER = """

@@ -5,10 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from every_verb import WORKLOADS as LINES
-from every_verb import level
-from previews import instant_preview, tried_preview
-from quotes import QuotableText, quote
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -20,6 +16,10 @@ from capgame.levels.loader import load_file, load_text
 from capgame.sim.stepped import run_stepped
 from capgame.views.shift.builder import build_shift_view
 from capgame.workloads import WORKLOADS
+from tests.support.every_verb import WORKLOADS as LINES
+from tests.support.every_verb import level
+from tests.support.previews import instant_preview, tried_preview
+from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
 SLEEPER = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")

@@ -6,12 +6,12 @@ import csv
 from pathlib import Path
 
 import pytest
-from results import make_result
 
 from capgame.records.progress import Progress
 from capgame.report.spreadsheet import csv_line
 from capgame.web.server.access import PlayerStore
 from capgame.web.server.results import collect_results, results_csv, results_csv_for_excel
+from tests.support.results import make_result
 
 RELEASED_COLUMNS = "player,level,stars,score,played,won,night,strategy,moves,uptime,truth"
 

@@ -7,12 +7,12 @@ from multiprocessing import Pipe
 from threading import Thread
 
 import pytest
-from quotes import refusal
 
 from capgame.i18n import current_language, using_language
 from capgame.runtime.pools.base import WorkerLost, run_packed_task, unpack_result
 from capgame.values.seed import canonical_seed
 from capgame.web.server.game_process import ForkedWorker, serve_tasks
+from tests.support.quotes import refusal
 
 
 def test_worker_returns_results_and_errors_until_its_pipe_closes() -> None:

@@ -12,7 +12,6 @@ from socket import SHUT_RDWR, socket
 from time import sleep
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.i18n import tr
 from capgame.render.screen import is_too_small
@@ -20,6 +19,7 @@ from capgame.web.server import games as server_games
 from capgame.web.server.game_process import GameRequest
 from capgame.web.server.games import ServedGames
 from capgame.web.server.processes import GameLauncher, memory_by_group_mb
+from tests.support.quotes import QuotableText, quote
 
 pytestmark = pytest.mark.skipif(not hasattr(os, "killpg"), reason="needs POSIX process groups")
 

@@ -16,7 +16,6 @@ import pytest
 import textual_serve
 from aiohttp import ClientResponse, CookieJar, WSMsgType, WSServerHandshakeError
 from aiohttp.test_utils import TestClient, TestServer
-from quotes import QuotableText, quote, refusal
 
 from capgame.i18n import tr
 from capgame.records.progress import Progress
@@ -27,6 +26,7 @@ from capgame.web.server.app import ClassAssignment, GameServer
 from capgame.web.server.app import serve as listen
 from capgame.web.server.games import TERMINAL_SETUP, ServedGames
 from capgame.web.server.processes import GameLauncher
+from tests.support.quotes import QuotableText, quote, refusal
 
 RUN = {"score": 640, "stars": 2, "offer": "raft", "moves": 3, "uptime": 300, "truth": 340, "night": "MIRA4"}
 WON = {"played": 4, "won": 1, "stars": 2, "score": 640, "best": RUN}

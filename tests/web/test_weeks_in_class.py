@@ -3,13 +3,13 @@
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
 
 from capgame.cli.app import run
 from capgame.records.progress import Progress
 from capgame.web.server.access import PlayerStore
 from capgame.web.server.results import collect_results, results_csv
 from capgame.week import Week, WeekRecord, save_record
+from tests.support.quotes import QuotableText, quote
 
 
 @pytest.mark.slow

@@ -7,9 +7,6 @@ from functools import cache, partial
 from unittest import mock
 
 import pytest
-from command import capgame
-from players import playing
-from quotes import quote
 
 from capgame import week as weeks
 from capgame.game.results.schema import RULES_VERSION
@@ -21,6 +18,9 @@ from capgame.views.share_code import CodeState
 from capgame.week import WeekRecord, codes
 from capgame.week.record import RecordedNight
 from capgame.week.rival import load_rival
+from tests.support.command import capgame
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 pytestmark = pytest.mark.slow
 

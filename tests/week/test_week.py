@@ -12,8 +12,6 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from quotes import QuotableText, is_not, quote, refusal
-from sampling import SHORT_SOAKS
 
 from capgame import week as weeks
 from capgame.cli.app import run
@@ -33,6 +31,8 @@ from capgame.week.measurement import BLIND_SCRIPTS, is_fit_for_date
 from capgame.week.names import _checked_seeds
 from capgame.week.narration import describe_trouble
 from capgame.week.troubles import READ_NEAREST, SLOPPY_QUORUM, NightPlan
+from tests.support.quotes import QuotableText, is_not, quote, refusal
+from tests.support.sampling import SHORT_SOAKS
 
 SECOND = 1_000_000
 LATEST = EDITIONS[weeks.LATEST_EDITION]

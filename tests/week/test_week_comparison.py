@@ -3,10 +3,8 @@
 from functools import cache, partial
 
 import pytest
-from command import capgame
 from hypothesis import example, given
 from hypothesis import strategies as st
-from players import playing
 
 from capgame import week as weeks
 from capgame.i18n import tr
@@ -22,6 +20,8 @@ from capgame.week.editions import EDITIONS
 from capgame.week.par_rows import par_table, with_runbook_par
 from capgame.week.rival import RIVALS_SAVE_KEY, NightScore, WeekStanding, load_rival, save_rival
 from capgame.week.troubles import NightPlan, dusk_us
+from tests.support.command import capgame
+from tests.support.players import playing
 
 pytestmark = pytest.mark.slow
 

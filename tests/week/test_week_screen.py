@@ -6,8 +6,6 @@ from datetime import date
 from functools import partial
 
 import pytest
-from players import playing
-from quotes import quote
 
 from capgame import week as weeks
 from capgame.i18n import tr
@@ -21,6 +19,8 @@ from capgame.tui.week.screens import DayScreen, NightScreen, WeekListScreen, ope
 from capgame.week import Week, WeekRecord
 from capgame.week.editions import EDITIONS
 from capgame.week.troubles import NightPlan
+from tests.support.players import playing
+from tests.support.quotes import quote
 
 TROUBLES = EDITIONS[weeks.LATEST_EDITION].troubles
 FRAME_US = 1_500_000  # few frames: where they cut a night cannot be seen in it

@@ -3,8 +3,6 @@
 import re
 
 import pytest
-from previews import preview_now
-from quotes import QuotableText, quote
 
 from capgame import week as weeks
 from capgame.i18n import tr
@@ -17,6 +15,8 @@ from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ReplicaStatus
 from capgame.week import NightCost, Week
 from capgame.week.troubles import NIGHT_US
+from tests.support.previews import preview_now
+from tests.support.quotes import QuotableText, quote
 
 pytestmark = pytest.mark.slow
 

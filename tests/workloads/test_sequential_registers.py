@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from quotes import QuotableText, quote
-
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.phrases import no_context
@@ -11,6 +9,7 @@ from capgame.history.events import History
 from capgame.history.operation import Completion, Operation
 from capgame.workloads.base import WorkloadConfig
 from capgame.workloads.register import RegisterWorkload
+from tests.support.quotes import QuotableText, quote
 
 
 def judge_events(*events: tuple[int, str, str, int]) -> tuple[RegisterWorkload, list[Operation], list[object]]:

@@ -3,13 +3,13 @@
 from dataclasses import replace
 
 import pytest
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.checkers.transactions import rw_register_evidence as rw_register
 from tests.checkers.transactions.every_order import at_snapshots, in_real_time, in_sessions, serializable
 from tests.checkers.transactions.toy_store import LEVELS, run
+from tests.support.sampling import seeds
 
 
 def keeps(level, recorded, model="list-append"):

@@ -4,13 +4,13 @@ import io
 import random
 
 import pytest
-from sampling import seeds
 
 from capgame.errors import BadInput
 from capgame.history.edn import to_edn
 from capgame.history.operation import Completion
 from capgame.history.read import read_history
 from tests.checkers.transactions.toy_store import LEVELS, run
+from tests.support.sampling import seeds
 
 READ = ":r"
 

@@ -5,9 +5,6 @@ from dataclasses import replace
 from itertools import combinations, permutations
 
 import pytest
-from command import capgame
-from quotes import quote
-from sampling import seeds
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -17,6 +14,9 @@ from capgame.i18n import tr
 from tests.checkers.transactions import toy_store
 from tests.checkers.transactions.every_order import READS, performed, written
 from tests.checkers.transactions.scripted_transactions import history
+from tests.support.command import capgame
+from tests.support.quotes import quote
+from tests.support.sampling import seeds
 
 CAUSALITY = ("ax1", "rx1 ay1", "ry1 rx")
 ANOMALIES = {

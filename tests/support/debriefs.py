@@ -7,8 +7,6 @@ import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
-from players import FIRST_CUT, idle_result, playing
-from quotes import QuotableText
 from textual.screen import Screen
 
 from capgame.account.items import Account
@@ -16,6 +14,8 @@ from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.case.view import CaseSource
 from capgame.views.debrief.view import DebriefView
+from tests.support.players import FIRST_CUT, idle_result, playing
+from tests.support.quotes import QuotableText
 
 
 class FixedAnalysis(DebriefAnalysis):

@@ -8,9 +8,8 @@ from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass
 from unittest import mock
 
-from quotes import QuotableText
-
 from capgame.cli.app import run
+from tests.support.quotes import QuotableText
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,6 @@
-"""Plays the first shift through Textual's pilot, with nothing that only POSIX has: `python tests/portable_shift.py`.
+"""Plays the first shift through Textual's pilot, with nothing that only POSIX has.
+
+    python -m tests.support.portable_shift
 
 It looks back in mid-shift, makes the winning move and reads the debrief. The last line is the run's digest.
 """
@@ -7,11 +9,10 @@ import asyncio
 import tempfile
 from pathlib import Path
 
-import players
-
 from capgame.render.glyphs import RenderMode
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.preferences.options import PlayerOptions
+from tests.support import players
 
 
 async def play(saves):

@@ -2,9 +2,9 @@
 
 If the hash is the same before and after a change, then no run, command output or screen cell has changed.
 
-    python tests/proof.py               every offer of every level on three seeds, recordings and screens; takes minutes
-    python tests/proof.py --quick       a subset; takes seconds
-    python tests/proof.py --list FILE   also write each part's hash, so that `diff` shows what changed
+    python -m tests.support.proof               every offer on three seeds, recordings and screens; takes minutes
+    python -m tests.support.proof --quick       a subset; takes seconds
+    python -m tests.support.proof --list FILE   also write each part's hash, so that `diff` shows what changed
 """
 
 from __future__ import annotations
@@ -17,7 +17,6 @@ import json
 import os
 import re
 import shutil
-import sys
 import tempfile
 from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
@@ -26,8 +25,7 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
-TESTS = Path(__file__).parent
-sys.path[:0] = [str(TESTS), str(TESTS.parent)]
+TESTS = Path(__file__).parents[1]
 
 
 class FixedDatetime(datetime.datetime):
@@ -39,11 +37,10 @@ class FixedDatetime(datetime.datetime):
 
 
 with mock.patch("datetime.datetime", FixedDatetime):  # modules imported here keep the fixed date
-    import players
-    from command import capgame
-
     from capgame.i18n import tr
     from tests.random_input.scenes import SCENES, open_scene
+    from tests.support import players
+    from tests.support.command import capgame
 
 SEEDS = ("", "KIWI7", "MANGO")  # the level's own seed, and two shared by all levels
 SIZES = ((120, 40), (80, 24))

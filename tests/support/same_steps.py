@@ -1,4 +1,4 @@
-"""The five steps of the README's table, and that table as plain text. `python tests/same_steps.py` prints it."""
+"""The five steps of the README's table, and that table as text. `python -m tests.support.same_steps` prints it."""
 
 from __future__ import annotations
 

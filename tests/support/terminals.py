@@ -17,7 +17,7 @@ import pytest
 # On Windows this skips every test module that imports this one.
 fcntl, pty, termios = (pytest.importorskip(name) for name in ("fcntl", "pty", "termios"))
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 ALTERNATE_OFF = b"\x1b[?1049l"
 # Private modes, push and pop of kitty's keyboard protocol, and xterm's modifyOtherKeys.
 MODE_SEQUENCE = re.compile(rb"\x1b\[(?:\?([\d;]+)([hl])|([<>])\d*u|>4;(\d)m)")

@@ -14,8 +14,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from quotes import QuotableText, Quote
-from results import make_result
 from textual import _wait, events
 from textual.css.stylesheet import Stylesheet
 from textual.message_pump import MessagePump
@@ -40,6 +38,8 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.text import Text
 from capgame.views.debrief.account_turns import AccountProgress
+from tests.support.quotes import QuotableText, Quote
+from tests.support.results import make_result
 
 FRAME_US = 66_667
 SECOND_US = 1_000_000  # the frame length while waiting

@@ -30,7 +30,7 @@ from capgame.values.sequential import SequentialSpec
 
 MS = 1_000
 S = 1_000_000
-GOLDEN = Path(__file__).parent / "golden"
+GOLDEN = Path(__file__).parents[1] / "golden"
 THREE = {"n1": "us", "n2": "us", "n3": "eu"}
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import asynccontextmanager
 
-from players import playing
+from tests.support.players import playing
 
 
 @asynccontextmanager
