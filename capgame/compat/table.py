@@ -799,7 +799,10 @@ MOVED: dict[str, dict[str, str]] = {
             " LATE_US=LONG_WAIT_US MANY=MANY_VERBS_MIN done=new_achievements"
         ),
     },
-    "capgame.records.extraction": {"submissions.recording": "assign_unique_names"},
+    "capgame.records.extraction": {
+        "submissions.extraction": "extract_recordings",
+        "submissions.recording": "Recording assign_unique_names",
+    },
     "capgame.records.progress": {
         "records.progress": "Apart=TemporaryProgress Best=LevelStats",
         "records.puzzle_progress": (
@@ -819,6 +822,16 @@ MOVED: dict[str, dict[str, str]] = {
             "read_bytes=read_save_bytes text_of=format_save"
         ),
         "records.save_merge": "join=merge_saves",
+    },
+    "capgame.records.ranking": {
+        "submissions.ranking": (
+            "AttackSummary JUDGED_EVENTS_MAX JUDGE_TIMEOUT_S JudgedRecording JudgingTimeout RankingEntry "
+            "judge_recording judge_recordings rank_recordings"
+        )
+    },
+    "capgame.records.recording": {"submissions.recording": ("Recording assign_unique_names")},
+    "capgame.records.senders": {
+        "submissions.senders": ("LEADING_JUNK NAME_LENGTH_MAX SEARCHED_LINE_MAX TRAILING_JUNK guess_sender last_author")
     },
     "capgame.records.sharing": {
         "records.homepage": "GIT_SECONDS=GIT_TIMEOUT_S homepage=find_homepage homepage_of",
@@ -1782,10 +1795,6 @@ _MERGED = {
     ),
     "capgame.strategies.raft.server": ("strategies.raft.candidate strategies.raft.log strategies.raft.membership"),
     "capgame.strategies.strategy": ("strategies.good_day strategies.locking strategies.resource"),
-    "capgame.submissions.extraction": "records.extraction",
-    "capgame.submissions.ranking": "records.ranking",
-    "capgame.submissions.recording": "records.recording",
-    "capgame.submissions.senders": "records.senders",
     "capgame.values.lattices": ("values.crdt values.rights values.vector"),
     "capgame.values.quorum": ("values.membership values.merkle values.ring"),
     "capgame.values.sequential": (
