@@ -67,6 +67,13 @@ def test_a_held_request_takes_effect_when_it_is_let_go():
     assert [op.value for op in operations(text("at: 4s, for: 6s, hold: request client -> n1"))[2:4]] == [1, 2]
 
 
+def test_of_two_faults_on_one_message_the_first_takes_it_and_the_second_is_reported():
+    hold, lose = "at: 3s, for: 7s, hold: request client -> n1", "at: 4s, lose: request client -> n1"
+    session = run_level(load_text(text(hold, lose))).session
+    assert [op.value for op in session.judge.history.operations[2:4]] == [1, 2]
+    assert [fault.word for fault in session.message_faults.unmet] == ["lose"]
+
+
 def test_a_repeated_copy_is_acknowledged_twice():
     def replies(*faults):
         trace = run_level(load_text(text(*faults, strategy="majority")), keep_trace=True).trace

@@ -107,6 +107,14 @@ def test_a_move_that_ends_an_outage_gets_the_credit(offer, fault, move, is_credi
     assert any("✓" in headline.tag + headline.note for headline in headlines) == is_credited
 
 
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_route_gets_no_credit_for_another_regions_recovery(order):
+    moves = ["5.5s route us n2", "5.5s route asia n1"][::order]
+    _, (headline,) = watch(load_text(LEVEL % "cut: n3 | n1 n2"), 7, 7, offer="primary-backup", moves=moves)
+    assert headline.tag.startswith("✓ ASIA")
+    assert "route asia n1" in headline.sentence
+
+
 def test_feedback_does_not_tell_whether_a_hidden_fault_has_ended():
     for lasts in (3, 20):
         level = load_text(LEVEL % f"for: {lasts}s, unseen: 20s, cut: n3 | n1 n2")
