@@ -60,6 +60,22 @@ class NodeDuty(Enum):
     KEEPS = "it holds data"
 
 
+class MoveTrait(Enum):
+    """A fact about a verb that previews, feedback or the debrief go by."""
+
+    # Where something is hidden, the preview leads with what was last heard of the node.
+    LIVENESS_MATTERS = "what matters most about its node is whether that is alive"
+    # With either of these two, the move can get the credit when failing requests are served again.
+    PICKS_LEADER = "it makes one of the nodes that it names the leader"
+    HELPS_LOCALLY = "it can help the customers of a node that it names"
+    # A run with such a move loses the label AP.
+    REFUSES_REQUESTS = "it makes a live node refuse requests"
+    # The planner warns of an announced fault that would come between them.
+    NEEDS_PEERS = "its node must reach the leader or, without one, a peer"
+    # While there are two primaries, the preview says what would end that instead.
+    LEAVES_SPLIT = "it looks like a cure for a split brain, but is none"
+
+
 HOME = "home"  # the argument of `route` that sends a client group back to its own region's nodes
 ALL_KEYS = "all"
 READ_MODES = ("stale", "strong")
@@ -99,6 +115,10 @@ class Verb:
     irreversible: bool = False  # it can lose data for good
     overrides: bool = False  # a later move with this verb replaces the effect of an earlier one
     workload: str = ""  # the only kind of workload that it applies to
+    traits: tuple[MoveTrait, ...] | None = None  # every row of `VERBS` must state them, if only as ()
+
+    def has_trait(self, trait: MoveTrait) -> bool:
+        return self.traits is not None and trait in self.traits
 
     @property
     def origin(self) -> Verb:
@@ -145,20 +165,24 @@ _VERB_TABLE = (
         (tr_lazy("moves.whose-customers"), tr_lazy("moves.route-to")),
         cost=1, takes_us=SECOND_US // 2, resets=HOME,
         reach=RequiredReach.NOBODY, again=RepeatEffect.SETS, duty=NodeDuty.ASKED, overrides=True,
+        traits=(MoveTrait.LIVENESS_MATTERS,),
     ),
     Verb(
         MoveKind.TUNE, "t", (MoveArgument.KNOB, MoveArgument.VALUE),
         tr_lazy("moves.tune"),
         (tr_lazy("moves.which-knob"), tr_lazy("moves.which-value")),
         cost=1, takes_us=SECOND_US // 2, reach=RequiredReach.NOBODY, again=RepeatEffect.SETS, overrides=True,
+        traits=(),
     ),
     Verb(
         MoveKind.FREEZE, "z", (_NODE,), tr_lazy("moves.freeze"), _WHICH_NODE,
         cost=1, takes_us=SECOND_US // 2, sets="frozen", again=RepeatEffect.SETS, duty=NodeDuty.ANSWERS,
+        traits=(MoveTrait.LIVENESS_MATTERS, MoveTrait.REFUSES_REQUESTS),
     ),
     Verb(
         MoveKind.THAW, "z", (_NODE,), tr_lazy("moves.thaw"), _WHICH_NODE,
         cost=0, takes_us=SECOND_US // 2, undoes=MoveKind.FREEZE, again=RepeatEffect.SETS,
+        traits=(MoveTrait.HELPS_LOCALLY,),
     ),
     Verb(
         MoveKind.READS, "o", (_NODE, MoveArgument.MANNER),
@@ -166,6 +190,7 @@ _VERB_TABLE = (
         (tr_lazy("moves.whose-reads"), tr_lazy("moves.which-reads")),
         cost=1, takes_us=SECOND_US // 2,
         protocol=True, needs=tr_lazy("moves.reads-needs"), again=RepeatEffect.SETS, duty=NodeDuty.ANSWERS,
+        traits=(MoveTrait.HELPS_LOCALLY,),
     ),
     Verb(
         MoveKind.SHED, "s", (MoveArgument.GROUP, MoveArgument.PERCENT),
@@ -173,22 +198,27 @@ _VERB_TABLE = (
         (tr_lazy("moves.whose-customers"), tr_lazy("moves.shed-how-many")),
         cost=1, takes_us=SECOND_US // 2, resets="0", free_reset=True,
         reach=RequiredReach.NOBODY, again=RepeatEffect.SETS, overrides=True,
+        traits=(),
     ),
     Verb(
         MoveKind.DRAIN, "d", (_NODE,), tr_lazy("moves.drain"), _WHICH_NODE,
         cost=1, takes_us=SECOND_US // 2, sets="drained", again=RepeatEffect.SETS, duty=NodeDuty.ASKED,
+        traits=(),
     ),
     Verb(
         MoveKind.UNDRAIN, "d", (_NODE,), tr_lazy("moves.undrain"), _WHICH_NODE,
         cost=0, takes_us=SECOND_US // 2, undoes=MoveKind.DRAIN, again=RepeatEffect.SETS, duty=NodeDuty.ASKED,
+        traits=(),
     ),
     Verb(
         MoveKind.FENCE, "f", (_NODE,), tr_lazy("moves.fence"), _WHICH_NODE,
         cost=2, takes_us=SECOND_US, sets="fenced", again=RepeatEffect.SETS, duty=NodeDuty.ANSWERS,
+        traits=(MoveTrait.LIVENESS_MATTERS, MoveTrait.REFUSES_REQUESTS),
     ),
     Verb(
         MoveKind.UNFENCE, "f", (_NODE,), tr_lazy("moves.unfence"), _WHICH_NODE,
         cost=0, takes_us=SECOND_US, undoes=MoveKind.FENCE, again=RepeatEffect.SETS,
+        traits=(),
     ),
     Verb(
         MoveKind.PROMOTE, "p", (_NODE,),
@@ -197,6 +227,7 @@ _VERB_TABLE = (
         cost=2, takes_us=2 * SECOND_US,
         protocol=True, needs=tr_lazy("moves.promote-needs"), duty=NodeDuty.KEEPS, appoints=True,
         irreversible=True, overrides=True, completed_by=REPLAY_ALL,
+        traits=(MoveTrait.LIVENESS_MATTERS, MoveTrait.PICKS_LEADER),
     ),
     Verb(
         MoveKind.TRANSFER, "x", (_NODE,),
@@ -204,6 +235,7 @@ _VERB_TABLE = (
         (tr_lazy("moves.transfer-to"),),
         cost=1, takes_us=SECOND_US // 2,
         protocol=True, needs=tr_lazy("moves.transfer-needs"), appoints=True, overrides=True,
+        traits=(MoveTrait.LIVENESS_MATTERS, MoveTrait.PICKS_LEADER, MoveTrait.NEEDS_PEERS),
     ),
     Verb(
         MoveKind.RECONFIGURE, "c", (MoveArgument.NODES,),
@@ -212,6 +244,7 @@ _VERB_TABLE = (
         cost=2, takes_us=2 * SECOND_US,
         protocol=True, needs=tr_lazy("moves.reconfigure-needs"), reach=RequiredReach.ANYBODY, appoints=True,
         sets_members=True, overrides=True,
+        traits=(MoveTrait.LIVENESS_MATTERS,),
     ),
     Verb(
         MoveKind.FORCE, "u", (MoveArgument.NODES,),
@@ -220,14 +253,17 @@ _VERB_TABLE = (
         cost=3, takes_us=3 * SECOND_US,
         protocol=True, needs=tr_lazy("moves.force-needs"), appoints=True, sets_members=True, irreversible=True,
         completed_by=REPLAY_ALL,
+        traits=(MoveTrait.LIVENESS_MATTERS, MoveTrait.PICKS_LEADER),
     ),
     Verb(
         MoveKind.RESTART, "b", (_NODE,), tr_lazy("moves.restart"), _WHICH_NODE,
         cost=2, takes_us=3 * SECOND_US, boots=True,
+        traits=(MoveTrait.LIVENESS_MATTERS, MoveTrait.HELPS_LOCALLY, MoveTrait.LEAVES_SPLIT),
     ),
     Verb(
         MoveKind.REPLACE, "w", (_NODE,), tr_lazy("moves.replace"), _WHICH_NODE,
         cost=3, takes_us=8 * SECOND_US, boots=True, wipes=True, irreversible=True,
+        traits=(MoveTrait.LIVENESS_MATTERS,),
     ),
     Verb(
         MoveKind.REPAIR, "a", (_NODE,),
@@ -235,6 +271,7 @@ _VERB_TABLE = (
         (tr_lazy("moves.repair-whom"),),
         cost=1, takes_us=SECOND_US,
         protocol=True, needs=tr_lazy("moves.repair-needs"), duty=NodeDuty.KEEPS,
+        traits=(MoveTrait.NEEDS_PEERS, MoveTrait.LEAVES_SPLIT),
     ),
     Verb(
         MoveKind.RECONCILE, "e", (MoveArgument.KEY, MoveArgument.MERGE),
@@ -242,6 +279,7 @@ _VERB_TABLE = (
         (tr_lazy("moves.reconcile-keys"), tr_lazy("moves.reconcile-how")),
         cost=1, takes_us=SECOND_US,
         protocol=True, needs=tr_lazy("moves.reconcile-needs"), reach=RequiredReach.ANYBODY, recovers=True,
+        traits=(),
     ),
     Verb(
         MoveKind.REBALANCE, "n", (_NODE, _NODE, MoveArgument.COUNT),
@@ -249,25 +287,30 @@ _VERB_TABLE = (
         (tr_lazy("moves.who-gives"), tr_lazy("moves.who-gets"), tr_lazy("moves.how-many")),
         cost=1, takes_us=SECOND_US // 2,
         protocol=True, needs=tr_lazy("moves.rebalance-needs"), again=RepeatEffect.ADDS, duty=NodeDuty.KEEPS,
+        traits=(MoveTrait.HELPS_LOCALLY,),
     ),
     Verb(
         MoveKind.CLOCK, "v", (_NODE,), tr_lazy("moves.clock"), _WHICH_NODE,
         cost=1, takes_us=SECOND_US // 2,
+        traits=(),
     ),
     Verb(
         MoveKind.PROBE, "y", (_NODE,), tr_lazy("moves.probe"), _WHICH_NODE,
         cost=1, takes_us=SECOND_US, reach=RequiredReach.NOBODY, in_fog=True,
+        traits=(),
     ),
     Verb(
         MoveKind.MEND, "m", (MoveArgument.PLACE, MoveArgument.PLACE),
         tr_lazy("moves.mend"),
         (tr_lazy("moves.from-where"), tr_lazy("moves.to-where")),
         cost=4, takes_us=12 * SECOND_US, reach=RequiredReach.NOBODY,
+        traits=(),
     ),
     Verb(
         MoveKind.REFUND, "$", (MoveArgument.COUNT,), tr_lazy("moves.refund"), (tr_lazy("moves.refund-how-many"),),
         cost=1, takes_us=SECOND_US // 2, reach=RequiredReach.ANYBODY, again=RepeatEffect.ADDS, workload="tickets",
         recovers=True, compensates=True,
+        traits=(),
     ),
 )  # fmt: skip
 

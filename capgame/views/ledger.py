@@ -8,7 +8,7 @@ from capgame.game.ledger.entries import LedgerTotals, LiveTotals, UpdateState
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
-from capgame.moves import MoveKind
+from capgame.moves import VERBS
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.workloads import WORKLOADS
 
@@ -58,7 +58,7 @@ def ledger_bar(totals: LedgerTotals | LiveTotals, level: Level) -> LedgerBar:
 def final_ledger_bar(result: RunResult, level: Level) -> LedgerBar | None:
     """Return None if every update was simply kept in a level without recovery, which needs no picture."""
     totals = result.ledger
-    has_recovery = MoveKind.RECONCILE in level.moves.allow or MoveKind.REFUND in level.moves.allow
+    has_recovery = any(verb.recovers and verb.name in level.moves.allow for verb in VERBS.values())
     is_notable = totals.kept < totals.acknowledged or (has_recovery and totals.acknowledged)
     return ledger_bar(totals, level) if is_notable else None
 

@@ -19,6 +19,7 @@ from textual.binding import Binding
 from capgame.game.operator.handlers import HANDLERS
 from capgame.i18n.catalogues import catalogue, translation
 from capgame.moves import VERBS, MoveKind, Verb
+from capgame.moves.verbs import MoveTrait
 from capgame.strategies import STRATEGIES
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.app.key_catalogue import SCREEN_MODULES
@@ -41,6 +42,12 @@ def check_row(verb: Verb) -> Iterator[str]:
         yield "at least one argument, and a question for each"
     if verb.undoes and (verb.cost, verb.key) != (0, verb.origin.key):
         yield f"a cost of 0 and the key {verb.origin.key!r}, because it undoes {verb.undoes}"
+
+
+def check_traits(verb: Verb) -> Iterator[str]:
+    if verb.traits is None:
+        choices = "".join(f"\n      {trait}: {trait.value}" for trait in MoveTrait)
+        yield f"`traits` in its row, with those of these that apply, or () if none does:{choices}"
 
 
 def check_key(verb: Verb) -> Iterator[str]:
@@ -99,6 +106,7 @@ def check_examples(verb: Verb) -> Iterator[str]:
 
 REQUIREMENTS = (
     check_row,
+    check_traits,
     check_key,
     check_messages,
     check_effect,
@@ -151,6 +159,15 @@ def test_every_missing_part_of_an_incomplete_move_is_listed() -> None:
         "PREVIEWERS RISKS level.schema.json PROTOCOL_MOVES"
     )
     assert [word for word in expected.split() if word not in missing] == []
+
+
+def test_a_row_that_omits_its_traits_has_none_and_is_asked_about_each() -> None:
+    clock = VERBS["clock"]
+    row = Verb(clock.name, clock.key, clock.arguments, clock.help, clock.questions, cost=1, takes_us=1)
+    [missing] = missing_parts(row)
+    for trait in MoveTrait:
+        assert not row.has_trait(trait)
+        assert trait.name in missing
 
 
 @pytest.mark.parametrize(

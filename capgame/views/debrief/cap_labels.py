@@ -8,12 +8,12 @@ from dataclasses import replace
 from capgame.game.config import RunConfig, build_workload
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.moves import Move, MoveKind
+from capgame.moves.verbs import MoveTrait
 from capgame.nemesis.kinds import WIPE
 from capgame.strategies.cap import CapLabel
 from capgame.views.briefing.cards import offer_label
 
 STRICT_MODELS = ("linearizable", "invariant")  # under these a stale read is a wrong answer
-REFUSING_MOVES = (MoveKind.FENCE, MoveKind.FREEZE)  # these make a live node refuse requests
 
 
 def run_label(config: RunConfig, result: RunResult) -> CapLabel:
@@ -61,4 +61,4 @@ def _stayed_linearizable(config: RunConfig, judged: RunResult | ProductResult, m
 def _stayed_available(judged: RunResult | ProductResult, moves: Sequence[Move]) -> bool:
     """A timeout does not count against availability, which has no deadline. An error does."""
     got_errors = any(cause.cause != cause.fate.value for cause in judged.refusals)
-    return not got_errors and not any(move.verb in REFUSING_MOVES for move in moves)
+    return not got_errors and not any(move.row.has_trait(MoveTrait.REFUSES_REQUESTS) for move in moves)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from capgame.i18n import tr
 from capgame.levels.forecast import AnnouncedFault
 from capgame.moves.plan import TimedMove
-from capgame.moves.verbs import Move, NodeDuty, RequiredReach
+from capgame.moves.verbs import Move, MoveTrait, NodeDuty, RequiredReach
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.partitions.parser import parse_cut, parse_machines
 from capgame.nemesis.partitions.resolution import DirectedLink, has_placeholders, resolve_links
@@ -57,7 +57,7 @@ def _obstacle(move: Move, damage: _Damage, topology: Topology, leader: str) -> O
             return Obstacle(tr("planner.will-be-down", node=node))
     if move.verb == MoveKind.REBALANCE and damage.separates(*nodes):
         return Obstacle(tr("planner.will-be-apart", one=nodes[0], other=nodes[1]))
-    if move.verb in (MoveKind.TRANSFER, MoveKind.REPAIR):
+    if move.row.has_trait(MoveTrait.NEEDS_PEERS):
         return _between_nodes(nodes[0], leader, damage, topology)
     return None
 

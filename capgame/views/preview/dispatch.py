@@ -15,7 +15,7 @@ from capgame.game.operator.rules import supports_verb
 from capgame.game.outlook.run import Outlook
 from capgame.i18n import as_sentence, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
-from capgame.moves.verbs import MoveArgument, RepeatEffect, RequiredReach
+from capgame.moves.verbs import MoveArgument, MoveTrait, RepeatEffect, RequiredReach
 from capgame.views.preview.evidence import latest_evidence
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.leadership import (
@@ -46,19 +46,6 @@ from capgame.views.preview.routing import preview_drain, preview_route, preview_
 from capgame.views.preview.view import MovePreview
 from capgame.views.wording.regions import capitalize_regions
 
-# For these verbs, whether the target is alive matters more than anything else that is known about it.
-EVIDENCE_VERBS = (
-    MoveKind.ROUTE,
-    MoveKind.TRANSFER,
-    MoveKind.PROMOTE,
-    MoveKind.RECONFIGURE,
-    MoveKind.FORCE,
-    MoveKind.RESTART,
-    MoveKind.REPLACE,
-    MoveKind.FENCE,
-    MoveKind.FREEZE,
-)
-
 
 def wants_outlook(known: KnownState, move: Move) -> bool:
     """Return whether the move gets a row of its own on the meters."""
@@ -87,7 +74,7 @@ def preview_move(
     if confirming and preview.effect:
         preview = preview._replace(text=preview.effect)
     preview = _with_target_state(known, move, preview)
-    if move.verb in (MoveKind.REPAIR, MoveKind.RESTART) and (split := describe_lasting_split(known)):
+    if move.row.has_trait(MoveTrait.LEAVES_SPLIT) and (split := describe_lasting_split(known)):
         preview = preview._replace(looks_good=False, sentence=split)
     risk = describe_risk(known, move) if _is_complete(move) else ""
     if outlook is not None:
@@ -143,7 +130,7 @@ def _with_target_state(known: KnownState, move: Move, preview: MovePreview) -> M
     if is_stopped or (node.state == "fenced" and move.row.appoints):
         sentence = tr("preview.is-in-state", node=node.name, state=tr_term(node.state))
         return preview._replace(text=tr_term(node.state), looks_good=False, sentence=sentence, unreachable=True)
-    if not known.hides_something or move.verb not in EVIDENCE_VERBS:
+    if not known.hides_something or not move.row.has_trait(MoveTrait.LIVENESS_MATTERS):
         return preview
     evidence = latest_evidence(known, node)
     is_news = not (evidence.is_responsive and move.row.irreversible)  # a warning needs the room, and the tag says it

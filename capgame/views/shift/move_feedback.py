@@ -19,6 +19,7 @@ from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.i18n import ReasonCode, as_reason, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
+from capgame.moves.verbs import MoveTrait
 from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import Condition, Leader, MoveMade, NodeImpaired, Refunded, Replayed, ServedInARow, ShareHeld
@@ -31,8 +32,6 @@ from capgame.views.shift.view import Headline, NodeState
 from capgame.views.shift.visibility import VisibilityFilter
 
 FEEDBACK_US = 5 * SECOND_US
-_LEADER_MOVES = (MoveKind.PROMOTE, MoveKind.TRANSFER, MoveKind.FORCE)
-_LOCAL_MOVES = (MoveKind.READS, MoveKind.THAW, MoveKind.RESTART, MoveKind.REBALANCE)  # help the node's own customers
 
 
 class Feedback(NamedTuple):
@@ -103,7 +102,7 @@ def _deserves_credit(session: Session, service: Service, record: MoveRecord, rel
     changes = [active.ended for active in faults if active.ended is not None and active not in lifted]
     changes += [active.fault.at + active.fault.for_us for active in lifted if active.fault.for_us is not None]
     for takeover in service.cluster.takeovers[1:]:
-        is_appointed = move.verb in _LEADER_MOVES and takeover.node in move.args
+        is_appointed = move.row.has_trait(MoveTrait.PICKS_LEADER) and takeover.node in move.args
         may_cause = is_appointed or bool(lifted)  # a restored majority elects whom it likes
         if not (may_cause and takeover.at >= record.due):
             changes.append(takeover.at)
@@ -130,11 +129,11 @@ def _was_served(service: Service, request: Operation, at: int) -> bool:
 def _bears_on(move: Move, service: Service, relief: Relief) -> bool:
     if move.verb == MoveKind.ROUTE:
         return move.args[0] == relief.served[0].group
-    if move.verb in _LEADER_MOVES:
+    if move.row.has_trait(MoveTrait.PICKS_LEADER):
         return service.leader_name() in move.args
     if move.verb == MoveKind.READS and relief.kind is RequestKind.WRITES:
         return False
-    return move.verb in _LOCAL_MOVES and any(op.asked in move.args for op in relief.served)
+    return move.row.has_trait(MoveTrait.HELPS_LOCALLY) and any(op.asked in move.args for op in relief.served)
 
 
 def _describe_relief(state: ObservedState, traffic: Traffic, relief: Relief, cause: MoveRecord | None) -> Feedback:
