@@ -47,6 +47,8 @@ PAGE_FRESH_US = 3_000_000  # after its fault began; later, what a page forecasts
 MAX_MOVES_NAMED = 3
 HALFWAY = 0.5
 
+_RoundTrip = tuple[RequestHop | None, RequestHop | None]  # a message and its reply, where there is one
+
 
 @dataclass(frozen=True, slots=True)
 class _Snapshot:
@@ -135,29 +137,48 @@ class CaseNarrator:
         return moves
 
     def _journey(self, op: Operation, path: Sequence[RequestHop]) -> _Journey:
+        """Choose the messages of a request to draw: the question, one each way between the sides, and the answer."""
         side = self._requests.side_of(op)
         end_us = self._product.end_us
         ended = min(end_us, op.ended or end_us)
         limit_us = min(end_us, ended + REPLICATION_GRACE_US, next_invocation_us(op, self._case.ops) or end_us)
-        other = self._other_side(side)
-
-        def between(source: Side | None, target: Side | None) -> list[RequestHop]:
-            ends = ((hop, self._side_of(hop.source), self._side_of(hop.target)) for hop in path)
-            return [hop for hop, *sides in ends if sides == [source, target] and hop.sent_us <= limit_us]
-
-        asked = [hop for hop in between(None, side) if hop.source is None][:1]
-        answered = [hop for hop in between(side, None) if hop.target is None and hop.arrives_us <= ended][-1:]
-        outward = sorted(between(side, other), key=lambda hop: not hop.carries_request)[:1] if other else []
-        answered_us = answered[0].sent_us if answered else ended
-        back = [hop for hop in between(other, side) if hop.arrives_us <= answered_us and not hop.lost][-1:]
-        back = back if outward else []
-        if op.in_time and op.f in READ_OPERATIONS and not back:
-            outward = []  # the answer did not wait for it
-        hops = sorted([*asked, *outward, *back, *answered], key=lambda hop: hop.sent_us)
-        arrivals = [hop.arrives_us for hop in outward if not hop.lost and hop.arrives_us <= limit_us]
+        sent = [hop for hop in path if hop.sent_us <= limit_us]
+        question, answer = self._customer_hops(sent, side, ended)
+        crossing, reply = self._crossing_hops(sent, side, answer.sent_us if answer else ended)
+        if op.in_time and op.f in READ_OPERATIONS and reply is None:
+            crossing = None  # the answer did not wait for it
+        hops = [hop for hop in (question, crossing, reply, answer) if hop is not None]
+        hops.sort(key=lambda hop: hop.sent_us)
         # While a request waits in vain, other customers change the replicas. That would only distract.
-        until_us = max([ended, *arrivals]) if op.completion is OK else max([op.at, *arrivals])
-        return _Journey(op, side, tuple(hops), outward[0] if outward else None, bool(back), until_us)
+        until_us = ended if op.completion is OK else op.at
+        if crossing is not None and not crossing.lost and crossing.arrives_us <= limit_us:
+            until_us = max(until_us, crossing.arrives_us)
+        return _Journey(op, side, tuple(hops), crossing, reply is not None, until_us)
+
+    def _customer_hops(self, hops: Sequence[RequestHop], side: Side, ended_us: int) -> _RoundTrip:
+        """Return the customer's first message to a side, and its last answer that was due by `ended_us`."""
+        questions = (hop for hop in self._hops_between(hops, None, side) if hop.source is None)
+        leaving = self._hops_between(hops, side, None)
+        answers = (hop for hop in reversed(leaving) if hop.target is None and hop.arrives_us <= ended_us)
+        return next(questions, None), next(answers, None)
+
+    def _crossing_hops(self, hops: Sequence[RequestHop], side: Side, answered_us: int) -> _RoundTrip:
+        """Return the first message to the other side, and the last one that came back by `answered_us`.
+
+        A message that carries the request is preferred to an earlier one that doesn't.
+        """
+        other = self._other_side(side)
+        outward = self._hops_between(hops, side, other) if other else []
+        if not outward:
+            return None, None
+        crossing = next((hop for hop in outward if hop.carries_request), outward[0])
+        back = self._hops_between(hops, other, side)
+        replies = (hop for hop in reversed(back) if hop.arrives_us <= answered_us and not hop.lost)
+        return crossing, next(replies, None)
+
+    def _hops_between(self, hops: Sequence[RequestHop], source: Side | None, target: Side | None) -> list[RequestHop]:
+        """Return the messages from one side to another. None stands for the customer and the nodes on neither side."""
+        return [hop for hop in hops if self._side_of(hop.source) == source and self._side_of(hop.target) == target]
 
     def _side_of(self, node: str | None) -> Side | None:
         return None if node is None else self._layout.side_of(node, self._sides)
@@ -217,6 +238,7 @@ class CaseNarrator:
         return CaseStep(Animation((), picture), self._heading(at), sentence)
 
     def _request_step(self, journey: _Journey, earlier: Mapping[str, Exchange]) -> CaseStep:
+        """Animate and narrate one request, with a frame for each message. The `earlier` exchanges stay in view."""
         op = journey.op
 
         def frame(at: int, hop: RequestHop | None, *, answered: bool) -> PairFrame:
@@ -245,6 +267,7 @@ class CaseNarrator:
         return self._wording.answer(op) if status is ResponseStatus.IN_TIME else tr(f"case.reply-{status.value}")
 
     def _exchange(self, journey: _Journey, *, answered: bool) -> Exchange:
+        """Return the customer's question and, if `answered`, the reply with its verdict."""
         op = journey.op
         exchange = Exchange(capitalize(self._wording.person(op)), self._wording.question(op))
         if not answered:
@@ -254,6 +277,7 @@ class CaseNarrator:
         return replace(exchange, outcome=outcome, answer=self._reply(op), verdict=verdict)
 
     def _message(self, journey: _Journey, hop: RequestHop) -> AnimatedMessage:
+        """Return a message of a request as it is animated. One that arrives after the step stops halfway."""
         op, source, target = journey.op, self._side_of(hop.source), self._side_of(hop.target)
         if target is None:
             return AnimatedMessage(journey.side.node, None, self._reply(op), self._requests.outcome(op), hop.lost)
@@ -327,11 +351,13 @@ class CaseNarrator:
         return tr("summary.fault", at=format_clock(active.began, tenths=False), fault=clause) if clause else ""
 
     def _describe_moves(self) -> str:
+        """Name the last few moves before the case, with their times; "" if there were none."""
         moves = [played for played in self._run.result.moves_done if played.at_us <= self._start_us][-MAX_MOVES_NAMED:]
         timed = [tr("case.move-at", move=move.text, at=format_clock(move.at_us, tenths=False)) for move in moves]
         return tr("case.moves", count=len(timed), moves=join_names(timed)) if timed else ""
 
     def _closing_step(self, last: CaseStep) -> CaseStep:
+        """Return the step with the conclusion. For a harm that shows only later, it draws the settled replicas."""
         picture, heading = last.animation.end, last.heading
         if self._case.kind in SHOWN_AT_THE_END:
             exchanges = {**picture.exchanges, **self._belated_verdict()}
@@ -349,7 +375,7 @@ class CaseNarrator:
         return {journey.side.node: replace(exchange, outcome=ExchangeOutcome.WRONG, verdict=verdict)}
 
     def _tally(self) -> str:
-        """Count both costs, so that one request does not stand for the whole run."""
+        """Say how many wrong answers and unserved requests the run had, so that one case does not stand for it."""
         result = self._product.result
         wrong = tr("case.wrong-answers", count=len(standing_anomalies(result)))
         unserved = tr("case.unserved-requests", count=result.uptime.offered - result.uptime.in_time)

@@ -95,9 +95,31 @@ def plays_to_try(
 
 
 def find_mistake(changes: Sequence[Change], own: PlayPoint, measured: Measurements) -> Mistake | None:
-    """Return None if nothing that was measured is clearly better than the player's run."""
+    """Return the change with most to gain or, if none helps alone, the first departure from a better play.
+
+    Return None if nothing that was measured is clearly better than the player's run.
+    """
     same_offer = (point for point in measured.values() if point and point.choices.offer == own.choices.offer)
     own_best = max([own, *same_offer], key=lambda point: point.merit)
+    # The best known play of the player's own strategy differs in any number of decisions.
+    single = [change for change in changes if change.decision.kind is not DecisionKind.STRATEGY]
+    strategies = [change for change in changes if change.choices.offer != own.choices.offer]
+    if mistake := _largest_gain([*single, *strategies], own, own_best, measured):
+        return mistake
+    departures = [change for change in single if change.is_suggested]
+    if not departures or not _is_better(own_best, own):
+        return None
+    first = min(departures, key=lambda change: (change.decision.kind is DecisionKind.TIME, change.row))
+    return Mistake(first, None)
+
+
+def _largest_gain(
+    changes: Sequence[Change], own: PlayPoint, own_best: PlayPoint, measured: Measurements
+) -> Mistake | None:
+    """Return the measured change that gains most over the player's run, or None if none is clearly better.
+
+    Another strategy is compared with `own_best` instead, the best play of the player's strategy.
+    """
 
     def baseline(point: PlayPoint) -> PlayPoint:
         return own if point.choices.offer == own.choices.offer else own_best
@@ -108,20 +130,16 @@ def find_mistake(changes: Sequence[Change], own: PlayPoint, measured: Measuremen
         handicap = CLOSE_POINTS if change.decision.kind is DecisionKind.NEW_MOVE else 0
         return point.stars > 0 or own_best.stars > 0, point.merit - baseline(point).merit - handicap
 
-    # The best known play of the player's own strategy differs in any number of decisions.
-    single = [change for change in changes if change.decision.kind is not DecisionKind.STRATEGY]
-    strategies = [change for change in changes if change.choices.offer != own.choices.offer]
-    tried = ((change, point) for change in (*single, *strategies) if (point := measured.get(change.choices)))
-    # A near miss in a direction that no winning play takes may be a dead end.
-    promising = ((change, point) for change, point in tried if point.stars or change.is_suggested or not own_best.stars)
-    if gains := [(change, point) for change, point in promising if _is_better(point, baseline(point))]:
-        return Mistake(*max(gains, key=rank))
-    departures = [change for change in single if change.is_suggested]
-    if departures and _is_better(own_best, own):
-        return Mistake(
-            min(departures, key=lambda change: (change.decision.kind is DecisionKind.TIME, change.row)), None
-        )
-    return None
+    gains = []
+    for change in changes:
+        point = measured.get(change.choices)
+        if point is None:
+            continue
+        # A near miss in a direction that no winning play takes may be a dead end.
+        is_promising = point.stars or change.is_suggested or not own_best.stars
+        if is_promising and _is_better(point, baseline(point)):
+            gains.append((change, point))
+    return Mistake(*max(gains, key=rank)) if gains else None
 
 
 def decision_time(own: RunChoices, change: Change) -> int | None:

@@ -233,22 +233,34 @@ class WhatIf:
 
     def _target_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
         """Yield the move left out, and each move that could be made in its place; those of its own verb first."""
-        move, made = play.moves[slot], _as_played(play).moves
+        move = play.moves[slot]
+        made = _as_played(play).moves
         without = _with_move(play, slot, replace(move, at=None))
         guides = [guide for guide in self._guides(play) if move in unmatched_moves(made, guide.moves)]
         yield Stop((tr("whatif.none"),), without, bool(guides))
-        missing = [other for guide in guides for other in unmatched_moves(guide.moves, made)]
-        missing = [other for other in missing if other.verb == move.verb] or missing
-        if self._space.amounts(play.offer, move):  # another amount is on its own dial
-            spare = unmatched_moves(made, [other for guide in guides for other in guide.moves])
-            targets = [own.words[:-1] for own in (move, *spare) if own.verb == move.verb]
-            missing = [other for other in missing if other.words[:-1] not in targets]
         at = self._space.instants[0] if move.at is None else move.at
-        known = [replace(other, at=at) for other in missing]
+        known = [replace(other, at=at) for other in self._replacements(play, move, guides)]
         others = (replace(other, at=at) for other in [move, *known, *self._space.alternatives(play.offer, move)])
         for other in sorted(dict.fromkeys(others), key=lambda other: (other.verb != move.verb, other.text)):
             if other.text == move.text or not self._space.undoes_nothing(_as_played(without), other):
                 yield Stop((other.verb, " ".join(other.args)), _with_move(play, slot, other), other in known)
+
+    def _replacements(self, play: Candidate, move: Move, guides: Collection[Candidate]) -> list[Move]:
+        """Return the guides' moves that the play lacks and could make in place of `move`; only its verb's, if any."""
+        made = _as_played(play).moves
+        missing: list[Move] = []
+        guide_moves: list[Move] = []
+        for guide in guides:
+            missing += unmatched_moves(guide.moves, made)
+            guide_moves += guide.moves
+        same_verb = [other for other in missing if other.verb == move.verb]
+        replacements = same_verb or missing
+        if not self._space.amounts(play.offer, move):
+            return replacements
+        # Another amount for the same target is on its own dial.
+        spare = unmatched_moves(made, guide_moves)
+        targets = [played.words[:-1] for played in (move, *spare) if played.verb == move.verb]
+        return [other for other in replacements if other.words[:-1] not in targets]
 
     def _time_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
         move = play.moves[slot]

@@ -95,21 +95,29 @@ def preview_repair(known: KnownState, args: MoveArgs) -> MovePreview:
 
 
 def _preview_repair_of_shown_product(known: KnownState, args: MoveArgs) -> MovePreview:
+    """Tag the node with what it has to catch up on or pass on, and say what a repair would do."""
     node = known.nodes[args[0]]
     untold = tr("preview.tag-untold", count=node.untold) if node.untold else ""
-    missing = _missing_tag(known, node.name)
-    text = missing or untold or node.meter or lag_tag(node) or tr("preview.tag-nothing")
-    good = bool(missing or untold or node.meter) or node.lag < 0
+    backlog = _missing_tag(known, node.name) or untold or node.meter
+    text = backlog or lag_tag(node) or tr("preview.tag-nothing")
+    good = bool(backlog) or node.lag < 0
     if known.strategy.leaderless:
-        peers = [name for name in known.session.cluster.copies if name != node.name]
-        far = [] if known.hides_something else [peer for peer in peers if not known.hear_each_other(node.name, peer)]
-        alone = bool(far) and far == peers
-        id_ = "preview.exchange-alone" if alone else "preview.exchange-partly"
-        sentence = tr(id_, node=node.name, far=join_names(far, "or")) if far else tr("preview.exchange", node=node.name)
-        return MovePreview(text, good and not alone, sentence, harmful=alone, unreachable=alone)
+        return _preview_exchange(known, node.name, text, looks_good=good)
     if node.resync and node.resync.waits:
         return MovePreview(text, good, tr("preview.jumps-queue", node=node.name))
     return MovePreview(text, good, tr("preview.is-sent", node=node.name))
+
+
+def _preview_exchange(known: KnownState, name: str, tag: str, *, looks_good: bool) -> MovePreview:
+    """Preview a leaderless replica's exchange with its peers, naming those that it is known not to reach."""
+    peers = [peer for peer in known.session.cluster.copies if peer != name]
+    far = [] if known.hides_something else [peer for peer in peers if not known.hear_each_other(name, peer)]
+    if not far:
+        return MovePreview(tag, looks_good, tr("preview.exchange", node=name))
+    if far == peers:
+        sentence = tr("preview.exchange-alone", node=name, far=join_names(far, "or"))
+        return MovePreview(tag, False, sentence, harmful=True, unreachable=True)
+    return MovePreview(tag, looks_good, tr("preview.exchange-partly", node=name, far=join_names(far, "or")))
 
 
 def _missing_tag(known: KnownState, name: str) -> str:

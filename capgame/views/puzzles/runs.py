@@ -6,6 +6,7 @@ The timeline is recorded in a run of its own, so that the verdict on the claim n
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from enum import Enum, auto
@@ -17,7 +18,7 @@ from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
-from capgame.history.operation import OK
+from capgame.history.operation import OK, Operation
 from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -74,6 +75,19 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
     session = Session(configure_run(replace(puzzle.level, faults=script)), traced=False)
     violation = outcome.violation
     until = min(session.duration, violation.at - 1) if violation and violation.raised else session.duration
+    states = _run_and_sample(session, until)
+    operations = session.service.judge.history.operations
+    lanes = _machine_lanes(states, operations, until)
+    timeline = AttackTimeline(lanes, seconds=second_views(session, until), seats_left=_seats_left(session))
+    if violation is not None and 0 < violation.operation <= len(operations):
+        culprit = operations[violation.operation - 1]
+        return timeline._replace(faulty_node=culprit.node or "")
+    due = [op for op in operations if op.at + op.deadline_us <= until]
+    return timeline._replace(asked=len(due), served=sum(op.in_time for op in due))
+
+
+def _run_and_sample(session: Session, until: int) -> dict[str, list[LaneState]]:
+    """Run the session up to a time, and return each machine's state after every `LANE_SAMPLE_US`."""
     states: dict[str, list[LaneState]] = {name: [] for name in session.cluster.machines}
 
     async def watch() -> None:
@@ -90,22 +104,20 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
                 states[name].append(state)
 
     run_headless(session.timeline, watch)
-    operations = session.service.judge.history.operations
+    return states
+
+
+def _machine_lanes(
+    states: Mapping[str, Sequence[LaneState]], operations: Sequence[Operation], until: int
+) -> tuple[MachineLane, ...]:
+    """Return each machine's sampled states, with the number of `ok` answers that it gave in each interval."""
     answers = {name: [0] * len(samples) for name, samples in states.items()}
     for op in operations:
         if op.completion is OK and op.ended is not None and op.node in answers and op.ended < until:
-            answers[op.node][min(op.ended // LANE_SAMPLE_US, len(answers[op.node]) - 1)] += 1
-    lanes = tuple(MachineLane(name, tuple(states[name]), tuple(answers[name])) for name in states)
-    culprit = (
-        operations[violation.operation - 1]
-        if violation is not None and 0 < violation.operation <= len(operations)
-        else None
-    )
-    timeline = AttackTimeline(lanes, seconds=second_views(session, until), seats_left=_seats_left(session))
-    if culprit is not None:
-        return timeline._replace(faulty_node=culprit.node or "")
-    due = [op for op in operations if op.at + op.deadline_us <= until]
-    return timeline._replace(asked=len(due), served=sum(op.in_time for op in due))
+            counts = answers[op.node]
+            interval = min(op.ended // LANE_SAMPLE_US, len(counts) - 1)
+            counts[interval] += 1
+    return tuple(MachineLane(name, tuple(states[name]), tuple(answers[name])) for name in states)
 
 
 def _seats_left(session: Session) -> tuple[int, ...]:

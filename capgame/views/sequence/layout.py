@@ -49,28 +49,15 @@ class SequenceBuilder:
         `causes` are the faults that were measured to matter. They are shown instead of those that merely were near.
         """
         operation_steps = list(steps)
-        hops = {
-            op.id: first_hops(self._trails[op.id], next_invocation_us(op, ops))
-            for op in ops
-            if not is_wrong_answer or self._trails[op.id].is_update
-        }
-        nodes = [node for op in ops for node in (op.node, op.asked) if node]
-        nodes += [hop.target for op_hops in hops.values() for hop in op_hops]
-        first = min(op.at for op in ops)
+        hops = self._drawn_hops(ops, only_updates=is_wrong_answer)
+        nodes = _involved_nodes(ops, hops)
         last = max(step.at_us for step in operation_steps)
         # later faults cannot have affected the request
         until = last if is_wrong_answer else max(op.ended or op.at for op in ops)
         faults = [active for active in causes if active.began <= until]
         if not faults:
-            ends = (*nodes, *(client_endpoint(op.group) for op in ops))
-            faults = self._context.relevant_faults(ends, first, until, alone=not is_wrong_answer)
-        since = min([first, *(active.began for active in faults)])
-        takeovers = self._context.takeover_steps(since, last)
-        others = self._context.move_steps((*nodes, *(op.group for op in ops)), since, last, takeovers)
-        all_steps = sorted(
-            [*self._context.fault_steps(faults, ops), *others, *operation_steps, *takeovers],
-            key=lambda step: step.at_us,
-        )
+            faults = self._nearby_faults(ops, nodes, until, alone=not is_wrong_answer)
+        all_steps = self._with_surrounding_steps(operation_steps, ops, nodes, faults)
         nodes += [name for step in all_steps for name in step.participants]
         step_indices = {op.id: _step_index(op, self._sender(op), all_steps) for op in ops}
         return SequenceView(
@@ -80,6 +67,39 @@ class SequenceBuilder:
             tuple(replace(hop, step=step_indices[number]) for number, op_hops in hops.items() for hop in op_hops),
             _fault_step_range(faults, all_steps),
         )
+
+    def _drawn_hops(self, ops: Sequence[Operation], *, only_updates: bool) -> dict[int, list[SequenceHop]]:
+        """Return the messages between nodes to draw, by operation id."""
+        hops = {}
+        for op in ops:
+            trail = self._trails[op.id]
+            if trail.is_update or not only_updates:
+                hops[op.id] = first_hops(trail, next_invocation_us(op, ops))
+        return hops
+
+    def _nearby_faults(
+        self, ops: Sequence[Operation], nodes: Sequence[str], until: int, *, alone: bool
+    ) -> list[ActiveFault]:
+        """Return the `relevant_faults` of the nodes and the operations' clients, from the first operation on."""
+        clients = [client_endpoint(op.group) for op in ops]
+        first = min(op.at for op in ops)
+        return self._context.relevant_faults((*nodes, *clients), first, until, alone=alone)
+
+    def _with_surrounding_steps(
+        self,
+        steps: Sequence[SequenceStep],
+        ops: Sequence[Operation],
+        nodes: Sequence[str],
+        faults: Sequence[ActiveFault],
+    ) -> list[SequenceStep]:
+        """Merge the operations' steps with those of the faults, and of the moves and takeovers meanwhile, by time."""
+        since = min([op.at for op in ops] + [active.began for active in faults])
+        last = max(step.at_us for step in steps)
+        groups = [op.group for op in ops]
+        takeovers = self._context.takeover_steps(since, last)
+        moves = self._context.move_steps((*nodes, *groups), since, last, takeovers)
+        fault_steps = self._context.fault_steps(faults, ops)
+        return sorted([*fault_steps, *moves, *steps, *takeovers], key=lambda step: step.at_us)
 
     def _lifelines(
         self,
@@ -126,6 +146,16 @@ def first_hops(trail: OperationTrail, until: int | None = None) -> list[Sequence
         if hop.source and hop.target and hop.source in (op.node, op.asked) and is_prompt and not under_way:
             first.setdefault(hop.target, SequenceHop(0, hop.source, hop.target, hop.lost))
     return list(first.values())
+
+
+def _involved_nodes(ops: Sequence[Operation], hops: Mapping[int, Sequence[SequenceHop]]) -> list[str]:
+    """Return the nodes that were asked, that answered or that were sent a message. A node may come several times."""
+    nodes: list[str] = []
+    for op in ops:
+        nodes += [node for node in (op.node, op.asked) if node]
+    for op_hops in hops.values():
+        nodes += [hop.target for hop in op_hops]
+    return nodes
 
 
 def _step_index(op: Operation, sender: str, steps: Sequence[SequenceStep]) -> int:
@@ -212,6 +242,7 @@ class SurroundingEvents:
         return steps if len(steps) < 3 else [steps[0], steps[-1]]
 
     def _takeover_step(self, node: str, at: int) -> SequenceStep:
+        """Return the step for a node's takeover, as the player's move if a recent one names the node."""
         recent_moves = [played.move for played in self._moves if 0 <= at - played.at_us <= MAX_TAKEOVER_DELAY_US]
         recent_moves = [move for move in recent_moves if not move.row.wipes]  # a wipe has a step of its own
         player_move = next((move.text for move in reversed(recent_moves) if node in move.args), "")
@@ -235,6 +266,7 @@ class SurroundingEvents:
         return [step for step in map(self._move_step, self._moves) if first <= step.at_us <= last]
 
     def _move_step(self, played: MoveResult) -> SequenceStep:
+        """Return the step for a move. A wipe goes on its node's lifeline, at the time when the disk was erased."""
         if not played.move.row.wipes:
             return SequenceStep(played.at_us, StepKind.MOVE, tr("story.move", move=played.text), move=played.text)
         node = played.move.args[0]

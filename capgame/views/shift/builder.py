@@ -42,7 +42,10 @@ from capgame.views.shift.workload_state import describe_stranded_stock
 def build_shift_view(
     session: Session, projected: ProjectionLookup = no_projection, *, pictures: bool = True
 ) -> ShiftView:
-    """Without `pictures` at most one key of each replica is read, which suits a program that draws nothing."""
+    """Return everything that the shift screen shows of a session at this instant.
+
+    Without `pictures` at most one key of each replica is read, which suits a program that draws nothing.
+    """
     level = session.level
     now = session.now
     visibility = VisibilityFilter(session)
@@ -55,6 +58,8 @@ def build_shift_view(
     ledger = recovery_bar(session, visibility)
     # The ledger's bar counts what is at risk.
     at_risk = "" if ledger else describe_projected_losses(session.service, status.losses[session.shown], session)
+    # Data on a wiped disk cannot be recovered.
+    score_if_saved = 0 if visibility.knows_of_a_wipe() else status.score_if_recovered
     headline = choose_headline(state)
     view = ShiftView(
         level=level.id,
@@ -68,9 +73,7 @@ def build_shift_view(
         uptime=uptime,
         truth=truth,
         at_risk=at_risk or _describe_visible_stranded_stock(session, visibility),
-        if_saved=0
-        if visibility.knows_of_a_wipe()
-        else status.score_if_recovered,  # data on a wiped disk cannot be recovered
+        if_saved=score_if_saved,
         savable=status.is_savable,
         broken=state.broken_contract,
         missing=state.missing_data,
@@ -114,6 +117,7 @@ def build_shift_view(
 
 
 def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilter) -> ShiftView:
+    """Add the replicas' copies, statuses and stores, and a harmed customer, as far as the player may see them."""
     served = [
         claim.group
         for claim in view.headline.claims
@@ -122,8 +126,8 @@ def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilt
     groups = [group.name for group in view.groups if not group.out_of_sight and group.name not in served]
     if not visibility.shows_protocol:
         return replace(view, copies=reported_pictures(view.nodes), customer=harmed_customer(session, groups, None))
-    sight, statuses = Sight(session, view.nodes), replica_statuses(session)
-    statuses = {name: status for name, status in statuses.items() if name in sight.nodes}
+    sight = Sight(session, view.nodes)
+    statuses = {name: status for name, status in replica_statuses(session).items() if name in sight.nodes}
     view = replace(
         view,
         nodes=tuple(

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from itertools import chain, pairwise, permutations, product
+from collections.abc import Mapping, Sequence
+from itertools import chain, pairwise, product
 
 from capgame.game.session import Session
 from capgame.nemesis.kinds import TargetKind
@@ -20,53 +20,89 @@ from capgame.views.wording.cuts import CutSides, FaultStart, main_side, name_sid
 
 FLIGHT_LINGER_US = 300_000  # messages stay in the view this long after arriving, so that a frame can show them
 
+Side = tuple[str, ...]  # the names of its regions
+NodesByRegion = Mapping[str, tuple[str, ...]]
+
 
 def region_views(session: Session, visibility: VisibilityFilter) -> tuple[RegionView, ...]:
     """Return the regions. One is cut off if it cannot reach the main side, even through another region.
 
     Of three or more sides, only a majority is a main side. Without one, each is cut off from all the others.
     """
-    walls = [
-        (active, active.shape.sides)
-        for active in filter(visibility.shows_fault, session.nemesis.active)
-        if active.blocked_links and active.shape is not None and active.shape.kind == "regions"
-    ]
     regions = {region.name: region.nodes for region in session.level.cluster.regions}
-    if not walls:
-        return tuple(RegionView(name, nodes, False) for name, nodes in regions.items())
-    blocked = {link for active, _ in walls for link in active.blocked_links}  # a cut's shape ignores `mend`
-    apart = {
-        (name, peer) for name, peer in permutations(regions, 2) if {*product(regions[name], regions[peer])} <= blocked
-    }
-    parts: list[tuple[str, ...]] = []
-    for name in (name for name, nodes in regions.items() if nodes):
-        near = [part for part in parts if any((name, peer) not in apart for peer in part)]
-        parts = [*(part for part in parts if part not in near), (*chain(*near), name)]
-    # Where several cuts overlap, prefer a part that none of their labels calls cut off.
-    labelled = {
-        name
-        for active, sides in walls
-        if len(sides) == 2
-        for name in {*chain(*sides)} - {*_main_side(session, sides, active.began)}
-    }
-    main = _main_side(session, [part for part in parts if not {*part} <= labelled] or parts, walls[0][0].began)
-    main_nodes = tuple(node for name in main for node in regions[name])
+    cuts = [active for active in session.nemesis.active if visibility.shows_fault(active) and _cuts_regions(active)]
+    claims = _cut_off_claims(session, regions, cuts) if cuts else {}
+    views = []
+    for name, nodes in regions.items():
+        if name in claims:
+            claim = claims[name]
+            views.append(RegionView(name, nodes, True, (claim,), _customers_reach(session, name, claim.others)))
+        else:
+            views.append(RegionView(name, nodes, False))
+    return tuple(views)
+
+
+def _cuts_regions(active: ActiveFault) -> bool:
+    """Return whether a fault is a cut between regions that blocks some link now."""
+    return bool(active.blocked_links) and active.shape is not None and active.shape.kind == "regions"
+
+
+def _cut_off_claims(session: Session, regions: NodesByRegion, cuts: Sequence[ActiveFault]) -> dict[str, CutOff]:
+    """Return, for each region that is cut off, the claim that names the nodes it is cut off from."""
+    sides = _connected_regions(regions, cuts)
+    # Where several cuts overlap, prefer a side that none of their labels calls cut off.
+    labelled = _regions_labelled_cut_off(session, cuts)
+    unlabelled_sides = [side for side in sides if not labelled.issuperset(side)]
+    main = _main_side(session, unlabelled_sides or sides, cuts[0].began)
+    main_nodes = _nodes_of(main, regions)
     all_nodes = tuple(chain(*regions.values()))
-    has_main = len(parts) <= 2 or 2 * len(main_nodes) > len(all_nodes)
-    claims: dict[str, CutOff] = {}
-    for part in parts:
-        inside = {node for name in part for node in regions[name]}
-        if others := tuple(node for node in (main_nodes if has_main else all_nodes) if node not in inside):
-            claims |= {name: CutOff(regions[name], others, session.now) for name in part}
-    connected = [
-        name
-        for name, claim in claims.items()
-        if name in session.clients and any(session.service.is_connected(name, node) for node in claim.others)
-    ]
-    return tuple(
-        RegionView(name, nodes, name in claims, (claims[name],) if name in claims else (), name in connected)
-        for name, nodes in regions.items()
-    )
+    has_main = len(sides) <= 2 or 2 * len(main_nodes) > len(all_nodes)
+    nodes_to_reach = main_nodes if has_main else all_nodes
+    claims = {}
+    for side in sides:
+        inside = _nodes_of(side, regions)
+        unreached = tuple(node for node in nodes_to_reach if node not in inside)
+        if unreached:
+            for name in side:
+                claims[name] = CutOff(regions[name], unreached, session.now)
+    return claims
+
+
+def _connected_regions(regions: NodesByRegion, cuts: Sequence[ActiveFault]) -> list[Side]:
+    """Group the regions that have nodes into sides that the cuts leave connected, even through another region."""
+    blocked = {link for cut in cuts for link in cut.blocked_links}  # a cut's shape ignores `mend`
+    sides: list[Side] = []
+    for name, nodes in regions.items():
+        if not nodes:
+            continue
+        reached: list[str] = []
+        unreached_sides = []
+        for side in sides:
+            if blocked.issuperset(product(nodes, _nodes_of(side, regions))):
+                unreached_sides.append(side)
+            else:
+                reached += side
+        sides = [*unreached_sides, (*reached, name)]
+    return sides
+
+
+def _regions_labelled_cut_off(session: Session, cuts: Sequence[ActiveFault]) -> set[str]:
+    """Return the regions that are off the main side of some two-sided cut, taking each cut by itself."""
+    labelled: set[str] = set()
+    for cut in cuts:
+        if cut.shape is not None and len(cut.shape.sides) == 2:
+            main = _main_side(session, cut.shape.sides, cut.began)
+            labelled.update(name for name in chain(*cut.shape.sides) if name not in main)
+    return labelled
+
+
+def _nodes_of(side: Side, regions: NodesByRegion) -> tuple[str, ...]:
+    return tuple(node for name in side for node in regions[name])
+
+
+def _customers_reach(session: Session, region: str, nodes: Sequence[str]) -> bool:
+    """Return whether the region has customers who are connected to any of the nodes."""
+    return region in session.clients and any(session.service.is_connected(region, node) for node in nodes)
 
 
 def cut_sides(session: Session, active: ActiveFault) -> CutSides | None:
@@ -78,7 +114,7 @@ def fault_start(session: Session, active: ActiveFault) -> FaultStart:
     return FaultStart(active.fault, active.target or active.fault.target, _leader_at(session, active.began))
 
 
-def _main_side(session: Session, sides: Sequence[tuple[str, ...]], began: int) -> tuple[str, ...]:
+def _main_side(session: Session, sides: Sequence[Side], began: int) -> Side:
     """Return the side with the most nodes. Ties go to the side that led when the cut began, so they stay decided."""
     return main_side(sides, session.nemesis.topology, _leader_at(session, began))
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS, suspect_kinds
 from capgame.game.results.projection import ProjectedLoss
+from capgame.game.scoring.budgets import Tally
 from capgame.game.service import Service
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_term
 from capgame.values.sequential import WRITE
@@ -53,34 +54,45 @@ def describe_projected_losses(service: Service, losses: Sequence[ProjectedLoss],
     if not losses:
         return ""
     first = losses[0]
-    similar = [
-        loss
-        for loss in losses
-        if _forecast_id(loss) == _forecast_id(first) and (loss.f == first.f or loss.kind in BALANCE_ANOMALIES)
-    ]
+    similar = [loss for loss in losses if _is_similar(loss, first)]
     count = sum(loss.count for loss in similar)
-    nodes = list(dict.fromkeys(loss.nodes[0] for loss in similar if loss.nodes))
-    whom = join_names(sorted(nodes)) if len(nodes) <= MAX_NODES_NAMED else tr("common.nodes", count=len(nodes))
     what = tr_term(first.f) if count == 1 else service.workload.plural(first.f)
     if session is not None and _lost_with_disk(session, service, similar):
-        return tr(
-            "harm.books.wiped" if first.kind in BALANCE_ANOMALIES else "harm.lost-write.wiped", count=count, what=what
-        )
-    if session is not None and all(loss.is_certain for loss in similar) and not has_unseen_faults(session):
-        return tr(
-            "ledger.gone", count=count, what=tr("trouble.updates") if len({loss.f for loss in similar}) > 1 else what
-        )
+        message_id = "harm.books.wiped" if first.kind in BALANCE_ANOMALIES else "harm.lost-write.wiped"
+        return tr(message_id, count=count, what=what)
+    if session is not None and _are_known_to_be_final(session, similar):
+        if any(loss.f != first.f for loss in similar):
+            what = tr("trouble.updates")
+        return tr("ledger.gone", count=count, what=what)
     if first.kind is AnomalyKind.LOST_ADD and stores_only_totals(service):
         return tr("harm.sum-short.will", count=count, what=what)
     tally = service.judge.meters.tally
-    if (
-        _forecast_id(first) == DIVERGED_FORECAST_ID
-        and tally.truth.size
-        and not any(first.kind in CONTRACTS[contract] for contract in tally.contracts)
-    ):
+    if _forecast_id(first) == DIVERGED_FORECAST_ID and _only_costs_budget(first, tally):
         percent = ceil(100 * sum(loss.price for loss in similar) / tally.truth.size)
         return tr("harm.apart.costs", count=count, percent=percent)
-    return tr(_forecast_id(first), count=count, what=what, whom=whom or tr("scene.somebody"))
+    return tr(_forecast_id(first), count=count, what=what, whom=_name_nodes(similar))
+
+
+def _is_similar(loss: ProjectedLoss, other: ProjectedLoss) -> bool:
+    """Return whether one sentence can count both losses."""
+    return _forecast_id(loss) == _forecast_id(other) and (loss.f == other.f or loss.kind in BALANCE_ANOMALIES)
+
+
+def _are_known_to_be_final(session: Session, losses: Sequence[ProjectedLoss]) -> bool:
+    return all(loss.is_certain for loss in losses) and not has_unseen_faults(session)
+
+
+def _only_costs_budget(loss: ProjectedLoss, tally: Tally) -> bool:
+    """Return whether there is a correctness budget to pay for a loss, and no contract names its kind."""
+    return bool(tally.truth.size) and not any(loss.kind in CONTRACTS[contract] for contract in tally.contracts)
+
+
+def _name_nodes(losses: Sequence[ProjectedLoss]) -> str:
+    """Name the first node of each loss, or count those nodes if there are many."""
+    nodes = sorted({loss.nodes[0] for loss in losses if loss.nodes})
+    if len(nodes) > MAX_NODES_NAMED:
+        return tr("common.nodes", count=len(nodes))
+    return join_names(nodes) or tr("scene.somebody")
 
 
 def _forecast_id(loss: ProjectedLoss) -> str:
@@ -98,30 +110,43 @@ def describe_broken_contract(session: Session, status: BudgetStatus) -> tuple[st
     """
     if not VisibilityFilter(session).shows_wrong_answers:
         return "", ""
-    tallies, losses = status.tallies if status.is_savable or status.is_final else status.live, status.losses
-    for service, tally, projected in zip(session.services, tallies, losses, strict=True):
-        for name in (name for name, kept in tally.contracts.items() if not kept):
-            contract = tr_term(name.replace("-", " "))
-            kinds, anomalies = suspect_kinds(name), (charge.anomaly for charge in service.judge.charges)
-            first = next((item for item in anomalies if name in service.judge.contracts_against(item)), None)
-            if first is None and (coming := [loss for loss in projected if loss.kind in kinds]):
-                description = join_sentences(
-                    punctuate("{}.", describe_projected_losses(service, coming, session)),
-                    tr("scene.would-break", contract=contract),
-                )
-                note_id = (
-                    "game.would-lose-wiped" if _lost_with_disk(session, service, coming) else "game.would-lose-missing"
-                )
-                if all(loss.kind in (*DATA_LOSS_KINDS, *BALANCE_ANOMALIES) for loss in coming):
-                    return description, tr(note_id)
-                return description, ""
-            example = describe_anomaly(service, first) if first else ""
-            return join_sentences(tr("scene.promised", contract=contract), example), ""
-    tally = tallies[session.shown]
-    projected = losses[session.shown]
-    overwritten = (
-        projected
-        and (projected[0].kind, projected[0].f) == (AnomalyKind.LOST_WRITE, WRITE)
-        and not uses_fresh_keys(session.service)
-    )
-    return "", tr("game.would-lose-writes") if overwritten and tally.uptime.kept and not tally.truth.kept else ""
+    tallies = status.tallies if status.is_savable or status.is_final else status.live
+    for service, tally, losses in zip(session.services, tallies, status.losses, strict=True):
+        for name, kept in tally.contracts.items():
+            if not kept:
+                return _describe_contract(session, service, name, losses)
+    return "", _note_on_lost_writes(session.service, tallies[session.shown], status.losses[session.shown])
+
+
+def _describe_contract(
+    session: Session, service: Service, name: str, losses: Sequence[ProjectedLoss]
+) -> tuple[str, str]:
+    """Describe the anomaly that broke a contract, or else the losses that would. Return that, and a note or ""."""
+    contract = tr_term(name.replace("-", " "))
+    promise = tr("scene.promised", contract=contract)
+    for charge in service.judge.charges:
+        if name in service.judge.contracts_against(charge.anomaly):
+            return join_sentences(promise, describe_anomaly(service, charge.anomaly)), ""
+    kinds = suspect_kinds(name)
+    threats = [loss for loss in losses if loss.kind in kinds]
+    if not threats:
+        return join_sentences(promise), ""
+    forecast = punctuate("{}.", describe_projected_losses(service, threats, session))
+    description = join_sentences(forecast, tr("scene.would-break", contract=contract))
+    return description, _note_on_missing_data(session, service, threats)
+
+
+def _note_on_missing_data(session: Session, service: Service, losses: Sequence[ProjectedLoss]) -> str:
+    """Say whether the data was wiped or is only missing; "" unless all the losses are of data or money."""
+    if not all(loss.kind in (*DATA_LOSS_KINDS, *BALANCE_ANOMALIES) for loss in losses):
+        return ""
+    return tr("game.would-lose-wiped" if _lost_with_disk(session, service, losses) else "game.would-lose-missing")
+
+
+def _note_on_lost_writes(service: Service, tally: Tally, losses: Sequence[ProjectedLoss]) -> str:
+    """Return a note if only correctness is overspent, and the costliest loss is of writes to reused keys; else ""."""
+    if not losses or uses_fresh_keys(service):
+        return ""
+    is_lost_write = losses[0].kind == AnomalyKind.LOST_WRITE and losses[0].f == WRITE
+    fails_only_correctness = tally.uptime.kept and not tally.truth.kept
+    return tr("game.would-lose-writes") if is_lost_write and fails_only_correctness else ""

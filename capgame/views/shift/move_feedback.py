@@ -41,27 +41,46 @@ class Feedback(NamedTuple):
 
 def with_move_feedback(headline: Headline, session: Session, state: ObservedState) -> Headline:
     """Replace the headline with feedback, if there is any. Beside trouble that goes on, the feedback is a note."""
-    records = [
-        record
-        for record in reversed(session.operator.records)
-        if record.done and state.now - record.due < FEEDBACK_US and record.move.verb != MoveKind.PROBE
-    ]
+    records = _recent_moves(session, state.now)
     if not records or headline.hopeless:
         return headline
-    reports = (_REPORTS[own.move.verb](session, state, own) for own in records if own.move.verb in _REPORTS)
-    feedback = [*filter(None, reports), *_served_groups(session, state, records)]
+    feedback = [*_report_effects(session, state, records), *_served_groups(session, state, records)]
     if not feedback:
         return headline
-    covered = [traffic for item in feedback for traffic in item.covers]
-    present = tuple(replace(traffic, misses=Misses()) if traffic in covered else traffic for traffic in state.traffic)
-    answer, *others = sorted((item.headline for item in feedback), key=lambda own: own.mood != "good")
-    alarm = choose_alarm(state, present)
-    has_new_fault = any(fault.claim.since > records[0].due for fault in state.faults)
-    if alarm is None and (has_new_fault or state.loss in headline.claims):
-        alarm = headline
+    feedback.sort(key=lambda item: item.headline.mood != "good")  # good news first
+    answer, *others = (item.headline for item in feedback)
+    alarm = choose_alarm(state, _without_covered_misses(state, feedback))
     if alarm is not None:
         return _with_note(alarm, answer)
-    return _with_note(answer, others[0]) if others and others[0] != answer else answer
+    has_new_fault = any(fault.claim.since > records[0].due for fault in state.faults)
+    if has_new_fault or state.loss in headline.claims:
+        return _with_note(headline, answer)
+    if others and others[0] != answer:
+        return _with_note(answer, others[0])
+    return answer
+
+
+def _recent_moves(session: Session, now: int) -> list[MoveRecord]:
+    """Return the moves that have just taken effect, newest first, without probes."""
+    return [
+        record
+        for record in reversed(session.operator.records)
+        if record.done and now - record.due < FEEDBACK_US and record.move.verb != MoveKind.PROBE
+    ]
+
+
+def _report_effects(session: Session, state: ObservedState, records: Sequence[MoveRecord]) -> Iterator[Feedback]:
+    """Yield the visible effect of each move whose verb has an entry in `_REPORTS`."""
+    for record in records:
+        report = _REPORTS.get(record.move.verb)
+        if report is not None and (feedback := report(session, state, record)):
+            yield feedback
+
+
+def _without_covered_misses(state: ObservedState, feedback: Sequence[Feedback]) -> tuple[Traffic, ...]:
+    """Return every group's traffic, without the misses that the feedback accounts for."""
+    covered = [traffic for item in feedback for traffic in item.covers]
+    return tuple(replace(traffic, misses=Misses()) if traffic in covered else traffic for traffic in state.traffic)
 
 
 def _with_note(headline: Headline, note: Headline) -> Headline:
@@ -82,7 +101,9 @@ def _served_groups(session: Session, state: ObservedState, records: Sequence[Mov
                 for op in operations[bisect_left(operations, since, key=lambda op: op.at) :]
                 if op.group == traffic.group and not op.part_of and op.id not in judge.ticket_refunds
             ]
-            reliefs = [(own, relief) for own in records if (relief := find_relief(requests, own.due, state.now))]
+            reliefs = [
+                (record, relief) for record in records if (relief := find_relief(requests, record.due, state.now))
+            ]
             credited = next((pair for pair in reliefs if _deserves_credit(session, service, *pair)), None)
             if credited:
                 yield _describe_relief(state, traffic, credited[1], credited[0])
@@ -91,6 +112,7 @@ def _served_groups(session: Session, state: ObservedState, records: Sequence[Mov
 
 
 def _deserves_credit(session: Session, service: Service, record: MoveRecord, relief: Relief) -> bool:
+    """Return whether the move alone explains the relief: no unrelated heal or takeover came at about that time."""
     move, first = record.move, relief.served[0]
     faults = session.nemesis.begun
     lifted = [active for active in faults if _is_lifted_by(active, record)]  # that can help any node's customers
@@ -127,6 +149,7 @@ def _was_served(service: Service, request: Operation, at: int) -> bool:
 
 
 def _bears_on(move: Move, service: Service, relief: Relief) -> bool:
+    """Return whether the move acted on the served requests' group, on their leader or on a node that they asked."""
     if move.verb == MoveKind.ROUTE:
         return move.args[0] == relief.served[0].group
     if move.row.has_trait(MoveTrait.PICKS_LEADER):

@@ -22,13 +22,9 @@ def is_quiet(session: Session, *, decision_window_us: int = DECISION_WINDOW_US) 
         return False
     if session.level.show is not None and no_decision_left(session):  # what follows is the level's point
         return False
-    event_times = [fault.at + offset_us for fault in session.level.faults for offset_us in (0, fault.for_us or 0)]
-    event_times += [step.at for region in session.level.cluster.regions for step in region.clients if step.at]
-    event_times += [page.at for page in session.pages]
-    if any(0 <= now - at < decision_window_us for at in event_times) or now < QUIET_AFTER_MOVE_US:
+    if any(0 <= now - at < decision_window_us for at in _event_times(session)):
         return False
-    moves = (record for record in session.operator.records if record.accepted)
-    if any(record.pending or now - record.at < QUIET_AFTER_MOVE_US for record in moves):
+    if now < QUIET_AFTER_MOVE_US or _has_recent_move(session):
         return False
     visibility = VisibilityFilter(session)
     if visibility.unseen_faults or visibility.out_of_sight:
@@ -43,6 +39,24 @@ def has_just_changed(session: Session) -> bool:
     times = [active.began if active.ended is None else active.ended for active in faults]
     times += [record.due for record in session.operator.records if record.done]
     return any(session.now - at < QUIET_AFTER_MOVE_US for at in times)
+
+
+def _event_times(session: Session) -> list[int]:
+    """Return when the night's pages ring, its faults begin and end, and its traffic changes."""
+    times = [page.at for page in session.pages]
+    for fault in session.level.faults:
+        times.append(fault.at)
+        if fault.for_us:
+            times.append(fault.at + fault.for_us)
+    for region in session.level.cluster.regions:
+        times += [step.at for step in region.clients if step.at]
+    return times
+
+
+def _has_recent_move(session: Session) -> bool:
+    """Return whether a move is under way, or has just been accepted."""
+    accepted = (record for record in session.operator.records if record.accepted)
+    return any(record.pending or session.now - record.at < QUIET_AFTER_MOVE_US for record in accepted)
 
 
 def _is_in_trouble(traffic: Traffic) -> bool:

@@ -27,7 +27,10 @@ class Relief(NamedTuple):
 
 
 def find_relief(requests: Sequence[Operation], since: int, now: int) -> Relief | None:
-    """Compare one group's requests, oldest first, that were sent before `since` with the later ones."""
+    """Return the requests that have been served in a row from `since` on, after earlier ones failed, or None.
+
+    `requests` are those of one group, oldest first.
+    """
     before = [op for op in requests if op.at < since and _is_decided(op, now)]
     after = [op for op in requests if op.at >= since]
     failed_kinds = {_kind(op) for op in before if not op.in_time}
@@ -38,11 +41,21 @@ def find_relief(requests: Sequence[Operation], since: int, now: int) -> Relief |
     if _served_share(decided) <= _served_share(before):
         return None
     for kind in sorted(failed_kinds):
-        earlier, later = ([op for op in ops if _kind(op) is kind] for ops in (before, after))
-        if served := _served_in_a_row(earlier, later, now):
-            others = [op for op in decided if _kind(op) is not kind]
-            return Relief(kind, served, others_fail=bool(others) and not others[-1].in_time)
+        if served := _served_in_a_row(_of_kind(before, kind), _of_kind(after, kind), now):
+            return Relief(kind, served, others_fail=_other_kind_fails(decided, kind))
     return None
+
+
+def _of_kind(requests: Sequence[Operation], kind: RequestKind) -> list[Operation]:
+    return [op for op in requests if _kind(op) is kind]
+
+
+def _other_kind_fails(decided: Sequence[Operation], kind: RequestKind) -> bool:
+    """Return whether the latest request that is not of this kind failed."""
+    for op in reversed(decided):
+        if _kind(op) is not kind:
+            return not op.in_time
+    return False
 
 
 def _served_in_a_row(before: Sequence[Operation], after: Sequence[Operation], now: int) -> list[Operation]:

@@ -255,28 +255,37 @@ class VisibilityFilter:
         return replace(_blank_node(node), seen_us_ago=max(self._session.now - self._lost_sight_at(), 1))
 
     def _with_symptoms_only(self, node: NodeView) -> NodeView:
+        """Return the view of a node without whatever would name an undiscovered fault. A stopped node looks silent."""
         session = self._session
         faults = [active for active in self.unseen_faults if node.name in active.machines]
         if stops := [active for active in faults if active.stopped_nodes]:
-            stopped = ([active for active in stops if active.crashed_nodes] or stops)[-1]
-            return replace(_blank_node(node), seen_us_ago=max(session.now - stopped.began, 1))
+            return self._silenced_by(node, stops)
         queue = session.cluster.machines[node.name].queue
         overloaded = queue is not None and queue.overloaded
-        specs = [active.fault.spec for active in faults]
-        return replace(
-            node,
-            state=NodeState.OK
-            if any(spec.slows for spec in specs) and node.state == "slow" and not overloaded
-            else node.state,
-            clock_us=0 if any(spec.shifts_clock for spec in specs) else node.clock_us,
-            links_known=False,
-            disk=DiskState.HEALTHY if any(spec.harms_disk for spec in specs) else node.disk,
-            hears=tuple(
-                peer
-                for peer in session.cluster.members
-                if peer in node.hears or (peer, node.name) in self._hidden_cut_links
-            ),
-        )
+        state = node.state
+        clock_us = node.clock_us
+        disk = node.disk
+        for active in faults:
+            spec = active.fault.spec
+            if spec.slows and node.state == "slow" and not overloaded:
+                state = NodeState.OK
+            if spec.shifts_clock:
+                clock_us = 0
+            if spec.harms_disk:
+                disk = DiskState.HEALTHY
+        hears = self._seemingly_heard_peers(node)
+        return replace(node, state=state, clock_us=clock_us, links_known=False, disk=disk, hears=hears)
+
+    def _silenced_by(self, node: NodeView, stops: Sequence[ActiveFault]) -> NodeView:
+        """Return a blank view of the node, last seen at its latest crash or, without one, its latest stop."""
+        crashes = [active for active in stops if active.crashed_nodes]
+        latest = (crashes or stops)[-1]
+        return replace(_blank_node(node), seen_us_ago=max(self._session.now - latest.began, 1))
+
+    def _seemingly_heard_peers(self, node: NodeView) -> tuple[str, ...]:
+        """Return the peers that a node hears, and those behind a cut that is hidden from the player."""
+        members = self._session.cluster.members
+        return tuple(peer for peer in members if peer in node.hears or (peer, node.name) in self._hidden_cut_links)
 
 
 def is_group_out_of_sight(session: Session, group: str) -> bool:

@@ -49,36 +49,21 @@ class Totals(NamedTuple):
 
 
 def amount_pictures(sight: Sight) -> Iterator[CopyPicture]:
-    service, reader = sight.service, sight.service.workload.reader
+    """Yield a picture of each replica's total, which marks the updates that it has and lacks if those are known."""
+    reader = sight.service.workload.reader
     untouched = KeyCopies(dict.fromkeys(sight.nodes, reader.spec.initial))
     copies = {key: sight.tracker.copies.get(key, untouched) for key in sight.keys}
-    levels: dict[str, list[int]] = {}
-    for own in copies.values():
-        for node, value in own.values.items():
+    levels: dict[str, list[int]] = {}  # by node, one for each of its keys
+    for key_copies in copies.values():
+        for node, value in key_copies.values.items():
             levels.setdefault(node, []).append(reader.level(value))
-    if not all(own.is_known for own in copies.values()):
-        is_sharded = len({frozenset(own.values) for own in copies.values()}) > 1  # then totals can't be compared
-        for picture in _value_pictures(sight, levels):
-            yield picture._replace(parts=(), beyond=None) if is_sharded else picture
+    if all(key_copies.is_known for key_copies in copies.values()):
+        yield from _marked_pictures(sight, copies, levels)
         return
-    filled = {key: _filled_levels(service, own) for key, own in copies.items() if own.values}
-    totals = add_up(service, (min(own.values()) for own in filled.values()))
-    blocks = find_blocks(service, sight.groups)
-    if reader.picture is PictureKind.AMOUNT:
-        for key, own_filled in filled.items():
-            for block in _unconfirmed_blocks(sight, key, own_filled):
-                blocks = _with_block(blocks, block)
-    names = _shared_names(sight, copies.values()) if reader.picture is PictureKind.ITEMS else ()
-    shares = {node: sum(held) for node in levels if (held := sight.probe.inspector.shares(node)) is not None}
-    for node, own_levels in levels.items():
-        picture = compose(service, node, totals, blocks, names, shares)
-        if shares and totals.free and not (totals.over or sight.hidden):
-            left = make_count(Mark.FREE, totals.free, money=service.workload.words.money)
-            picture = picture._replace(counts=(*picture.counts, left))
-        view = sight.nodes[node]
-        values = (view.holds, view.holds_figure) if node in shares else describe_levels(service, own_levels)
-        counts = tuple(_beside_own_value(service, count, own_levels) for count in picture.counts)
-        yield picture._replace(values=values, counts=counts)
+    replica_sets = {frozenset(key_copies.values) for key_copies in copies.values()}
+    is_sharded = len(replica_sets) > 1  # then totals can't be compared
+    for picture in _value_pictures(sight, levels):
+        yield picture._replace(parts=(), beyond=None) if is_sharded else picture
 
 
 def add_up(service: Service, levels: Iterable[int]) -> Totals:
@@ -144,6 +129,37 @@ def compose(
         (*(part._replace(is_over=True) for part in over), *outside, *refunded),
     )
     return CopyPicture(node, (), Scale.WHOLE, parts, beyond, count_parts((*parts, *beyond), money=money))
+
+
+def _marked_pictures(
+    sight: Sight, copies: Mapping[str, KeyCopies], levels: Mapping[str, Sequence[int]]
+) -> Iterator[CopyPicture]:
+    """Draw the total of all copies together for each replica, marked with the updates that it has and lacks."""
+    service = sight.service
+    filled = {key: _filled_levels(service, key_copies) for key, key_copies in copies.items() if key_copies.values}
+    totals = add_up(service, (min(by_node.values()) for by_node in filled.values()))
+    blocks = _all_blocks(sight, filled)
+    names = _shared_names(sight, copies.values()) if service.workload.reader.picture is PictureKind.ITEMS else ()
+    shares = {node: sum(held) for node in levels if (held := sight.probe.inspector.shares(node)) is not None}
+    counts_free_stock = shares and totals.free and not (totals.over or sight.hidden)
+    for node, node_levels in levels.items():
+        picture = compose(service, node, totals, blocks, names, shares)
+        counts = [_beside_own_value(service, count, node_levels) for count in picture.counts]
+        if counts_free_stock:
+            counts.append(make_count(Mark.FREE, totals.free, money=service.workload.words.money))
+        view = sight.nodes[node]
+        values = (view.holds, view.holds_figure) if node in shares else describe_levels(service, node_levels)
+        yield picture._replace(values=values, counts=tuple(counts))
+
+
+def _all_blocks(sight: Sight, filled: Mapping[str, Mapping[str, int]]) -> list[Block]:
+    """Return the blocks of the known updates and, for an amount, of the unconfirmed ones that `filled` levels show."""
+    blocks = find_blocks(sight.service, sight.groups)
+    if sight.service.workload.reader.picture is PictureKind.AMOUNT:
+        for key, levels in filled.items():
+            for block in _unconfirmed_blocks(sight, key, levels):
+                blocks = _with_block(blocks, block)
+    return blocks
 
 
 def _beside_own_value(service: Service, count: Count, levels: Sequence[int]) -> Count:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence, Set
 from itertools import takewhile
 
 from capgame.checkers.anomaly import AnomalyKind
@@ -22,65 +22,40 @@ NAMED_KEYS = 80  # more than the largest chip has room for
 
 
 def write_pictures(sight: Sight) -> Iterator[CopyPicture]:
-    """With shards, the shared part stands for the writes that have reached all of their own replicas."""
+    """Yield a picture of each replica that counts the written keys by their standing, instead of drawing each.
+
+    With shards, the shared part stands for the writes that have reached all of their own replicas.
+    """
     worst = {key: standing for standing, by_key in sight.groups.items() for key in by_key}
     counts = Counter(worst.values())
     sizes = {standing: counts[standing] for standing in sight.groups if standing in counts}
-    unheld = {gap.key for gap in sight.gaps if not gap.holders}
-    if sight.hidden:  # a hidden write must not take away a key that is here with an older value
-        unheld = {key for key in unheld if not any(sight.tracker.copies[key].values.values())}
-    gaps = [gap for gap in sight.gaps if gap.holders or gap.key in unheld]
-    written = {nodes: count for nodes, count in sight.tracker.written.items() if nodes}
-    shared = sum(written.values()) - len(unheld.union(worst))
+    unheld = _unheld_keys(sight)
+    written = sum(count for nodes, count in sight.tracker.written.items() if nodes)
+    shared = Part(Mark.SHARED, written - len(unheld.union(worst)))
     for node in sight.nodes:
-        parts = Part(Mark.SHARED, shared), *(Part(standing.mark_at(node), size) for standing, size in sizes.items())
-        held = sum(count for nodes, count in written.items() if node in nodes)
-        held -= len({gap.key for gap in gaps if node in gap.lacking})
-        text = count_writes(sight.service, held) if uses_fresh_keys(sight.service) else tr("copies.keys", count=held)
-        values = text, f"{held:,}"
-        lacks = None
-        if uses_fresh_keys(sight.service) and not sight.hidden:
-            lacks = len({gap.key for gap in gaps if gap.holders and node in gap.lacking})
+        unshared = [Part(standing.mark_at(node), size) for standing, size in sizes.items()]
+        parts = shared, *unshared
+        values = _describe_held_keys(sight, node, unheld)
+        lacks = _count_lacking_writes(sight, node)
         yield CopyPicture(node, values, Scale.RECENT, parts, counts=count_parts(parts), lacks=lacks)
 
 
 def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
-    service = sight.service
+    """Yield a picture of each replica with a cell for each key, marked by how it compares with the other copies."""
     copies = {key: sight.tracker.copies.get(key) or _untouched(sight, key) for key in sight.keys}
-    standings: dict[str, list[Standing]] = {}
-    for standing, by_key in sight.groups.items():
-        for key in by_key if standing.lacking else ():
-            standings.setdefault(key, []).append(standing)
-    if not sight.has_traffic:
-        standings = {key: standings.get(key) or _unacknowledged(sight, key, own) for key, own in copies.items()}
-    leaks = _recent_leaks(sight)
-    marks = [_marks(sight, own, standings.get(key, []), leaks.get(key, set())) for key, own in copies.items()]
-    marks = [
-        _with_older_values(sight, key, own, row, shows_lag=len(copies) > 1) if len({*own.values.values()}) > 1 else row
-        for (key, own), row in zip(copies.items(), marks, strict=True)
-    ]
-    differing = sorted(row for row in {*marks} if not {*row} <= {Mark.SHARED, Mark.OLDER, Mark.ABSENT})
-    groups = {row: number for number, row in enumerate(differing, 1)}
-    scale = Scale.KEYS if service.workload.reader.stores_argument else Scale.NAMED_KEYS
+    rows = _mark_rows(sight, copies)
+    groups = _number_differing_rows(rows)
+    scale = Scale.KEYS if sight.service.workload.reader.stores_argument else Scale.NAMED_KEYS
     is_named = len(copies) <= NAMED_KEYS or scale is Scale.NAMED_KEYS
-    names = [_names(sight, key, own) if is_named else {} for key, own in copies.items()]
+    names = [_names(sight, key, key_copies) if is_named else {} for key, key_copies in copies.items()]
     for column, node in enumerate(sight.nodes):
         parts = tuple(
-            Part(row[column], 1, name.get(node, ()), groups.get(row, 0)) for row, name in zip(marks, names, strict=True)
+            Part(row[column], 1, name.get(node, ()), groups.get(row, 0)) for row, name in zip(rows, names, strict=True)
         )
-        stored = sum(part.mark is not Mark.ABSENT for part in parts)
-        current = sum(part.mark in (Mark.SHARED, Mark.AHEAD, Mark.LEAKED) for part in parts)
-        values = _describe_freshness(current, stored)
-        if sight.hidden or not stored:  # what is up to date isn't known
-            values = tr("copies.keys", count=stored), str(stored)
-        picture = CopyPicture(node, values, scale, parts, counts=count_parts(parts))
-        if len(copies) == 1 and type(value := next(iter(copies.values())).values.get(node)) is int:
-            sign, number = displayed_number(service, value)
-            picture = picture._replace(
-                values=(format_value(service, value), f"{sign}{number}"),
-                large=str(number),
-                counts=tuple(map(_without_number, picture.counts)),
-            )
+        picture = CopyPicture(node, _describe_cells(sight, parts), scale, parts, counts=count_parts(parts))
+        if len(copies) == 1:
+            [key_copies] = copies.values()
+            picture = _with_large_number(sight, picture, key_copies.values.get(node))
         yield picture
 
 
@@ -93,6 +68,85 @@ def with_named_value(sight: Sight, picture: CopyPicture, key: str) -> CopyPictur
         return picture._replace(values=values, foreign_key=key) if is_elsewhere else picture
     large = str(value) if picture.large and sight.keys == [key] else ""
     return picture._replace(values=(f"{key} = {value}", str(value)), large=large, name=key)
+
+
+def _unheld_keys(sight: Sight) -> set[str]:
+    """Return the keys with a write that no replica in sight holds."""
+    keys = {gap.key for gap in sight.gaps if not gap.holders}
+    if sight.hidden:  # a hidden write must not take away a key that is here with an older value
+        return {key for key in keys if not any(sight.tracker.copies[key].values.values())}
+    return keys
+
+
+def _describe_held_keys(sight: Sight, node: str, unheld: Set[str]) -> tuple[str, ...]:
+    """Return the wordings for how many of the written keys a replica holds, longest first."""
+    expected = sum(count for nodes, count in sight.tracker.written.items() if node in nodes)
+    missing = {gap.key for gap in sight.gaps if node in gap.lacking and (gap.holders or gap.key in unheld)}
+    held = expected - len(missing)
+    text = count_writes(sight.service, held) if uses_fresh_keys(sight.service) else tr("copies.keys", count=held)
+    return text, f"{held:,}"
+
+
+def _count_lacking_writes(sight: Sight, node: str) -> int | None:
+    """Count the writes that a replica lacks and another holds; None if keys are reused or a replica is hidden."""
+    if sight.hidden or not uses_fresh_keys(sight.service):
+        return None
+    return len({gap.key for gap in sight.gaps if gap.holders and node in gap.lacking})
+
+
+def _mark_rows(sight: Sight, copies: Mapping[str, KeyCopies]) -> list[tuple[Mark, ...]]:
+    """Return a row for each key, with a mark for each replica."""
+    standings_by_key = _lacking_standings(sight)
+    leaks = _recent_leaks(sight)
+    rows = []
+    for key, key_copies in copies.items():
+        standings = standings_by_key.get(key, [])
+        if not sight.has_traffic and not standings:
+            standings = _unacknowledged(sight, key, key_copies)
+        row = _marks(sight, key_copies, standings, leaks.get(key, set()))
+        values_differ = len({*key_copies.values.values()}) > 1
+        if values_differ:
+            row = _with_older_values(sight, key, key_copies, row, shows_lag=len(copies) > 1)
+        rows.append(row)
+    return rows
+
+
+def _lacking_standings(sight: Sight) -> dict[str, list[Standing]]:
+    """Return, by key, the standings of the updates that some replica lacks."""
+    standings: dict[str, list[Standing]] = {}
+    for standing, by_key in sight.groups.items():
+        if standing.lacking:
+            for key in by_key:
+                standings.setdefault(key, []).append(standing)
+    return standings
+
+
+def _number_differing_rows(rows: Sequence[tuple[Mark, ...]]) -> dict[tuple[Mark, ...], int]:
+    """Number, from 1, the distinct rows of marks that show more than ordinary lag."""
+    ordinary = {Mark.SHARED, Mark.OLDER, Mark.ABSENT}
+    differing = sorted(row for row in set(rows) if not ordinary.issuperset(row))
+    return {row: number for number, row in enumerate(differing, 1)}
+
+
+def _with_large_number(sight: Sight, picture: CopyPicture, value: State) -> CopyPicture:
+    """Show the value of the only key in place of the counts of keys, if it is an integer."""
+    if type(value) is not int:
+        return picture
+    sign, number = displayed_number(sight.service, value)
+    return picture._replace(
+        values=(format_value(sight.service, value), f"{sign}{number}"),
+        large=str(number),
+        counts=tuple(map(_without_number, picture.counts)),
+    )
+
+
+def _describe_cells(sight: Sight, parts: Sequence[Part]) -> tuple[str, ...]:
+    """Return the wordings for how many keys a replica stores and, if that is known, how many are up to date."""
+    stored = sum(part.mark is not Mark.ABSENT for part in parts)
+    if sight.hidden or not stored:
+        return tr("copies.keys", count=stored), str(stored)
+    current = sum(part.mark in (Mark.SHARED, Mark.AHEAD, Mark.LEAKED) for part in parts)
+    return _describe_freshness(current, stored)
 
 
 def _describe_freshness(current: int, stored: int) -> tuple[str, ...]:
@@ -116,7 +170,10 @@ def _untouched(sight: Sight, key: str) -> KeyCopies:
 
 
 def _unacknowledged(sight: Sight, key: str, copies: KeyCopies) -> list[Standing]:
-    """Values can differ without a gap: by a write that got no answer, or that a log has yet to apply."""
+    """Return a standing for the replicas that lack the newest of a key's values, or [] if all agree.
+
+    Values can differ without a gap: by a write that got no answer, or that a log has yet to apply.
+    """
     if len({*copies.values.values()}) < 2:
         return []
     writer = sight.tracker.indexes[key].writer

@@ -66,9 +66,10 @@ class Sight:
         self.tracker = service.holdings
         self.tracker.update(self.probe, list(self.nodes))
         self.gaps = [gap for key in self.tracker.unsettled for gap in self.tracker.copies[key].gaps]
-        for name in self.nodes if self.gaps else ():
-            if logged := self.probe.inspector.logged_updates(name):
-                self.gaps = list(_with_logged(self.gaps, self.nodes[name], logged))
+        if self.gaps:
+            for name, node in self.nodes.items():
+                if logged := self.probe.inspector.logged_updates(name):
+                    self.gaps = list(_with_logged(self.gaps, node, logged))
         self.has_traffic = has_traffic(session.level)
         self._recent = self.tracker.acknowledged_since(session.now - GRACE_US * self.has_traffic)
         groups: dict[Standing, dict[str, Set[int]]] = {}
@@ -109,7 +110,8 @@ class Sight:
             tracker.copies[key].is_known for key in tracker.unsettled
         ):
             return False
-        return {*+tracker.written} != {frozenset()}
+        holders_of_written_keys = [nodes for nodes, key_count in tracker.written.items() if key_count > 0]
+        return not holders_of_written_keys or any(holders_of_written_keys)
 
     def _is_overdue(self, gap: Gap) -> bool:
         """Return whether a replica still lacks these updates after the grace, although it hears a holder."""
@@ -117,6 +119,10 @@ class Sight:
         return is_in_reach and not gap.ids <= self._recent
 
     def _held_by_some(self) -> Iterator[tuple[Standing, str, Set[int]]]:
+        """Yield (standing, key, ids) for the updates that some replicas hold and others lack.
+
+        A recent or doubtful update is missing only across a cut, unless keys are fresh and some gap is overdue.
+        """
         hides_writes = self.hidden and self.service.workload.reader.overwrites
         is_exact = uses_fresh_keys(self.service) and any(map(self._is_overdue, self.gaps))
         for gap in self.gaps:
@@ -154,12 +160,16 @@ class Sight:
         return all(rival and last.called < (rival.returned or 0) for rival in rivals)
 
     def _seen_writes(self, gap: Gap) -> Set[int]:
-        """A newer value stands for all earlier writes, including those that only a hidden replica ever had."""
+        """Return the gap's writes, without those that a hidden replica took and no visible one shows.
+
+        A newer value stands for all earlier writes, including those that only a hidden replica ever had.
+        """
         operations, index = self.service.judge.history.operations, self.tracker.indexes[gap.key]
         shown = {op.id for op in map(index.writer, self.tracker.copies[gap.key].values.values()) if op}
         return {op_id for op_id in gap.ids if op_id in shown or operations[op_id - 1].node not in self.hidden}
 
     def _held_by_none(self) -> Iterator[tuple[Standing, str, Set[int]]]:
+        """Yield (standing, key, ids) for the updates in no copy: waiting for a replay, lost, or just missing."""
         gaps = [] if self.hidden else [gap for gap in self.gaps if not gap.holders]
         if not gaps:
             return
@@ -193,7 +203,7 @@ class Sight:
 
 
 def _with_logged(gaps: Sequence[Gap], replica: NodeView, logged: Set[int]) -> Iterator[Gap]:
-    """A replica also holds what it has in its log and is about to apply.
+    """Yield the gaps, with the replica as a holder of what it has in its log and is about to apply.
 
     Cut off from those that have applied it, it isn't about to, and its count must explain the value that it shows.
     """
