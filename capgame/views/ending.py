@@ -81,6 +81,7 @@ def _title(last: Level) -> str:
 
 
 def _describe_next(last: Level, following: Level) -> str:
+    """Say what follows the `last` level of an ending: the next act, or On Call."""
     if not is_main_level(last):
         return tr("ending.more-on-call")
     if not is_main_level(following):

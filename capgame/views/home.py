@@ -213,12 +213,14 @@ def suggest_next_level(
 
 
 def _topic(level: Level) -> str:
+    """Return the name of a shipped On Call level's act; "" for any other level."""
     if level.shipped and level.campaign == ON_CALL_CAMPAIGN:
         return act_by_number(level.act).name
     return ""
 
 
 def _is_long(level: Level) -> bool:
+    """Return whether a level is on a side branch and its par takes many moves."""
     return level.branch is not None and (par_moves(level) or 0) >= LONG_LEVEL_MOVES
 
 
@@ -231,6 +233,7 @@ def _station_view(
     level: Level, levels: Sequence[Level], records: Mapping[str, LevelRecord], career: CampaignRecord,
     *, is_selected: bool,
 ) -> StationView:  # fmt: skip
+    """Return a level's station on the campaign map, with the player's record there."""
     record = records.get(level_key(level))
     return StationView(
         level_key(level), tr_prose(level.title), level.act, position_label(level), record.stars if record else 0,

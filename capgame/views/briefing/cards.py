@@ -135,6 +135,7 @@ def _describe_majority(context: _OfferContext) -> StrategyDescription:
 
 
 def _describe_primary_backup(context: _OfferContext) -> StrategyDescription:
+    """Word a primary-backup card, by its replication mode, fallback, reads and failover."""
     knobs = context.knobs
     acks = min(context.knobs["acks"], len(context.geography.copies) - 1)
     if knobs["replication"] == "async":
@@ -183,6 +184,7 @@ def _describe_failover(context: _OfferContext) -> str:
 
 
 def _describe_quorum(context: _OfferContext) -> StrategyDescription:
+    """Word a quorum card, by its N, R and W, whether it is sloppy, and how it resolves conflicts."""
     knobs = context.knobs
     nodes = len(context.geography.copies)
     n, r, w = quorum_sizes(knobs, nodes)
@@ -217,6 +219,7 @@ def _describe_quorum(context: _OfferContext) -> StrategyDescription:
 
 
 def _describe_crdt(context: _OfferContext) -> StrategyDescription:
+    """Word a CRDT card, by how the workload's updates merge and how often the replicas gossip."""
     knobs = context.knobs
     workload = context.workload
     counts_twice = knobs["type"] == "op-unchecked" and workload.reader.is_sum

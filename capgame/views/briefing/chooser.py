@@ -174,6 +174,7 @@ def _product_choice(
 def _offer_cards(
     level: Level, product: str, visible: Sequence[Offer], picks: Mapping[str, str], experience: LevelExperience
 ) -> tuple[OfferCard, ...]:
+    """Return a numbered card for each visible offer of one product, with the knobs that set it apart."""
     names = dict.fromkeys(offer_names_by_product(offer)[product] for offer in visible)
     settings = {name: config_for_product(level, {**picks, product: name}, product, experience) for name in names}
     cards = {name: strategy_card(config) for name, config in settings.items()}

@@ -90,7 +90,7 @@ def _budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:
 
 
 def _list_weights(level: Level) -> str:
-    """Return `a failed write counts as 3`."""
+    """List the operations whose failures don't count as one: `a failed write counts as 3`."""
     weights = weighted_operations(level).items()
     clauses = [tr("chooser.weight", kind=tr_term(f), weight=format_cost(weight)) for f, weight in weights]
     return join_names(clauses, "")
@@ -104,7 +104,7 @@ def _is_negligible(level: Level, price: Decimal) -> bool:
 
 
 def _list_prices(level: Level) -> str:
-    """Return `4 per lost seat or ticket without a seat, 1 per refund`."""
+    """List the harms by price, except negligible ones: `4 per lost seat or ticket without a seat, 1 per refund`."""
     names: dict[Decimal, list[str]] = {}
     for kind, price in expected_prices(level).items():
         if kind != ANY_KIND and not _is_negligible(level, price):

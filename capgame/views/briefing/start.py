@@ -29,15 +29,21 @@ class StartView:
 
 
 def start_view(level: Level, offer: str, knobs: Mapping[str, str], product: int, *, is_picked: bool) -> StartView:
-    """Unless the offer `is_picked` and built in, the replicas have their starting data but no roles."""
-    config, is_decisive = configure_run(level, offer=offer, knobs=knobs), _latency_decides(level)
-    has_roles = is_picked and _is_built_in(config)
-    cluster = _cluster_view(
-        level, offer if has_roles else "", tuple(knobs.items()) if has_roles else (), product, current_wording()
-    )
-    if not has_roles and (plain := _offer_with_whole_copies(level, product)):
-        cluster = replace(cluster, copies=_cluster_view(level, plain, (), product, current_wording()).copies)
-    return StartView(cluster, _latencies(config.parts[product]) if is_picked and is_decisive else (), is_decisive)
+    """Return the cluster before the shift and, where latency decides the level, the picked offer's latencies.
+
+    Unless the offer `is_picked` and built in, the replicas have their starting data but no roles.
+    """
+    config = configure_run(level, offer=offer, knobs=knobs)
+    is_decisive = _latency_decides(level)
+    wording = current_wording()
+    if is_picked and _is_built_in(config):
+        cluster = _cluster_view(level, offer, tuple(knobs.items()), product, wording)
+    else:
+        cluster = _cluster_view(level, "", (), product, wording)
+        if plain := _offer_with_whole_copies(level, product):
+            cluster = replace(cluster, copies=_cluster_view(level, plain, (), product, wording).copies)
+    latencies = _latencies(config.parts[product]) if is_picked and is_decisive else ()
+    return StartView(cluster, latencies, is_decisive)
 
 
 def _is_built_in(config: RunConfig) -> bool:
@@ -57,7 +63,7 @@ def _offer_with_whole_copies(level: Level, product: int) -> str:
 def _cluster_view(
     level: Level, offer: str, knobs: tuple[tuple[str, str], ...], product: int, _wording: Wording
 ) -> ShiftView:
-    """Without an offer, the replicas have no strategy."""
+    """Return the shift view at time 0. Without an offer, the replicas have no strategy."""
     config = _without_events(configure_run(as_written(level), offer=offer, knobs=dict(knobs)))
     with closing(Session(config if offer else with_stand_in(config), traced=False)) as session:
         session.shown = product

@@ -46,6 +46,7 @@ class CaseDiagram:
         self._trails = self._trace()
 
     def build(self) -> SequenceView:
+        """Return the case's sequence diagram: its requests, any later loss or recovery, and the conclusion."""
         case = self._case
         steps = [step for op in case.ops for step in self._request_steps(op)]
         write = next((op for op in case.ops if self._trails[op.id].is_update), None)
@@ -61,6 +62,7 @@ class CaseDiagram:
         return replace(view, conclusion=self._requests.conclusion())
 
     def _trace(self) -> dict[int, OperationTrail]:
+        """Return each request's trail, by id. Updates are followed to the end if the diagram may have later steps."""
         ops = self._case.ops
         last_us = max(op.ended or op.at for op in ops) + SAMPLE_INTERVAL_US
         has_later_steps = self._is_undone or self._case.anomaly is None
@@ -94,6 +96,7 @@ class CaseDiagram:
         return short_operation_label(op, self._workload.words.versions)
 
     def _describe_handling(self, op: Operation) -> str:
+        """Say which other node answered a request, if any, and how far its update had spread."""
         sentences = []
         if op.f != WORK and op.node not in (None, self._product.layout.node_of(op)):
             sentences.append(tr("case.passed-on", node=op.node))

@@ -45,7 +45,10 @@ class Example:
 
 
 def choose_example(level: Level, result: RunResult, source: CaseSource) -> Example | None:
-    """Return the same example for a source every time, or None if the run does not repeat its harm."""
+    """Run the night again, and pick the example of an account's item, an anomaly or a rival's play.
+
+    A source gets the same example every time, or None if the run does not repeat its harm.
+    """
     run = rerun_night(level, result)
     match source:
         case Item():
@@ -58,6 +61,7 @@ def choose_example(level: Level, result: RunResult, source: CaseSource) -> Examp
 
 
 def example_of_item(run: HeadlessRun, item: Item) -> Example | None:
+    """Return the most typical case of an account's item, or None if it has no case."""
     names = [service.name for service in run.judged.services]
     product = ProductRun(run, names.index(item.product))
     cases = cases_of_item(product, item)
@@ -65,6 +69,7 @@ def example_of_item(run: HeadlessRun, item: Item) -> Example | None:
 
 
 def example_of_anomaly(run: HeadlessRun, anomaly: Anomaly) -> Example | None:
+    """Return the anomaly's case in the first product that has it, or None."""
     for index in range(len(run.judged.services)):
         product = ProductRun(run, index)
         if case := case_of_anomaly(product, anomaly):
@@ -90,11 +95,13 @@ def list_rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> t
 
 
 def _main_item(rival: ProductRun) -> Item | None:
+    """Return the main item of a rival's account, or None unless it cost something or broke a contract."""
     item = observed_account(rival.run, rival.service.name).main_item
     return item if item and is_costly(item) else None
 
 
 def _example_of_rival(rival: ProductRun, own: ProductRun) -> Example | None:
+    """Return a case of the rival's main harm, with the same requests in the player's run if it has them."""
     item = _main_item(rival)
     if item is None:
         return None
@@ -145,6 +152,7 @@ def _best_contrast(cases: list[Case], own: ProductRun) -> tuple[Case, Case | Non
 
 
 def _title(rival: ProductRun, result: RunResult) -> str:
+    """Name a rival's run for its offer or, if that is the player's too, for making no moves."""
     if rival.run.result.offer == result.offer:
         return tr("case.title-no-moves")
     return tr("case.title-rival", offer=_offer_name(rival.run, rival.index))

@@ -53,6 +53,7 @@ class ProductRun:
         return op.ended is not None and op.ended <= self.end_us
 
     def went_well(self, op: Operation) -> bool:
+        """Return whether a request was served in time, and not charged as a wrong answer."""
         charge = self._charges.get(op.id)
         return op.in_time and not (charge and charge.price)
 
@@ -62,4 +63,5 @@ class ProductRun:
 
 
 def _identity(anomaly: Anomaly) -> tuple[str, tuple[int, ...]]:
+    """Return what identifies an anomaly across repeats of a run: its kind and the operation that it blames."""
     return anomaly.kind, anomaly.operations[:1]

@@ -26,6 +26,7 @@ class RequestNarrator:
         self.sides = product.layout.sides(case.ops, case.focus)
 
     def side_of(self, op: Operation) -> Side:
+        """Return the side of the picture that a request's node belongs to."""
         layout = self._product.layout
         place = layout.place_of(layout.node_of(op))
         return next(side for side in self.sides if layout.place_of(side.node) == place)
@@ -44,6 +45,7 @@ class RequestNarrator:
         return ExchangeOutcome.CORRECT if op.in_time else ExchangeOutcome.REFUSED
 
     def describe_answer(self, op: Operation) -> str:
+        """Say how a request ended: late, refused, unconfirmed, unanswered or served. Empty for a completed refund."""
         if op.completion is OK and self._product.refunded_sale(op):
             return ""  # no customer waits for it
         took_us = (op.ended or self._product.end_us) - op.at
@@ -63,6 +65,7 @@ class RequestNarrator:
                 return tr("case.confirmed-in", took=took)
 
     def conclusion(self) -> str:
+        """Return the case's closing sentence: what was wrong with its main request, or else how that ended."""
         focus = self._case.focus
         who = self.wording.person(focus)
         if dirty := self._case.dirty:

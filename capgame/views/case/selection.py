@@ -98,6 +98,7 @@ def is_overtaken_list(case: Case) -> bool:
 
 
 def _blamed_faults(product: ProductRun, item: Item) -> tuple[ActiveFault, ...] | None:
+    """Return the run's faults that an item names as causes, or None if its causes are unknown or pooled."""
     if item.basis in (Basis.UNKNOWN, Basis.POOLED):
         return None
     faults = [cause.fault for cause in item.causes if isinstance(cause, FaultCause)]
@@ -122,6 +123,7 @@ def _evidence(product: ProductRun, anomaly: Anomaly) -> list[Operation]:
 
 
 def _clearest(product: ProductRun, cases: list[Case]) -> list[Case]:
+    """Narrow the cases down to those that are easiest to follow. Earlier preferences outrank later ones."""
     cases = _prefer(cases, lambda case: all(map(product.has_ended, case.ops)))
     cases = _prefer(cases, is_overtaken_list)
     cases = _prefer(cases, lambda case: case.dirty is None or case.dirty.update in case.ops)
@@ -130,6 +132,7 @@ def _clearest(product: ProductRun, cases: list[Case]) -> list[Case]:
 
 
 def _begins_apart(layout: ClusterLayout, case: Case) -> bool:
+    """Return whether the first request's node was cut off from the case's other node when the request was sent."""
     first = case.ops[0]
     nodes = [layout.node_of(op) for op in case.ops]
     peer = next((node for node in nodes if node != nodes[0]), layout.peer_of(first))
@@ -137,6 +140,7 @@ def _begins_apart(layout: ClusterLayout, case: Case) -> bool:
 
 
 def _read_that_missed(product: ProductRun, update: Operation) -> list[Operation]:
+    """Return the first stale read that missed an update, in a list, if it came soon after; else []."""
     for charge in product.service.judge.charges:
         if charge.anomaly.kind is AnomalyKind.STALE_READ and update.id in charge.anomaly.operations[1:]:
             read = product.operation(charge.anomaly.operations[0])
@@ -166,20 +170,23 @@ def _competing_update(
 ) -> list[Operation]:
     """Return the last, or the `earliest`, confirmed update of the same key on a replica that was cut off."""
     node = product.layout.node_of(op)
-    others = (
-        other
-        for other in (product.operations if earliest else reversed(product.operations))
-        if other.key == op.key and other.completion is OK and other.f not in READ_OPERATIONS
-        if not other.no and not _removes_nothing(other) and accept(other)
-        if product.layout.node_of(other) != node
-        and product.layout.separated(node, product.layout.node_of(other), other.at)
-    )
-    other = next(others, None)
-    return [] if other is None else [other]
+    candidates = product.operations if earliest else reversed(product.operations)
+    for other in candidates:
+        if other.key != op.key or other.completion is not OK or other.f in READ_OPERATIONS:
+            continue
+        if other.no or _removes_nothing(other) or not accept(other):
+            continue
+        other_node = product.layout.node_of(other)
+        if other_node != node and product.layout.separated(node, other_node, other.at):
+            return [other]
+    return []
 
 
 def _unserved_case(product: ProductRun, op: Operation) -> Case:
-    """Precede the request by an update that its replica cannot have heard of, which is why it must not guess."""
+    """Return the case of a failed request, after a recent update across the cut if there was one.
+
+    The request's replica cannot have heard of that update, which is why it must not guess.
+    """
 
     def is_recent(other: Operation) -> bool:
         return other.ended is not None and 0 < op.at - other.ended < CONTEXT_WINDOW_US

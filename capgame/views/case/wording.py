@@ -106,6 +106,7 @@ class CaseWording:
         return ""
 
     def _conclusion_id(self, anomaly: Anomaly) -> str:
+        """Return the id of the message that says what was wrong."""
         if anomaly.kind not in tuple(AnomalyKind):  # a user's checker may have kinds of its own
             return "case.wrong-answer"
         if anomaly.kind is AnomalyKind.DIVERGED_WRITE and not is_disagreement(anomaly):

@@ -51,6 +51,10 @@ def warm_up() -> None:
 
 
 def _turns(level: Level, choices: RunChoices, stopped_us: int | None) -> Generator[AccountProgress, None, None]:
+    """Replay the night, and yield before each turn of investigating its weakest product.
+
+    Every yield has the first, unfinished account, except the last, which has the complete one.
+    """
     config = choices.config(level)
     moves = tuple(build_move_script(config, choices.moves))
     with closing(NightPlayer(config, moves, level.duration_us if stopped_us is None else stopped_us)) as player:
@@ -68,5 +72,6 @@ def _turns(level: Level, choices: RunChoices, stopped_us: int | None) -> Generat
 
 
 def _standing(service: Service) -> tuple[int, int]:
+    """Return the key that sorts products from weakest to strongest."""
     tally = service.judge.meters.tally
     return tally.score, tally.stars

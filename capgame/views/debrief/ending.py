@@ -69,6 +69,7 @@ def describe_broken_limits(level: Level, result: RunResult) -> str:
 
 
 def _count_failures(result: RunResult) -> str:
+    """Word what the uptime budget was charged, in failed requests or in weighted units."""
     if _is_weighted(result):
         return tr("account.amount", amount=format_amount(result.uptime.spent), unit=tr("display.unit-weighted"))
     return tr("account.failed", count=int(result.uptime.spent))
@@ -84,6 +85,7 @@ def describe_weights(level: Level, result: RunResult) -> str:
 
 
 def _is_weighted(result: RunResult) -> bool:
+    """Return whether the uptime charge differs from the plain number of failed requests."""
     return result.uptime.spent != result.uptime.offered - result.uptime.in_time
 
 

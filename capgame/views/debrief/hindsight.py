@@ -65,6 +65,7 @@ def needs_hindsight(level: Level, own: RunChoices, other: RunChoices) -> bool:
 
 
 def _similar_nights(level: Level, own: RunChoices, at: int) -> Iterator[Level]:
+    """Yield the other nights that the player could have expected at `at`, with only the faults known by then."""
     session = Session(own.config(level), traced=False)
     run_stepped(ScriptRunner(session, build_move_script(session.config, own.moves)).advance(at))
     possible, tonight = VisibilityFilter(session).possible_causes(), session.level

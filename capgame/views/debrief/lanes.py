@@ -27,6 +27,7 @@ class Lane:
 
 
 def lane_marks(result: RunResult, duration_us: int) -> tuple[LaneMark, ...]:
+    """Return the timeline's marks for moves and automatic failovers. A free undo only ends its move's span."""
     played = result.moves_done
     times = {index: move.at_us for index, move in enumerate(played)} | {None: result.stopped_us or duration_us}
     ends = switch_ends([entry.move for entry in played])

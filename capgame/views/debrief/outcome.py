@@ -51,7 +51,10 @@ class Outcome(NamedTuple):
 
 
 def read_outcome(service: Service) -> Outcome:
-    """Read a settled product. A result has the ledger's totals, but not the data."""
+    """Return a settled product's final data, and how each region's requests ended.
+
+    It needs the service, because a result has the ledger's totals, but not the data.
+    """
     picture = final_picture(service)
     if (limit := service.workload.reader.limit) and picture.number(Mark.OVER):  # its value repeats that count
         picture = picture._replace(values=(tr("unit.stock", count=limit.size * len(stored_keys(service))),))
@@ -60,7 +63,7 @@ def read_outcome(service: Service) -> Outcome:
 
 
 def region_outcomes(service: Service) -> tuple[RegionOutcome, ...]:
-    """Return the regions that sent requests, in the map's order."""
+    """Count the served, late, failed and wrong requests of each region that sent any, in the map's order."""
     wrong = {charge.anomaly.operations[0] for charge in service.judge.charges if charge.price}
     counts = {region.name: Counter[ResponseStatus | None]() for region in service.level.cluster.regions}
     for op in service.judge.offered:

@@ -36,7 +36,10 @@ def summarize_run(level: Level, run: HeadlessRun, advice: str | None = None) -> 
 
 
 def _find_better_play(level: Level, run: HeadlessRun) -> str:
-    """Try the reference play first, then the run's own offer, then the others."""
+    """Run a few known plays, and return the advice from the first that gives any; "" if none does or is needed.
+
+    The reference play's offer is tried first, then the run's own, then the others.
+    """
     result = run.result
     product = weakest_product(result)
     if result.stars >= 3 or result.outcome is RunOutcome.PENDING:

@@ -91,7 +91,7 @@ def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
 
 
 def _has_run_all_known_plays(view: TradeOffView) -> bool:
-    """Return False also for a level that claims no win, and for a run that ended early."""
+    """Return whether every known play has been measured. False if the level claims no win or the run ended early."""
     if view.pending or view.failed or view.yours.result.stopped_us is not None:
         return False
     return bool(winning_plays(view.level))

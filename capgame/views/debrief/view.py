@@ -234,6 +234,7 @@ def debrief_view(
 
 
 def _account_placeholder(level: Level, result: RunResult, account: Account) -> str:
+    """Return the count of harms that stands in for an account without items, or else ""."""
     counts = count_harms(level, result)
     if account.items or not counts:
         return ""
@@ -258,7 +259,7 @@ def _left_ppm(promise: SloResult) -> int:
 
 
 def availability_segments(result: RunResult) -> tuple[AvailabilitySegment, ...]:
-    """Return the bar's segments."""
+    """Split the availability bar into the share served in time, and the share that failed under each bound."""
     uptime = result.uptime
     offered = uptime.offered or 1
     reached = uptime.in_time if uptime.offered else 1

@@ -43,6 +43,7 @@ def with_background(view: ShiftView, activity: Activity, *, heartbeats: bool) ->
 
 
 def _label(message: ShownMessage, now: int) -> LabelledMessage:
+    """Return a message as the map draws it, with its label and how far it has come."""
     sent = message.sent
     label = message_label(message.kind, message.class_name)
     progress = (now - sent.sent_us) / (sent.arrives_us - sent.sent_us)

@@ -35,21 +35,24 @@ RECENT_US = 5 * SECOND_US
 
 
 def with_requests(view: ShiftView, session: Session, target: str, activity: Activity | None = None) -> ShiftView:
-    """`activity` is that of an experiment. If `target` takes no requests, the first node that does is chosen."""
+    """Add the request buttons and each node's latest request to a view, and an experiment's headline and messages.
+
+    `activity` is that of an experiment. If `target` takes no requests, the first node that does is chosen.
+    """
     service, members = session.service, session.cluster.members
     sent = list(service.requests.sent.values())
-    has_one_key = len({own.request.key for own in sent}) == 1
+    has_one_key = len({manual.request.key for manual in sent}) == 1
     since_us = session.now - RECENT_US
     if activity is not None and activity.last_step is not None:
         since_us = activity.last_step.at
     nodes = {node.name: NodeActivity(takes_requests=node.name in members) for node in view.nodes}
-    for name, own in {own.request.node: own for own in sent}.items():
-        is_recent = own.operation.ended is None or own.operation.ended >= since_us
-        answer = current_answer(view, service, own.operation)
+    for name, manual in {manual.request.node: manual for manual in sent}.items():
+        is_recent = manual.operation.ended is None or manual.operation.ended >= since_us
+        answer = current_answer(view, service, manual.operation)
         if activity is not None and not (is_recent or answer.verdict):  # the strip has it
             continue
-        label = describe_request(own.request) + ("" if has_one_key else f" ({own.request.key})")
-        nodes[name] = NodeActivity(label, answer, is_recent, found=values_found(service, own))
+        label = describe_request(manual.request) + ("" if has_one_key else f" ({manual.request.key})")
+        nodes[name] = NodeActivity(label, answer, is_recent, found=values_found(service, manual))
     requests = RequestsView(list_buttons(service.workload), target if target in members else members[0], nodes)
     if activity is None:
         if sent and nodes[name := sent[-1].request.node].is_recent:  # its chip may be too small for the answer
@@ -102,6 +105,7 @@ def list_buttons(workload: Workload) -> tuple[Button, ...]:
 
 
 def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[str, NodeActivity]:
+    """Add the protocol's state to each node: its tally of votes or acks, its vote, its timer and its last quorums."""
     service, inspector = activity.service, activity.service.inspector
     voted = (name for name, status in service.statuses().items() if name == activity.new_leader or not status.leads)
     tallies = {name: ask(inspector.votes, name) for name in voted}

@@ -41,6 +41,7 @@ class _Sentences(NamedTuple):
 
 
 def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsView) -> Headline:
+    """Return the headline on the last step or move, or an invitation if there has been none."""
     if not (activity.steps_taken or activity.follows_change):
         return _invitation(activity, requests)
     if activity.follows_change:
@@ -80,6 +81,7 @@ def _choose_lines(sentences: _Sentences, activity: Activity) -> str:
 
 
 def _tag(activity: Activity) -> str:
+    """Return the headline's tag: the heading for moves after a move, and else the step's number."""
     if activity.last_move:
         return tr("playground.heading-moves")
     taken = activity.steps_taken
@@ -90,6 +92,7 @@ def _tag(activity: Activity) -> str:
 
 
 def _suggest_keys(requests: RequestsView, *, has_harm: bool) -> tuple[KeySuggestion, ...]:
+    """Suggest the key that compares strategies after a harm, and the buttons' keys if the nodes lack room."""
     keys = []
     if has_harm:
         keys.append(KeySuggestion("V", tr("experiment.others")))
@@ -115,6 +118,7 @@ def _explain(activity: Activity) -> str:
 
 
 def _explain_change(activity: Activity) -> str:
+    """Explain a fault's or move's effect: a split vote, an uncommitted entry, a costly vote or a refusal; or ""."""
     if split := describe_split_vote(activity):
         return split
     if uncommitted := ask(activity.service.inspector.why_uncommitted):
@@ -161,6 +165,7 @@ def _question(activity: Activity) -> str:
 
 
 def _remark(activity: Activity, requests: RequestsView) -> str:
+    """Return a remark on the last step's request, or else on the quorum sizes; "" if there is none."""
     step, service = activity.last_step, activity.service
     if activity.follows_change or step is None or (sent := service.requests.sent.get(step.position)) is None:
         return ""
@@ -173,7 +178,10 @@ def _remark(activity: Activity, requests: RequestsView) -> str:
 
 
 def _quorum_rule(service: Service, *, is_wrong: bool) -> str:
-    """On a healthy network a read is fresh even without an overlap, which would suggest that none is needed."""
+    """Say whether R + W > N makes the last quorums overlap; "" without quorums, or if an overlap didn't help.
+
+    On a healthy network a read is fresh even without an overlap, which would suggest that none is needed.
+    """
     if (sizes := last_quorums(service).sizes) is None:
         return ""
     r, w, n = sizes
@@ -195,7 +203,10 @@ def _lines(*lines: str) -> str:
 
 
 def _describe_change(view: ShiftView, activity: Activity) -> str:
-    """The pager is out of sight, so its line on a move's result or on a fault without effect is shown here."""
+    """Say what the last move or fault did, and whether the copies differ.
+
+    The pager is out of sight, so its line on a move's result or on a fault without effect is shown here.
+    """
     if move := activity.last_move:
         labels = [move.move.text]
         reported_at = [move.due, *(line.at for line in view.log if line.kind == PagerKind.YOU and line.at > move.due)]
@@ -209,6 +220,7 @@ def _describe_change(view: ShiftView, activity: Activity) -> str:
 
 
 def _describe_request(activity: Activity, nodes: Mapping[str, NodeActivity]) -> str:
+    """Say what came of the last step's request: its siblings, its quorums, its answer or why it failed."""
     step = activity.steps[activity.steps_taken - 1]
     if (sent := activity.service.requests.sent.get(step.position)) is None:
         return punctuate("{} ({}).", step.label, activity.session.level.requests[step.position].product)

@@ -27,8 +27,8 @@ def message_caption(activity: Activity) -> str:
         last = shown[-1]
         if last.sent.rejection:
             return describe_rejection([last.sent.source], last.sent.target, last.sent.rejection)
-        alike = (own for own in shown if (own.sent.source, own.kind) == (last.sent.source, last.kind))
-        return _describe_sending(last, sorted({own.sent.target for own in alike}))
+        alike = (message for message in shown if (message.sent.source, message.kind) == (last.sent.source, last.kind))
+        return _describe_sending(last, sorted({message.sent.target for message in alike}))
     session = activity.session
     unmet = [fault for fault in session.message_faults.unmet if fault.at + UNMET_AFTER_US <= session.now]
     return describe_unmet(unmet[-1]) if unmet and not activity.unanswered else ""
@@ -48,6 +48,7 @@ def describe_message(message: ShownMessage) -> str:
 
 
 def _label(activity: Activity, message: ShownMessage) -> LabelledMessage:
+    """Return a message as the map draws it: its label, how far it has come, and whether it is lost or held."""
     sent, is_held = message.sent, activity.is_held(message)
     progress = (activity.session.now - sent.sent_us) / max(1, sent.arrives_us - sent.sent_us)
     return LabelledMessage(

@@ -82,7 +82,10 @@ def last_quorums(service: Service) -> Quorums:
 
 
 def _read_versions(service: Service, sent: SentRequest) -> ReadVersions:
-    """Return no versions unless a read had a choice. Siblings come in the same order as on a node."""
+    """Return the versions that a successful read chose among; none if it had no choice.
+
+    Siblings come in the same order as on a node.
+    """
     if sent.operation.f not in READ_OPERATIONS or sent.operation.completion is not OK:
         return ReadVersions(())
     read = ask(service.inspector.read_versions, sent.operation, list(sent.path.messages))

@@ -18,6 +18,7 @@ VOTE_REQUESTS = MessageKind.VOTE_REQUEST, MessageKind.PRE_VOTE_REQUEST
 
 
 def recent_rejections(activity: Activity) -> list[RejectedMessage]:
+    """Return the messages that nodes have refused since the last step or move began."""
     since_us = activity.action_began_us
     return [rejected for rejected in activity.service.cluster.evidence.rejections if rejected.at >= since_us]
 

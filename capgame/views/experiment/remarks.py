@@ -43,7 +43,10 @@ def _stored_versions(service: Service, node: str, key: str) -> list[Stamped]:
 
 
 def _describe_later_stamp(service: Service, op: Operation) -> str:
-    """The write loses as it arrives, so no node ever draws its stamp."""
+    """Say that a confirmed write lost to a version stamped later than its node's clock, or return "".
+
+    The write loses as it arrives, so no node ever draws its stamp.
+    """
     machine = service.cluster.machines.get(op.node or "")
     if op.f != WRITE or op.completion is not OK or op.ended is None or machine is None:
         return ""

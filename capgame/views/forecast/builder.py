@@ -38,6 +38,7 @@ def forecast_view(level: Level, now: int, seen_us: int = 0) -> ForecastView | No
 
 @cached_by_identity
 def _standing_view(knowledge: Knowledge, _wording: Wording) -> tuple[ForecastView, FaultSchedule[ComingFault]]:
+    """Return the part of the forecast that doesn't change with time, and the schedule of its faults."""
     level, forecast = knowledge.level, knowledge.forecast
     topology = build_topology(level)
     crowds, demand = tuple(forecast.crowds.items()), _describe_demand(level, forecast)
@@ -76,7 +77,10 @@ def _spares_customers(cut: SymmetricCut, topology: Topology) -> bool:
 
 
 def _labels(fault: Fault, topology: Topology) -> tuple[str, str, str]:
-    """Even the shortest label of a cut says whether customers can cross it, because the response depends on that."""
+    """Return three labels for an announced fault, longest first.
+
+    Even the shortest label of a cut says whether customers can cross it, because the response depends on that.
+    """
     start = FaultStart(fault, fault.target, "")
     full = timeline_labels([start], topology)[0]
     cut = parse_cut(fault.target) if fault.cuts_links else None

@@ -15,6 +15,7 @@ from capgame.views.shift.view import NodeView
 
 
 def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
+    """Preview handing the leadership to a node, tagged with how its log compares with the newest."""
     preview = _compare_log(known, known.nodes[args[0]])
     if known.allows_outlook and not known.nodes[args[0]].leads:  # that shows what the lag costs
         return preview._replace(sentence=tr("preview.hands-over", node=args[0]))
@@ -41,6 +42,7 @@ def _compare_log(known: KnownState, node: NodeView) -> MovePreview:
 
 
 def preview_promote(known: KnownState, args: MoveArgs) -> MovePreview:
+    """Preview promoting a node: how far behind it is and, without an outlook, whether it is catching up."""
     node = _with_acknowledged_lag(known, args[0])
     preview = _compare_log(known, node)
     if known.allows_outlook and not known.nodes[args[0]].leads:
@@ -63,8 +65,10 @@ def _with_acknowledged_lag(known: KnownState, name: str) -> NodeView:
 
 def _describe_catching_up(known: KnownState, node: NodeView) -> str:
     """Say that a replica lags now but goes on copying while the move is under way; "" unless it does."""
+    if known.hides_something or node.forked or node.lag >= 0:
+        return ""
     name = node.name
-    rate = None if known.hides_something or node.forked or node.lag >= 0 else known.session.service.log_growth(name, 1)
+    rate = known.session.service.log_growth(name, 1)
     if not rate:
         return ""
     time = format_duration(VERBS[MoveKind.PROMOTE].takes_us)

@@ -48,7 +48,8 @@ def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
         price = lookup_amount(service.judge.prices, AnomalyKind.REFUND)
         return MovePreview("", True, tr("aftermath.refunds", amount=count, price=format_cost(price)))
     is_unknown = known.through_monitor or is_catching_up(known.session)
-    seats, refundable = None if is_unknown else seats_left(service), _refundable(service)
+    seats = None if is_unknown else seats_left(service)
+    refundable = _refundable(service)
     ordered = _ordered_refunds(known)
     if seats is not None and refundable is not None:
         ordered = min(ordered, len(refundable))
@@ -74,6 +75,7 @@ def _refundable(service: Service) -> list[RefundableSale] | None:
 
 
 def _describe_remainder(known: KnownState, seats: SeatsLeft, refundable: list[RefundableSale], refunds: int) -> str:
+    """Say what so many refunds would leave: tickets that still wait, free seats, or overbooked ones."""
     if waiting := [item for item in refundable[refunds:] if item.is_waiting]:
         seated = sum(not item.lacks_seat for item in waiting)
         return tr("aftermath.leaves-waiting", count=len(waiting), seated=seated)

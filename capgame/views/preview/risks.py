@@ -35,6 +35,7 @@ def describe_split_risk(known: KnownState, move: Move) -> str:
 
 
 def _appointment_risk(known: KnownState, args: MoveArgs) -> str:
+    """Warn about the acknowledged updates that the appointed nodes may lack."""
     if can_replay(known.session):
         return tr("aftermath.risk-missing", nodes=join_names(args, "or"))
     return tr("preview.risk-missing", nodes=join_names(args), updates=known.updates)

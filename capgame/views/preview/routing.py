@@ -17,13 +17,15 @@ def preview_route(known: KnownState, args: MoveArgs) -> MovePreview:
     """Preview `route GROUP NODE`. With only the group typed so far, describe its current routing."""
     if len(args) == 1:
         return _preview_group(known, args[0])
-    session, (group, target) = known.session, args
+    session = known.session
+    group, target = args
     if target == HOME:
         sentence = tr("preview.home-again", group=region_name(group), nodes=join_names(session.clients[group].home))
         return MovePreview(tr("preview.tag-home"), True, sentence)
     node = known.nodes[target]
-    barred = node.state if node.state in (*STOPPED_STATES, "fenced") else ""
-    if barred := barred or ("drained" if "drained" in node.flags else ""):
+    is_out_of_service = node.state in (*STOPPED_STATES, "fenced")
+    if is_out_of_service or "drained" in node.flags:
+        barred = node.state if is_out_of_service else "drained"
         sentence = tr("preview.is-in-state", node=target, state=tr_term(barred))
         return MovePreview(f"{tr_term(barred)} ✕", False, sentence, unreachable=True)
     latency_us = session.round_trip_us(group, target)

@@ -103,6 +103,7 @@ class MessageRecording:
     def _log_of(
         self, ops: Sequence[Operation], context: Sequence[SentMessage], since_us: int, until_us: int
     ) -> MessageLog:
+        """Return the log of the operations' messages, lettered by operation, and of the unlettered `context`."""
         messages = [message for message in self._messages if message.sent_us <= until_us]
         lettered = list(zip(ascii_uppercase, ops, strict=False))
         labels = dict.fromkeys(context, "")

@@ -59,6 +59,7 @@ class LogBuilder:
         return not (self._hides_losses and self._is_lost(message))
 
     def _row(self, message: SentMessage, label: str, overtaken: SentMessage | None) -> MessageRow:
+        """Return a message's row in the log. `overtaken` is an earlier message that it passed, if any."""
         op = self._attempts.operation_of(message) if label else None
         client = "" if op is None else client_label(op)
         source, target = (self._name(endpoint, client) for endpoint in (message.source, message.target))
@@ -100,6 +101,7 @@ class LogBuilder:
         return is_down or (message.source, message.target) in change.down
 
     def _remarks(self, message: SentMessage) -> Iterator[str]:
+        """Yield what was unusual about a message. Where losses are hidden, only that it is a retry."""
         if self._attempts.is_retry(message):
             yield tr("messages.retry")
         if self._hides_losses:

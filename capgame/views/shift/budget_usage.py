@@ -31,6 +31,7 @@ from capgame.workloads import WORKLOADS
 
 
 def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
+    """Word how much of the uptime budget is spent, and where its size comes from."""
     budget = tally.uptime
     units = uptime_units(service.level)
     wordings = usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size), *units)
@@ -67,6 +68,7 @@ def request_weights(level: Level) -> list[tuple[str, str]]:
 
 
 def uptime_label(level: Level, budget: ErrorBudget) -> MeterLabel:
+    """Return the uptime meter's texts: the amount spent, its unit and its limit."""
     limits = (format_limit(displayed_budget(budget.spent, budget.size)),)
     units = uptime_units(level)
     singular = units[0] if request_weights(level) else tr("outlook.one-failed")
@@ -74,7 +76,10 @@ def uptime_label(level: Level, budget: ErrorBudget) -> MeterLabel:
 
 
 def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> MeterLabel:
-    """Count in `unit`, or in points if that is None. `projected` is the tally if the shift ended now."""
+    """Return the correctness meter's texts: the amount spent, its unit, its limit and its status.
+
+    Count in `unit`, or in points if that is None. `projected` is the tally if the shift ended now.
+    """
     budget = tally.truth
     at_risk = projected.truth.spent - budget.spent
     if unit is None:
@@ -91,6 +96,7 @@ def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> 
 
 
 def _correctness_status(tally: Tally, projected: Tally, limit: str, at_risk: Decimal) -> tuple[str, ...]:
+    """Word the worst news: a broken contract, a threatened one, harm at risk, or else what holds."""
     if broken := _name_contracts(tally, kept=False):
         return (
             tr("display.contract-broken", contracts=broken),

@@ -64,6 +64,7 @@ class BudgetStatus:
 
 
 def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus:
+    """Return each product's tally as the player may know it: as charged, and as projected if the shift ended now."""
     visibility = VisibilityFilter(session)
     is_delayed = not visibility.shows_wrong_answers
     live = tuple(service.judge.meters.tally for service in session.services)

@@ -104,6 +104,7 @@ def describe_node(fact: NodeDown | NodeImpaired | Backlog, subject: str = "") ->
 
 
 def _blame(state: ObservedState, group: str, obstacle: _Finding) -> Statement:
+    """Turn a finding into a statement that claims each of its facts as a cause of the group's trouble."""
     return Statement(
         obstacle.text, tuple(Culprit(state.product, group, obstacle.path, fact) for fact in obstacle.facts)
     )
@@ -122,6 +123,7 @@ def _cut(state: ObservedState, end: str, other: str) -> CutOff | None:
 
 
 def _visible_cluster(state: ObservedState) -> ClusterState:
+    """Convert what the player sees into the `ClusterState` in which obstacles are looked for."""
     holder = None
     resources = [node for name, node in state.nodes.items() if name not in state.design.members]
     if state.absent_holder and not any(resource.seen_us_ago for resource in resources):
@@ -140,6 +142,7 @@ def _visible_cluster(state: ObservedState) -> ClusterState:
 
 
 def _visible_node(state: ObservedState, name: str) -> NodeCondition:
+    """Return a node's condition as the player sees it: what ails it, where it forwards and whom it needs."""
     node = state.nodes[name]
     replica = state.replicas[name]
     leader = state.nodes.get(replica.leader)
@@ -158,6 +161,7 @@ def _visible_node(state: ObservedState, name: str) -> NodeCondition:
 
 
 def _outage(node: NodeView) -> Trouble | None:
+    """Return what visibly stops a node from serving, or None."""
     if node.state in (NodeState.FENCED, NodeState.FROZEN, *STOPPED_STATES):
         return Trouble(node.state)
     if node.disk == "full" and not node.seen_us_ago:  # a full disk doesn't explain why a node is silent
@@ -166,6 +170,7 @@ def _outage(node: NodeView) -> Trouble | None:
 
 
 def _slowness(node: NodeView) -> Trouble | None:
+    """Return what visibly slows a node down, or None."""
     if node.catching_up or (node.state == "slow" and node.resync and not node.resync.waits):
         return Trouble.CATCHING_UP
     if node.waiting >= LONG_QUEUE_LENGTH:
@@ -174,6 +179,7 @@ def _slowness(node: NodeView) -> Trouble | None:
 
 
 def _blame_first(state: ObservedState, group: str, obstacles: Iterator[Obstacle]) -> Statement | None:
+    """Return a statement that blames the first obstacle for the group's trouble, or None if there is no obstacle."""
     obstacle = next(obstacles, None)
     if obstacle is None:
         return None
@@ -185,6 +191,7 @@ def _blame_first(state: ObservedState, group: str, obstacles: Iterator[Obstacle]
 
 
 def _describe_obstacle(state: ObservedState, group: str, obstacle: Obstacle) -> tuple[Claim | None, str]:
+    """Return the claim and the clause for an obstacle in the network or the leadership."""
     asked = obstacle.path[0]
     last = obstacle.path[-1]
     role = tr_term(state.design.leader_role)
@@ -209,6 +216,7 @@ def _describe_obstacle(state: ObservedState, group: str, obstacle: Obstacle) -> 
 
 
 def _describe_troubles(state: ObservedState, obstacle: Obstacle) -> _Finding:
+    """Return the finding for an obstacle made of troubled nodes: all awaited peers, or else the first node."""
     troubled = [name for name, _ in obstacle.troubles]
     if obstacle.kind is ObstacleKind.AWAITED_PEERS:
         facts = tuple(_peer_fact(state, obstacle.path[-1], peer, trouble) for peer, trouble in obstacle.troubles)
@@ -224,12 +232,14 @@ def _describe_troubles(state: ObservedState, obstacle: Obstacle) -> _Finding:
 
 
 def _peer_fact(state: ObservedState, writer: str, peer: str, trouble: Trouble) -> Claim:
+    """Return the claim on why a writer waits for a peer: a cut between them, or the peer's own trouble."""
     if trouble is Trouble.CUT_OFF and (cut := _cut(state, writer, peer)):
         return cut
     return _node_fact(state, peer, trouble)
 
 
 def _node_fact(state: ObservedState, name: str, trouble: Trouble) -> NodeDown | NodeImpaired | Backlog:
+    """Return the claim that a node has this trouble now."""
     if trouble in STOPPED:
         return NodeDown(name, state.now, trouble is Trouble.PAUSED)
     if trouble is Trouble.BACKLOG:

@@ -124,6 +124,7 @@ def _can_give_share(session: Session, nodes: tuple[NodeView, ...]) -> bool:
 
 
 def _short_help(session: Session, verb: Verb, flags: Container[str]) -> str:
+    """Return the word or two beside a verb's key, made specific where the level or the nodes' `flags` allow."""
     config = session.service.config
     if verb.name == MoveKind.READS and ("stale" in flags or config.strategy.reads_laxly(session.cluster.knobs)):
         return tr("display.move-reads-strong")

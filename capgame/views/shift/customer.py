@@ -55,7 +55,10 @@ class _Incident(NamedTuple):
 
 
 def harmed_customer(session: Session, groups: Collection[str], sight: Sight | None) -> CustomerView | None:
-    """Choose among these client groups. Without a `sight` of every replica, wrong answers are not known."""
+    """Return a customer of these groups whose harm still goes on, or else one whose update was lost, or None.
+
+    Without a `sight` of every replica, wrong answers are not known.
+    """
     service = session.service
     now = session.now
     sees_all = sight is not None and not sight.hidden

@@ -55,6 +55,7 @@ _NOTHING = Statement("", ())
 
 
 def choose_headline(state: ObservedState) -> Headline:
+    """Return the headline of the first rule in `RULES` that applies."""
     return next(headline for rule in RULES if (headline := rule(state)) is not None)
 
 
@@ -268,6 +269,7 @@ def minor_fault(state: ObservedState) -> Headline | None:
 
 
 def lost_shift(state: ObservedState) -> Headline | None:
+    """Report that the shift is lost, or would be if it ended now."""
     loss = state.loss
     if loss is None:
         return None

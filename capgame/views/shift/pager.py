@@ -94,6 +94,7 @@ def describe_discovery(faults: Sequence[ActiveFault], regions: Sequence[str] = (
 
 
 def _in_past_tense_if_over(session: Session, event: events.Event, line: PagerLine) -> PagerLine:
+    """Reword the line of a page whose fault was already over when it rang. Return any other line as it is."""
     match event:
         case events.PageRang(line=ActiveFault() as active) if _was_over(session, active, event.at):
             regions = tuple(session.nemesis.topology.regions)
@@ -163,6 +164,7 @@ def _describe_completed_move(event: events.MoveCompleted) -> str:
 
 
 def _with_customer_effect(session: Session, line: PagerLine, *, for_script: bool) -> PagerLine:
+    """Reword an anomaly's line as what happened to a customer. Return any other line as it is."""
     if line.anomaly is None:
         return line
     service = next(service for service in session.services if service.name == line.product)

@@ -21,7 +21,10 @@ from capgame.views.wording.values import format_value, value_subject
 
 
 def with_replica_data(session: Session, nodes: tuple[NodeView, ...]) -> tuple[NodeView, ...]:
-    """A monitor doesn't see data, so there is none in fog."""
+    """Add each visible replica's value of the watched key, its status, and whether it differs from its peers.
+
+    A monitor doesn't see data, so there is none in fog.
+    """
     service = session.service
     if not value_subject(service) or not VisibilityFilter(session).shows_protocol:
         return nodes

@@ -20,6 +20,7 @@ FAILURES = (ResponseStatus.REFUSED, ResponseStatus.UNANSWERED)  # an overdue req
 
 
 def replica_statuses(session: Session) -> dict[str, ReplicaStatus]:
+    """Return how each replica has answered its recent requests. A charged anomaly overrides the rest."""
     service = session.service
     now = session.now
     since_us = max(now - STATUS_WINDOW_US + 1, session.night_began_us)

@@ -40,7 +40,30 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
         )
         for active, label in zip(known, label_faults(session, known), strict=True)
     ]
-    warned = [
+    # A fallback would give away a fault that the player has not found.
+    knows_every_fault = len(known) == len(session.nemesis.begun)
+    with_fallbacks = knows_every_fault and (session.over or VisibilityFilter(session).shows_protocol)
+    fallbacks = _fallback_spans(session) if with_fallbacks else []
+    return (*started, *fallbacks, *_warning_spans(session))
+
+
+def _fallback_spans(session: Session) -> list[FaultSpan]:
+    """Return a span for each time that a primary fell back to asynchronous replication."""
+    return [
+        FaultSpan(
+            tr("mechanisms.fell-back", node=fallback.node),
+            FaultStyle.LINK,
+            fallback.began,
+            fallback.ended,
+            tr("mechanisms.fell-back-tag"),
+        )
+        for fallback in find_fallbacks(session.cluster)
+    ]
+
+
+def _warning_spans(session: Session) -> list[FaultSpan]:
+    """Return a span for each fault whose warning is due, and that has yet to begin."""
+    return [
         FaultSpan(
             punctuate("{}?", fault_tag(fault)),
             FaultStyle.WARNING,
@@ -50,21 +73,6 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
         for fault in session.level.faults
         if fault.warn_us is not None and fault.at - fault.warn_us <= session.now < fault.at
     ]
-    # A fallback would give away a fault that the player has not found.
-    with_fallbacks = len(known) == len(session.nemesis.begun) and (
-        session.over or VisibilityFilter(session).shows_protocol
-    )
-    fallbacks = [
-        FaultSpan(
-            tr("mechanisms.fell-back", node=fallback.node),
-            FaultStyle.LINK,
-            fallback.began,
-            fallback.ended,
-            tr("mechanisms.fell-back-tag"),
-        )
-        for fallback in (find_fallbacks(session.cluster) if with_fallbacks else ())
-    ]
-    return (*started, *fallbacks, *warned)
 
 
 def fault_claim(active: ActiveFault, now: int) -> FaultActive:

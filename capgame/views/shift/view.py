@@ -520,6 +520,7 @@ class ShiftView:
 
     @property
     def shown_knobs(self) -> tuple[KnobView, ...]:
+        """The knobs on screen: the level's choice, none on a simple screen, or else those that can be changed."""
         if self.display is not None and ScreenDetail.KNOBS in self.display.details:
             return self.display.knobs
         if self.is_simple:

@@ -113,6 +113,7 @@ def uses_fresh_keys(service: Service) -> bool:
 
 
 def _key_count(workload: WorkloadSpec) -> int | None:
+    """Return the workload's number of keys, or None if every write has its own."""
     count: int | None = workload.parameters.get(WORKLOADS[workload.kind].words.keys, workload.keys)
     return count
 

@@ -23,8 +23,8 @@ def knob_in_words(config: RunConfig, name: str, value: KnobValue) -> str:
     """Return a clause for one product's knob. The level's own comes first; a user's strategy has only its help."""
     knob = config.strategy.knobs[name]
     text = knob.show(value)
-    if own := describe_setting(config.level, config.begins + name, text):
-        return own
+    if level_clause := describe_setting(config.level, config.begins + name, text):
+        return level_clause
     if config.strategy.id not in BUILTIN_STRATEGIES:
         return punctuate("{}: {}", knob.help or name, text)
     if not text:

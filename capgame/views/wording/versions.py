@@ -11,6 +11,7 @@ LISTED_ELEMENTS = 4
 
 
 def format_stored_value(value: object) -> str:
+    """Format a value. A tuple shows only its last few elements, in brackets."""
     if not isinstance(value, tuple):
         return str(value)
     rest = "…" if len(value) > LISTED_ELEMENTS else ""

@@ -30,4 +30,7 @@ def make_count(mark: Mark, number: int, *, money: bool = False) -> Count:
 
 
 def format_amount(amount: int, *, money: bool) -> str:
-    return "-" * (amount < 0) + f"{currency_sign('bank')}{abs(amount):,}" if money else f"{amount:,}"
+    if not money:
+        return f"{amount:,}"
+    sign = "-" if amount < 0 else ""
+    return f"{sign}{currency_sign('bank')}{abs(amount):,}"

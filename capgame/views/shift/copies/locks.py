@@ -13,6 +13,7 @@ from capgame.views.shift.view import NodeState
 
 
 def lock_pictures(sight: Sight) -> Iterator[CopyPicture]:
+    """Yield a picture of each replica with a cell for each lock, named for the worker that holds it there."""
     keys = sight.keys
     crews = [crew.everybody.values() for crew in sight.service.worker_groups]
     workers = {worker.process: worker.name for crew in crews for worker in crew}

@@ -13,7 +13,10 @@ from capgame.views.shift.replica_status import STATUS_WINDOW_US
 
 
 def replicas_with_allowed_stale_reads(sight: Sight) -> set[str]:
-    """Return those that have just answered a read without an update that was acknowledged before it was sent."""
+    """Return the replicas that have just answered a stale read, if the level's model allows those.
+
+    A stale read lacks an update that was acknowledged before the read was sent.
+    """
     gaps = [standing for standing in sight.groups if standing.mark is Mark.MISSING and standing.holders]
     if not gaps or not sight.has_traffic:
         return set()
@@ -46,6 +49,7 @@ def _recent_answers(sight: Sight) -> Iterator[tuple[str, Operation]]:
 
 
 def _missed_update(sight: Sight, node: str, read: Operation, gap: Standing) -> bool:
+    """Return whether the node's answer to a read lacked an update of the gap that was acknowledged before it."""
     ids = sight.groups[gap].get(read.key)
     if not ids or node not in gap.lacking:
         return False

@@ -42,6 +42,7 @@ def disk_lines(items: Sequence[Stored]) -> Iterator[StoreLine]:
 
 
 def _describe_held(item: Hint | Waiting) -> tuple[str, ...]:
+    """Return the wordings of a hint, or of an update that waits for its cause, longest first."""
     update = f"{item.key}={format_stored_value(item.value)}"
     if isinstance(item, Hint):
         return tr("stores.hint", node=item.home, update=update), f"{update} → {item.home}", f"→ {item.home}"
@@ -55,6 +56,7 @@ def _amounts_line(amounts: Amounts) -> StoreLine:
 
 
 def _stamp_line(version: Stamped, is_named: bool) -> StoreLine:
+    """Return the line for a version's timestamp, number, vector or writer, with the update unless `is_named`."""
     if version.at_us is not None:
         stamp = f"{version.at_us / SECOND_US:.3f} s" + (f" +{version.number}" if version.number else "")
         full, brief = tr("stores.stamped", time=stamp, node=version.writer), f"@{stamp}"
@@ -72,8 +74,9 @@ def _stamp_line(version: Stamped, is_named: bool) -> StoreLine:
 
 
 def _siblings_line(versions: Sequence[Stamped], is_named: bool) -> StoreLine:
+    """Return the line for a key's concurrent versions, in ever briefer wordings; with the key unless `is_named`."""
     key = "" if is_named else f"{versions[0].key} "
-    versions = sorted(versions, key=lambda own: own.writer)
+    versions = sorted(versions, key=lambda version: version.writer)
     signed = " | ".join(map(format_sibling, versions))
     texts = [tr("stores.siblings", values=signed)]
     if actors := list_actors(versions):  # the vectors say more than the word

@@ -21,7 +21,10 @@ DISCARDED_ENTRIES = 4  # this many are drawn, until the log has grown past them 
 
 
 def log_views(logs: Mapping[str, Log], *, is_busy: bool) -> dict[str, LogView]:
-    """Under traffic, words change too fast to read and would crowd out a fork, so an entry shows only its term."""
+    """Return a view of each node's log, all of the same indexes.
+
+    Under traffic, words change too fast to read and would crowd out a fork, so an entry shows only its term.
+    """
     indexes = tuple(dict.fromkeys(int(index) for index in _indexes_by_importance(logs.values()) if index > 0))
     return {
         name: LogView(
@@ -59,7 +62,10 @@ def _fork_index(log: Log, other: Log) -> int:
 
 
 def _recently_discarded(log: Log) -> dict[int, LogEntry]:
-    """An entry that has since come back is left out."""
+    """Return the first entries that a log has just discarded, by index.
+
+    An entry that has since come back is left out.
+    """
     if not log.discarded or log.last > log.discarded[-1][0] + DISCARDED_ENTRIES:
         return {}
     return {index: entry for index, entry in log.discarded[:DISCARDED_ENTRIES] if entry != log.entry_at(index)}

@@ -25,7 +25,10 @@ FOLLOWED_KEYS = 3
 
 
 def with_stores(view: ShiftView, session: Session) -> ShiftView:
-    """The inspector may be the user's own. If its answer can't be drawn, print a notice and leave the view as it is."""
+    """Add pictures of what each visible replica stores, such as its log, versions and hints.
+
+    The inspector may be the user's own. If its answer can't be drawn, print a notice and leave the view as it is.
+    """
     visibility = VisibilityFilter(session)
     if view.stores or not visibility.shows_protocol:
         return view
@@ -56,6 +59,7 @@ def _followed_keys(session: Session) -> list[str]:
 
 
 def _read_node(inspector: ReplicaInspector, node: NodeView, keys: Sequence[str], *, hides_times: bool) -> list[Stored]:
+    """Return what a node stores, or has on its disk if it is down. Raise TypeError if an item can't be drawn."""
     read = inspector.on_disk if node.state == NodeState.DOWN else inspector.stored
     items = list(read(node.name, keys))
     for item in items:
@@ -72,6 +76,7 @@ def _read_node(inspector: ReplicaInspector, node: NodeView, keys: Sequence[str],
 def _pictures(
     stored: Mapping[str, Sequence[Stored]], named_key: str, down: Collection[str], *, is_busy: bool
 ) -> dict[str, StorePicture]:
+    """Return a picture for each node that stores something: its log, and lines for the rest."""
     logs = log_views(
         {name: item for name, items in stored.items() for item in items if isinstance(item, Log)}, is_busy=is_busy
     )
