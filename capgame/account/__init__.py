@@ -1,13 +1,31 @@
-"""The account of a run: where each point went, and what caused it. It is plain data, and `views` has its words.
+"""The account of a run: where each point went, and what caused it. It is plain data; `views/account` has its words.
 
-Arrivals depend only on the seed, so a harmed request can be looked up in a run without one fault or one move.
+Causes are found by experiment. Requests arrive at the same times in every run of a night, so one can play the night
+again without a fault or a move, and look up what became of the same requests. Suppose that 89 sales were lost:
 
-- `items`, `causes`, `reasons`: the data.
-- `harms`: reads the failed requests and the charges from a session.
-- `recording`: plays the night as it was, and notes what the rest needs. `suspects` lists its possible causes.
-- `reruns`: plays it with a change, from a snapshot. `comparison` says which harms are gone, and `budget` pays.
-- `attribution`: decides which changes to try, and what they show. `sufficiency` finds causes that are each enough.
-- `obstacles`, `true_state`, `failures`: why a request failed. The live headline uses `obstacles` too.
-- `evidence`, `fallbacks`, `wrong_answers`: why an answer was wrong. `failovers`: what the cluster did by itself.
-- `builder`: makes items of all that. `investigation` drives it, and is where callers start.
+    the run itself                 89 lost
+    without the partition           0 lost
+    without `promote n2`            0 lost
+    without the slow disk on n3    89 lost
+
+The account then has one item: 89 lost seats, caused by the partition and the promotion together.
+
+    harm      one failed request, or one charge for a wrong answer
+    share     a harm's cost as a fraction of its meter's limit, which makes uptime and correctness comparable
+    suspect   a fault or a move of the run
+    omission  a clean-up that the player didn't make after a heal, such as a `thaw`
+    rerun     the same night without some suspects, or with an omitted move
+    cause     a suspect or an omission that made the difference, as *reruns* showed
+    reason    how the harm came about in the protocol, as seen in *the run itself*: "the new primary lacked the write"
+    finding   some harms, and what the reruns showed about them
+    item      a finding as it is reported, with its totals and its reason
+
+Callers start at `investigation.account_of`. The data is in `items`, `causes` and `reasons`, and the work has 4 stages:
+
+1. Record. `reruns` plays the night as it was, into a `recording`, from which `harms` and `suspects` are read.
+2. Find causes. `attribution` decides which reruns to make, with `sufficiency` for causes that are each enough.
+   `budget` limits them, `reruns` plays them, and `comparison` says which harms are gone.
+3. Find reasons. `failures` explains failed requests, with `obstacles` and `true_state`. `wrong_answers` explains
+   charges, with `evidence` and `fallbacks`. `failovers` adds what the cluster did by itself.
+4. Report. `builder` makes items of the findings and their reasons, and ranks them.
 """

@@ -1,14 +1,19 @@
 """Finds the causes of a run's harms by playing its night again. It knows nothing of protocols.
 
-1. Each fault and each move is left out in turn. The harms that are then gone *needed* it.
+1. Each suspect (a fault or a move) is left out in turn. The harms that are then gone *needed* it. These reruns are
+   called `singles` below.
 2. Where harm followed a heal, the clean-up that the player left out is tried. It is the cause of what it saves, if
-   it costs next to nothing.
+   it adds little other harm. Such harms are blamed on the omission instead of the suspects that they needed.
 3. What needed nothing, and recurs without any fault or move, is the strategy's.
-4. The rest has several causes that are each *enough*.
-5. A cause from step 1 may also have needed one of several other faults, none of which is missed alone.
+4. The rest has several causes that are each *enough*. If a lone primary is both cut off and down, its requests still
+   fail without either fault, so step 1 finds nothing.
+5. A cause from step 1 may also have needed one of several other faults, none of which is missed alone. If n1 of three
+   nodes is down, and n2 is both cut off and down, step 1 finds only n1's crash. This step adds "n2's cut or its crash".
 
-If the budget doesn't cover everything, it goes to the prime suspects, and then to the largest harms and the suspects
-nearest to them in time.
+If the budget doesn't cover everything, it goes to the prime suspects (`suspects.list_prime_suspects`), and then to the
+largest harms and the suspects nearest to them in time. What is left over is reported as unknown.
+
+`comparison.py` defines a *group* of harms, and when a harm is *gone* or *recurs*.
 """
 
 from __future__ import annotations
@@ -28,7 +33,7 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.values.units import SECOND_US
 
 SINGLES_PART = 0.7  # of the budget, for step 1
-NEAR_US = 3 * SECOND_US
+NEAR_US = 3 * SECOND_US  # a harm this soon after a suspect's start or end is likely to be related
 SMALL_PART = 0.03  # of a meter's harms; less is not worth steps 2 and 4
 POOLED_PART = 0.05  # less is not worth an item
 LARGE_PART = 0.2  # less is not worth step 5
@@ -44,6 +49,8 @@ Harms = Sequence[Harm]
 
 @dataclass(frozen=True, slots=True)
 class Finding:
+    """Some harms, and what the reruns showed about their causes. `Item` explains `alternatives`."""
+
     harms: Harms
     basis: Basis
     alternatives: tuple[Causes, ...] = ()
@@ -54,23 +61,33 @@ class Finding:
 def attribute(
     groups: Sequence[Harms], suspects: Causes, omissions: Sequence[Omission], budget: RerunBudget, prime: Causes = ()
 ) -> list[Finding]:
-    """Return findings that have each harm of these groups once. The `prime` suspects are tried first."""
-    singles = _leave_each_out(_questions(groups, suspects, prime, budget), budget)
+    """Find the causes of these groups of harms by reruns, and return findings that have each harm exactly once.
+
+    The `prime` suspects are tried first.
+    """
     harms = [harm for group in groups for harm in group]
+
+    # Steps 1 and 2: the harms that a single change avoids.
+    singles = _leave_each_out(_questions(groups, suspects, prime, budget), budget)
     findings = list(_find_omissions(harms, omissions, singles, budget))
-    by_family = defaultdict[tuple[str, str], list[Harm]](list)
-    for harm in _unexplained(harms, findings):
-        by_family[harm.key.product, harm.key.family].append(harm)
-    for family in by_family.values():
+    for family in _split_by_family(_unexplained(harms, findings)):
         findings += _find_needed(family, _plausible(singles, family[0]))
+
+    # Step 3: those that happen anyway.
     if rest := _unexplained(harms, findings):
         findings.append(_find_inherent(rest, suspects, budget))
-    for near, part in _by_near_suspects(groups, set(_unexplained(harms, findings)), suspects):
+
+    # Step 4: those with several causes that are each enough.
+    unexplained = set(_unexplained(harms, findings))
+    for near, part in _by_near_suspects(groups, unexplained, suspects):
         if small_effects := _find_small_effects(part, singles):
             findings += small_effects
         elif _is_at_least(SMALL_PART, part, harms):
-            findings.append(_find_enough(part, _circles(part, near, suspects, singles), budget))
+            circles = _circles(part, near, suspects, singles)
+            findings.append(_find_enough(part, circles, budget))
     findings.append(Finding(_unexplained(harms, findings), Basis.UNKNOWN))
+
+    # Step 5: the faults that hid each other in step 1.
     completed = []
     for finding in findings:
         if finding.basis is Basis.NEEDED and _is_at_least(LARGE_PART, finding.harms, harms):
@@ -80,8 +97,28 @@ def attribute(
     return [finding for finding in completed if finding.harms]
 
 
+def _split_by_family(harms: Harms) -> Iterable[Harms]:
+    """Return one list of harms for each product and family."""
+    by_family = defaultdict[tuple[str, str], list[Harm]](list)
+    for harm in harms:
+        by_family[harm.key.product, harm.key.family].append(harm)
+    return by_family.values()
+
+
 def _leave_each_out(questions: Iterable[tuple[Cause, int]], budget: RerunBudget) -> dict[Cause, Comparison]:
-    """Play one rerun for each suspect, as far as the groups that are worth testing against it."""
+    """Play one rerun without each suspect that the budget allows, and return how each compares with the run."""
+    singles = {}
+    for suspect, until_us in _plan_horizons(questions, budget).items():
+        if comparison := budget.without((suspect,), until_us):
+            singles[suspect] = comparison
+    return singles
+
+
+def _plan_horizons(questions: Iterable[tuple[Cause, int]], budget: RerunBudget) -> dict[Cause, int]:
+    """Decide how far to play without each suspect, within `SINGLES_PART` of the budget.
+
+    Each question asks for a suspect's rerun to reach a time. They are granted in order, where they are affordable.
+    """
     horizons: dict[Cause, int] = {}
     left = SINGLES_PART * budget.left
     for suspect, until_us in questions:
@@ -90,28 +127,23 @@ def _leave_each_out(questions: Iterable[tuple[Cause, int]], budget: RerunBudget)
         if until_us > horizons.get(suspect, 0) and extra <= left:
             horizons[suspect] = until_us
             left -= extra
-    singles = {}
-    for suspect, until_us in horizons.items():
-        if comparison := budget.without((suspect,), until_us):
-            singles[suspect] = comparison
-    return singles
+    return horizons
 
 
 def _questions(
     groups: Sequence[Harms], suspects: Causes, prime: Causes, budget: RerunBudget
 ) -> Iterator[tuple[Cause, int]]:
-    """Yield suspects, each with how far to play without it, the most promising first.
-
-    First come the harms during each suspect: the prime ones, and then by their weight for the price. Then each group,
-    the largest first, is tested against all that went before it.
-    """
-    promise = {}
+    """Yield suspects, each with how far to play without it, the most promising first. A suspect may come again."""
+    # First, test each suspect against the harms while it was in force. The prime suspects lead.
+    harm_per_event = {}
     for suspect in suspects:
-        during = [group for group in groups if _earlier((suspect,), group) and suspect.until_us >= group[0].key.sent_us]
+        during = [group for group in groups if _overlaps(suspect, group)]
         if during:
             until_us = max(map(decided_by, during))
-            promise[suspect, until_us] = sum(map(_weight, during)) / budget.estimate((suspect,), until_us)
-    yield from sorted(promise, key=lambda question: (question[0] not in prime, -promise[question]))
+            harm_per_event[suspect, until_us] = sum(map(_weight, during)) / budget.estimate((suspect,), until_us)
+    yield from sorted(harm_per_event, key=lambda question: (question[0] not in prime, -harm_per_event[question]))
+
+    # Then test each group, the largest first, against every suspect before it, the latest first.
     for group in sorted(groups, key=_weight, reverse=True):
         for suspect in reversed(_earlier(suspects, group)):
             yield suspect, decided_by(group)
@@ -120,6 +152,7 @@ def _questions(
 def _find_omissions(
     harms: Harms, omissions: Sequence[Omission], singles: Mapping[Cause, Comparison], budget: RerunBudget
 ) -> Iterator[Finding]:
+    """Try each omitted clean-up in a rerun, and yield the harms that it avoids, if it adds little other harm."""
     for omission in omissions:
         candidates = _harms_after(omission, harms, singles)
         if not _is_at_least(SMALL_PART, candidates, harms):
@@ -144,7 +177,10 @@ def _harms_after(omission: Omission, harms: Harms, singles: Mapping[Cause, Compa
 
 
 def _plausible(singles: Mapping[Cause, Comparison], harm: Harm) -> Mapping[Cause, Comparison]:
-    """A refund is the price of its own move, and not of those that let it through, such as a thaw."""
+    """Return the reruns of the suspects that may be blamed for a harm: all of them, unless it is a refund.
+
+    A refund is the price of its own move, and not of those that let it through, such as a thaw.
+    """
     if harm.kind is not AnomalyKind.REFUND:
         return singles
     refunds = [cause for cause in singles if isinstance(cause, MoveCause) and cause.move.row.compensates]
@@ -152,18 +188,27 @@ def _plausible(singles: Mapping[Cause, Comparison], harm: Harm) -> Mapping[Cause
 
 
 def _find_needed(harms: Harms, singles: Mapping[Cause, Comparison]) -> Iterator[Finding]:
-    """Take the harms of the suspect that explains most, then of the next, until none explains any."""
-    while part := max((_among(harms, single.gone) for single in singles.values()), key=len, default=[]):
-        findings = list(_split_by_causes(part, singles))
+    """Yield findings for the harms that are gone without some single suspect, from the suspect that explains most."""
+    while True:
+        gone_by_suspect = (_among(harms, single.gone) for single in singles.values())
+        largest = max(gone_by_suspect, key=len, default=[])
+        if not largest:
+            return
+        findings = list(_split_by_causes(largest, singles))
         yield from findings
         harms = _unexplained(harms, findings)
 
 
 def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Iterator[Finding]:
+    """Yield these harms as a finding with all the suspects that they needed.
+
+    If only a notable part of them needed some suspect, split them there and treat both parts in the same way.
+    """
     needed = []
     for suspect, single in singles.items():
         gone = _among(harms, single.gone)
         is_needed = len(gone) >= NEARLY_ALL * len(harms)
+        # A few harms may remain by chance, but a suspect is never blamed for one that was decided before it began.
         if is_needed and all(suspect.at_us <= harm.decided_us for harm in harms if harm not in single.gone):
             needed.append(suspect)
         elif is_needed or _is_worth_splitting(gone, harms) or _adds_outage(suspect, single.gone, harms):
@@ -174,6 +219,7 @@ def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Itera
 
 
 def _is_worth_splitting(part: Harms, whole: Harms) -> bool:
+    """Return whether a part of some harms is large and lasting enough for a finding of its own."""
     return len(part) >= max(SPLIT_MIN_COUNT, SPLIT_MIN_PART * len(whole)) and _is_lasting(part)
 
 
@@ -207,12 +253,13 @@ def _outages(harms: Harms) -> list[list[Harm]]:
 
 
 def _is_lasting(harms: Harms) -> bool:
+    """Return whether the requests were sent in at least `SPLIT_MIN_SECONDS` different seconds."""
     seconds = {harm.key.sent_us // SECOND_US for harm in harms}
     return len(seconds) >= SPLIT_MIN_SECONDS
 
 
 def _find_inherent(harms: Harms, suspects: Causes, budget: RerunBudget) -> Finding:
-    """Return the harms that come before every suspect, or that recur without them all."""
+    """Return the finding that blames the strategy: the harms that precede every suspect, or recur without them all."""
     earlier = _earlier(suspects, harms)
     if not earlier:
         return Finding(harms, Basis.STRATEGY)
@@ -239,7 +286,10 @@ def _recurring_by_kind(harms: Harms, comparison: Comparison) -> set[Harm]:
 
 
 def _by_near_suspects(groups: Sequence[Harms], wanted: Container[Harm], suspects: Causes) -> list[tuple[Causes, Harms]]:
-    """Join the groups of a family that are near the same suspects. Return them with those, the largest first."""
+    """Regroup the `wanted` harms by family and by the suspects that are near them in time.
+
+    Return pairs of those suspects and their harms, the costliest harms first.
+    """
     parts = defaultdict[tuple[str, Causes], list[Harm]](list)
     for group in groups:
         if harms := _among(group, wanted):
@@ -250,7 +300,10 @@ def _by_near_suspects(groups: Sequence[Harms], wanted: Container[Harm], suspects
 
 
 def _circles(harms: Harms, near: Causes, suspects: Causes, singles: Mapping[Cause, Comparison]) -> list[Causes]:
-    """Return ever wider sets of suspects. The likely ones are near the harms, or have caused others like them."""
+    """Return three ever wider sets of suspects to search: the likely faults, all likely suspects, and all earlier ones.
+
+    A suspect is likely if it is `near` the harms, or has caused others of their family.
+    """
     earlier = _earlier(suspects, harms)
     likely = []
     for suspect in earlier:
@@ -262,9 +315,9 @@ def _circles(harms: Harms, near: Causes, suspects: Causes, singles: Mapping[Caus
 
 
 def _find_small_effects(harms: Harms, singles: Mapping[Cause, Comparison]) -> list[Finding]:
-    """Accept differences that were too small to count, if together they explain all these harms.
+    """Return findings from differences that were too small to count, if together they explain all these harms.
 
-    Two lost messages may each fail one request.
+    For example, two lost messages may each fail one request. If any harm stays unexplained, return no findings.
     """
     lenient = {suspect: replace(single, gone=single.spared) for suspect, single in singles.items()}
     findings = list(_find_needed(harms, _plausible(lenient, harms[0])))
@@ -272,6 +325,7 @@ def _find_small_effects(harms: Harms, singles: Mapping[Cause, Comparison]) -> li
 
 
 def _find_enough(harms: Harms, circles: Sequence[Causes], budget: RerunBudget) -> Finding:
+    """Return a finding with the sets of causes that are each enough for the harms, or an unknown one without any."""
     enough = SufficiencySearch(harms, budget).run(circles)
     if not enough.sets:
         return Finding(harms, Basis.UNKNOWN)
@@ -279,7 +333,11 @@ def _find_enough(harms: Harms, circles: Sequence[Causes], budget: RerunBudget) -
 
 
 def _add_redundant_faults(finding: Finding, singles: Mapping[Cause, Comparison], budget: RerunBudget) -> list[Finding]:
-    """Split off the part that also needed any one of several faults, such as a node's isolation or its later crash."""
+    """Split off the part of a finding that also needed any one of several faults, and add those to its causes.
+
+    Such faults, like a node's isolation and its later crash, hide each other when only one is left out. Return that
+    part and the rest, which may be empty, or else only the unchanged finding.
+    """
     others = _other_faults_in_force(finding, tuple(singles))
     if len(others) < 2:
         return [finding]
@@ -299,6 +357,7 @@ def _add_redundant_faults(finding: Finding, singles: Mapping[Cause, Comparison],
 
 
 def _other_faults_in_force(finding: Finding, suspects: Causes) -> Causes:
+    """Return the faults that a finding doesn't name, and that were in force when its median request was sent."""
     [needed] = finding.alternatives
     if any(isinstance(cause, Omission) for cause in needed):  # its item names nothing else
         return ()
@@ -313,7 +372,13 @@ def _earlier(suspects: Causes, harms: Harms) -> Causes:
     return tuple(suspect for suspect in suspects if suspect.at_us <= decided_us)
 
 
+def _overlaps(suspect: Cause, harms: Harms) -> bool:
+    """Return whether a suspect was in force between the first harm's request and the time when all were decided."""
+    return suspect.at_us <= decided_by(harms) and suspect.until_us >= harms[0].key.sent_us
+
+
 def _is_near(suspect: Cause, harms: Harms) -> bool:
+    """Return whether a suspect lasted until `NEAR_US` before the first harm's request, or longer."""
     return suspect.until_us + NEAR_US >= harms[0].key.sent_us
 
 
@@ -323,9 +388,10 @@ def _weight(harms: Harms) -> float:
 
 
 def _is_at_least(fraction: float, part: Harms, harms: Harms) -> bool:
-    """Compare a part with the harms on its meter. The other meter may be far further over its limit."""
+    """Return whether `part` weighs at least `fraction` of those `harms` that are on the same meter."""
     if not part:
         return False
+    # The other meter may be so far over its limit that it would dwarf anything on this one.
     on_meter = [harm for harm in harms if harm.meter is part[0].meter]
     return _weight(part) >= fraction * _weight(on_meter)
 

@@ -12,14 +12,17 @@ from capgame.account.causes import Cause, Causes
 from capgame.account.comparison import Comparison
 
 EVENT_BUDGET = 250_000
-MAX_RERUNS = 40  # each costs at least this part of the budget
+MAX_RERUNS = 40  # each costs at least `EVENT_BUDGET` divided by this
 
 # Plays the night without some causes, up to a time. It returns None if that run crashes.
 Measure = Callable[[Causes, int], Comparison | None]
 
 
 class RerunBudget:
-    """Makes the reruns of one account. `events_by(time)` is the count of the run itself."""
+    """Makes the reruns of one account until `events` are spent.
+
+    `events_by(time)` says how many events the original run had processed by that time.
+    """
 
     def __init__(self, measure: Measure, events_by: Callable[[int], int], events: int = EVENT_BUDGET) -> None:
         self.left = events
@@ -32,7 +35,10 @@ class RerunBudget:
         return self._price(causes, self._events_by(until_us))
 
     def without(self, causes: Causes, until_us: int) -> Comparison | None:
-        """Return a rerun without these causes that reaches `until_us`, or None if it is too dear or crashes."""
+        """Compare the run with a rerun without these causes, played at least to `until_us`, and pay for it.
+
+        A rerun that was made before is free. Return None if the budget can't afford it, or if it crashes.
+        """
         known = self._known.get(frozenset(causes))
         if known and known.until_us >= until_us:
             return known
@@ -47,5 +53,6 @@ class RerunBudget:
         return comparison
 
     def _price(self, causes: Causes, events_at_end: int) -> int:
+        """Return what a rerun costs: its events since the earliest of `causes`, but at least a minimum price."""
         shared = self._events_by(min(cause.at_us for cause in causes))
         return max(events_at_end - shared, EVENT_BUDGET // MAX_RERUNS)

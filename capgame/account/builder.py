@@ -27,6 +27,8 @@ PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEE
 
 
 class AccountBuilder:
+    """Turns findings about one recorded night into an `Account`."""
+
     def __init__(self, recording: Recording, suspects: Causes = ()) -> None:
         self._calm_until_us = min((suspect.at_us for suspect in suspects), default=AFTER_SETTLING)
         self._recording = recording
@@ -34,12 +36,15 @@ class AccountBuilder:
         self._evidence: dict[str, RunEvidence] = {}
 
     def build(self, findings: Sequence[Finding]) -> Account:
-        joined = self._join(list(_pool_small(self._join(findings))))
-        joined.sort(key=self._rank, reverse=True)
-        return Account(tuple(map(self._item, self._with_both_limits_first(joined))), self._recording.shift.start)
+        """Return the account of these findings, with like ones joined, small ones pooled, and the worst first."""
+        joined = self._join(findings)
+        pooled = self._join(list(_pool_small(joined)))  # joining again makes one pool of a meter's small findings
+        ranked = sorted(pooled, key=self._rank, reverse=True)
+        items = tuple(map(self._item, self._with_both_limits_first(ranked)))
+        return Account(items, self._recording.shift.start)
 
     def _with_both_limits_first(self, ranked: Sequence[Finding]) -> Sequence[Finding]:
-        """If the other meter's limit broke too, its largest finding comes second."""
+        """Move the top finding of the meter that is not in first place to second place, if that meter's limit broke."""
         for finding in ranked[1:]:
             is_other_meter = finding.harms[0].meter is not ranked[0].harms[0].meter
             if is_other_meter and self._is_over_limit(finding) and finding.basis is not Basis.POOLED:
@@ -47,6 +52,7 @@ class AccountBuilder:
         return ranked
 
     def _join(self, findings: Sequence[Finding]) -> list[Finding]:
+        """Regroup the harms into one finding for each item of the account, with its harms in the order of sending."""
         harms = defaultdict[Hashable, list[Harm]](list)
         models: dict[Hashable, Finding] = {}
         for finding in findings:
@@ -65,16 +71,19 @@ class AccountBuilder:
         return harm.kind, finding.alternatives, finding.is_exhaustive
 
     def _rank(self, finding: Finding) -> tuple[bool, bool, bool, float]:
+        """Return a sort key that is greater for a finding that should be listed earlier."""
         is_named = finding.basis is not Basis.POOLED
         return is_named, _breaks_contract(finding), self._is_over_limit(finding), total_share(finding.harms)
 
     def _is_over_limit(self, finding: Finding) -> bool:
+        """Return whether the finding's meter ended over its limit, counting all harms on it."""
         first = finding.harms[0]
         tally = self._services[first.key.product].judge.meters.tally
         limit = tally.uptime if first.meter is Meter.UPTIME else tally.truth
         return not limit.kept
 
     def _item(self, finding: Finding) -> Item:
+        """Sum up a finding as an item, with its reasons unless it is a pool."""
         harms = finding.harms
         first = harms[0]
         regions = Counter(harm.key.region for harm in harms)
@@ -100,6 +109,7 @@ class AccountBuilder:
         return item if finding.basis is Basis.POOLED else self._with_reasons(item, finding)
 
     def _with_reasons(self, item: Item, finding: Finding) -> Item:
+        """Return the item with its explanation, any related failover, and whether the CAP theorem bears on it."""
         harms = finding.harms
         service = self._services[item.product]
         shift = self._recording.shift
@@ -112,6 +122,7 @@ class AccountBuilder:
         return replace(item, needs_partition=_needs_partition(item, harms))
 
     def _explain(self, item: Item, finding: Finding) -> reasons.Explanation | None:
+        """Return why an item's requests failed or its answers were wrong, or None without enough evidence."""
         harms = finding.harms
         if item.meter is Meter.UPTIME:
             operations = [harm.operation for harm in harms]
@@ -123,15 +134,19 @@ class AccountBuilder:
 
 
 def _pool_small(findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Yield every finding, marked as pooled and without its causes if it is small or may be chance."""
     for meter in Meter:
-        own = [finding for finding in findings if finding.harms[0].meter is meter]
-        for finding in own:
-            is_pooled = _is_small(finding, own) or _may_be_chance(finding, own)
+        of_meter = [finding for finding in findings if finding.harms[0].meter is meter]
+        for finding in of_meter:
+            is_pooled = _is_small(finding, of_meter) or _may_be_chance(finding, of_meter)
             yield Finding(finding.harms, Basis.POOLED) if is_pooled else finding
 
 
 def _is_small(finding: Finding, of_meter: Sequence[Finding]) -> bool:
-    """A meter's largest finding is never small, unless it is free."""
+    """Return whether a finding costs nothing, or less than `POOLED_PART` of its meter's harm without being the largest.
+
+    One that breaks a contract is never small.
+    """
     if _breaks_contract(finding):
         return False
     share = total_share(finding.harms)
@@ -140,7 +155,10 @@ def _is_small(finding: Finding, of_meter: Sequence[Finding]) -> bool:
 
 
 def _may_be_chance(finding: Finding, of_meter: Sequence[Finding]) -> bool:
-    """Where the strategy does such harm anyway, any change of timing spares a few requests."""
+    """Return whether a finding blames its causes for only a few harms, of a family that the strategy produces anyway.
+
+    Any change of timing spares a few such requests.
+    """
     if not finding.alternatives or len(finding.harms) > CHANCE_COUNT:
         return False
     family = finding.harms[0].key.family
@@ -187,6 +205,6 @@ def _is_outside_theorem(item: Item) -> bool:
         return True
     reason = item.reason
     if isinstance(reason, reasons.Blocked):
-        return reason.obstacle.kind not in PARTITION_OBSTACLES  # such as an election, or a customer's own link
+        return reason.obstacle.kind not in PARTITION_OBSTACLES  # such as an election, or a customer's of_meter link
     # With failed writes the strategy refused, and was wrong all the same.
     return isinstance(reason, reasons.MechanismSeen) and reason.name == FAILED_WRITES.name

@@ -11,6 +11,8 @@ from capgame.nemesis.faults import Fault
 
 @dataclass(frozen=True, slots=True)
 class FaultCause:
+    """A fault as it happened, in force from `at_us` until it ended or the shift did."""
+
     at_us: int
     until_us: int
     fault: Fault
@@ -22,6 +24,8 @@ class FaultCause:
 
 @dataclass(frozen=True, slots=True)
 class MoveCause:
+    """A move of the player's that took effect."""
+
     at_us: int  # when it was submitted
     until_us: int  # when a later move undid or replaced it
     move: Move

@@ -1,11 +1,18 @@
 """Says which of a run's harms are gone in a rerun.
 
-Any change shifts the timing of messages, so a request may be spared by chance while its neighbour is harmed instead.
-Harms are therefore compared in groups: one family, in one region, between two events of the night.
+Any change shifts the timing of messages, so a request may be *spared* by chance while its neighbour, a *substitute*, is
+harmed instead. Harms are therefore compared in *groups*: the reads or the updates of one family, in one region, between
+two events of the night.
 
-1. A harm recurs if the rerun has it for the same request, or else for another request of its group.
-2. If a group only shrinks, the difference counts when chance is unlikely to explain it (McNemar's test), either
-   in that group or in all those of its family while the cause was in force.
+1. A harm *recurs* if the rerun has it for the same request, or for a substitute in its group. Otherwise it is *absent*.
+2. Absent harms are *gone* if they are nearly all of their group, or if chance is unlikely to explain them (McNemar's
+   test), either in that group or in all those of its family while the cause was in force.
+
+For example, in a lone group of 40 failed requests:
+
+    spared   substitutes   recurring   absent   gone
+      30          2           12         28      28
+       5          2           37          3       0    (that may be chance)
 """
 
 from __future__ import annotations
@@ -36,6 +43,7 @@ class Rerun:
 
     @classmethod
     def of(cls, harms: Iterable[Harm], until_us: int, events: int) -> Rerun:
+        """Summarize the harms of a rerun that was played to `until_us`."""
         # A request that is still on its way has not failed.
         decided = [harm for harm in harms if harm.anomaly or harm.decided_us <= until_us]
         broken = frozenset(name for harm in decided for name in harm.broken_contracts)
@@ -45,7 +53,10 @@ class Rerun:
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """A harm is neither gone nor recurring if it was not decided by `until_us`, or if its absence may be chance."""
+    """What became of the run's harms in one rerun.
+
+    A harm is neither gone nor recurring if it was not decided by `until_us`, or if its absence may be chance.
+    """
 
     until_us: int
     gone: Set[Harm]
@@ -57,6 +68,7 @@ class Comparison:
     repeated_errors: frozenset[str]  # those that the same request got in both runs
 
     def repeats_most(self, harms: Sequence[Harm]) -> bool:
+        """Return whether more than half of these harms recur."""
         return 2 * sum(harm in self.recurring for harm in harms) > len(harms)
 
 
@@ -69,9 +81,12 @@ class _Difference:
     substitutes: int  # requests that only the rerun harms
 
     @property
-    def gone(self) -> Sequence[Harm]:
-        gone = self.spared[self.substitutes :]
-        return self.group if len(gone) >= AS_GOOD_AS_ALL * len(self.group) else gone
+    def absent(self) -> Sequence[Harm]:
+        """The spared harms, less one for each substitute; or the whole group, if that leaves hardly any out."""
+        absent = self.spared[self.substitutes :]
+        if len(absent) >= AS_GOOD_AS_ALL * len(self.group):
+            return self.group
+        return absent
 
 
 class HarmGroups:
@@ -85,35 +100,46 @@ class HarmGroups:
         return list(self._by_group(harms).values())
 
     def compare(self, rerun: Rerun, until_us: int, changed: range) -> Comparison:
-        """Compare with a rerun that left out what was in force during `changed`."""
-        unmatched = Counter(key for key, _ in rerun.harms)
-        spared = []
-        for harm in self._harms:
-            if unmatched[harm.key]:
-                unmatched[harm.key] -= 1
-            else:
-                spared.append(harm)
+        """Return which of the run's harms are gone in a rerun, and which recur.
+
+        The rerun was played to `until_us`, and left out what was in force during `changed`.
+        """
         decided = [harm for harm in self._harms if harm.decided_us <= until_us]
-        spared_by_group = self._by_group(harm for harm in spared if harm.decided_us <= until_us)
-        substitutes = Counter(map(self._group_of, unmatched.elements()))
-        differences = [
-            _Difference(group, spared_by_group[name], substitutes[name])
-            for name, group in self._by_group(decided).items()
-        ]
-        gone = {harm for difference in _beyond_chance(differences, changed) for harm in difference.gone}
-        absent = {harm for difference in differences for harm in difference.gone}
-        gain = total_share(self._harms) - sum(share for _, share in rerun.harms)
-        broken = {name for harm in self._harms for name in harm.broken_contracts}
+        differences = self._differences(rerun, decided, until_us)
+        recurring = set(decided)
+        spared: set[Harm] = set()
+        for difference in differences:
+            recurring.difference_update(difference.absent)
+            if not difference.substitutes:
+                spared.update(difference.spared)
+        gone: set[Harm] = set()
+        for difference in _beyond_chance(differences, changed):
+            gone.update(difference.absent)
+        already_broken = {name for harm in self._harms for name in harm.broken_contracts}
         return Comparison(
             until_us=until_us,
             gone=gone,
-            recurring=set(decided) - absent,
-            spared={harm for difference in differences if not difference.substitutes for harm in difference.spared},
-            gain=gain,
-            breaks_contract=not rerun.broken_contracts <= broken,
+            recurring=recurring,
+            spared=spared,
+            gain=total_share(self._harms) - sum(share for _, share in rerun.harms),
+            breaks_contract=not rerun.broken_contracts <= already_broken,
             events=rerun.events,
             repeated_errors=frozenset(harm.error for harm in decided if rerun.errors.get(harm.key) == harm.error),
         )
+
+    def _differences(self, rerun: Rerun, decided: Sequence[Harm], until_us: int) -> list[_Difference]:
+        """Pair the run's harms with the rerun's, and return what is left over in each group of `decided` harms."""
+        unmatched = Counter(key for key, _ in rerun.harms)
+        spared = []
+        for harm in self._harms:  # the undecided ones too, or their partners would pass for substitutes
+            if unmatched[harm.key]:
+                unmatched[harm.key] -= 1
+            elif harm.decided_us <= until_us:
+                spared.append(harm)
+        spared_by_group = self._by_group(spared)
+        substitutes = Counter(map(self._group_of, unmatched.elements()))
+        groups = self._by_group(decided)
+        return [_Difference(group, spared_by_group[name], substitutes[name]) for name, group in groups.items()]
 
     def _by_group(self, harms: Iterable[Harm]) -> defaultdict[Hashable, list[Harm]]:
         groups = defaultdict[Hashable, list[Harm]](list)
@@ -122,26 +148,31 @@ class HarmGroups:
         return groups
 
     def _group_of(self, key: HarmKey) -> Hashable:
+        """Return a value that is equal for the harms of one group. A nightly family is one group for each product."""
         if key.family in NIGHTLY_FAMILIES:
             return key.product, key.family
         return key.product, key.family, key.region, key.is_read, bisect_right(self._boundaries, key.sent_us)
 
 
 def _beyond_chance(differences: Sequence[_Difference], changed: range) -> Iterator[_Difference]:
-    """Yield the differences that count, some of them twice."""
+    """Yield the differences that are too large for chance: alone, or with the rest of their family during `changed`.
+
+    One that passes both tests is yielded twice.
+    """
     meanwhile = defaultdict[tuple[str, str], list[_Difference]](list)
     for difference in differences:
-        if len(difference.gone) >= NEARLY_ALL * len(difference.group) or _is_significant([difference]):
+        if len(difference.absent) >= NEARLY_ALL * len(difference.group) or _is_significant([difference]):
             yield difference
         key = difference.group[0].key
         if key.sent_us in changed:
             meanwhile[key.product, key.family].append(difference)
     for family in meanwhile.values():
         if _is_significant(family):
-            yield from (part for part in family if len(part.gone) >= NOTABLE_PART * len(part.group))
+            yield from (part for part in family if len(part.absent) >= NOTABLE_PART * len(part.group))
 
 
 def _is_significant(differences: Sequence[_Difference]) -> bool:
+    """Return whether the spared requests outnumber their substitutes by more than chance would (McNemar's test)."""
     spared = sum(len(difference.spared) for difference in differences)
     substitutes = sum(difference.substitutes for difference in differences)
     return spared - substitutes > SIGNIFICANT_DEVIATIONS * math.sqrt(spared + substitutes)

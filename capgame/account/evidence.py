@@ -1,4 +1,12 @@
-"""Matches a wrong answer with the rare state that explains it. `strategies/mechanisms.py` lists the states."""
+"""Matches a wrong answer with the mechanism that explains it.
+
+A *mechanism* is one way in which a strategy can go wrong, such as a lossy failover (`strategies/mechanisms.py`). Each
+passes through a *rare state*, such as "a node was promoted without an acknowledged write". A *sighting* records that
+the run reached that state, with the node, the key and the request. A mechanism is named only with such evidence.
+
+Most sightings are reported during the run, and `RunEvidence.reported` looks them up. The functions in `FINDERS` check
+those further, or infer a sighting from the history. Each returns None if it has no evidence for the anomaly.
+"""
 
 from __future__ import annotations
 
@@ -52,7 +60,9 @@ class RunEvidence:
         for mechanism in mechanisms_of(self.service.config.strategy):
             if anomaly.kind not in mechanism.kinds or mechanism.state in ignored:
                 continue
-            sighting = FINDERS.get(mechanism.state, RunEvidence.reported)(self, mechanism, anomaly)
+            find_sighting = FINDERS.get(mechanism.state, RunEvidence.reported)
+            sighting = find_sighting(self, mechanism, anomaly)
+            # A mechanism may apply only under certain values of the knobs.
             if sighting and mechanism.knobs.items() <= self.knobs_at(sighting.at).items():
                 return mechanism, sighting
         return None
@@ -61,8 +71,9 @@ class RunEvidence:
         """Return the knob values at a time, with the player's `tune` moves applied."""
         config = self.service.config
         knobs = dict(config.knobs)
-        for name, text in filter(None, (record.move.knob_change for record in self._moves if record.due <= at)):
-            if name.startswith(config.begins):
+        changes = (record.move.knob_change for record in self._moves if record.due <= at)
+        for name, text in filter(None, changes):
+            if name.startswith(config.begins):  # the knob is this product's
                 knob = config.strategy.knobs[name.removeprefix(config.begins)]
                 knobs[knob.name] = knob.parse(text)
         return knobs
@@ -88,25 +99,33 @@ class RunEvidence:
         return by_key
 
     def reported(self, mechanism: Mechanism, anomaly: Anomaly, state: RareState | None = None) -> Sighting | None:
-        """Return a sighting of the mechanism's state, or else of `state`, that has the anomaly in its scope."""
+        """Return a sighting from the run that bears on the anomaly's key or requests, as the mechanism's scope says.
+
+        It is a sighting of `state` if that is given, and otherwise of the mechanism's own state.
+        """
         state = state or mechanism.state
         on_key = self._by_key[state, anomaly.key]
         if mechanism.scope is Scope.KEY or (mechanism.scope is Scope.WRITE and self.is_sum):
             return on_key[0] if on_key and on_key[0].at <= anomaly.at else None
-        for op in self.involved(anomaly)[: 1 if mechanism.scope is Scope.READ else None]:
+        operations = self.involved(anomaly)
+        if mechanism.scope is Scope.READ:
+            operations = operations[:1]  # only the charged one
+        for op in operations:
             if sighting := self._by_identity.get((state, op.id)) or self._sighting_without_identity(state, op):
                 return sighting
         return None
 
     def count(self, state: RareState, key: str) -> int:
+        """Return how often a state was sighted on a key."""
         return len(self._by_key[state, key])
 
     def _sighting_without_identity(self, state: RareState, op: Operation) -> Sighting | None:
-        """Match by node and time, because with `identity: off` a request does not carry its operation's id."""
+        """Return a sighting on the operation's key, at its node and while it was open, if requests carry no ids."""
         if self.service.level.workload.identity or op.ended is None:
             return None
         for sighting in self._by_key[state, op.key]:
-            node, at = sighting.details.get("acknowledger", sighting.node), sighting.details.get("at_us", sighting.at)
+            node = sighting.details.get("acknowledger", sighting.node)
+            at = sighting.details.get("at_us", sighting.at)
             if node == op.node and isinstance(at, int) and op.at <= at <= op.ended:
                 return sighting
         return None
@@ -118,38 +137,47 @@ class RunEvidence:
 
 
 def _observed(mechanism: Mechanism, op: Operation, **details: object) -> Sighting:
+    """Make a sighting of the mechanism's state from an operation in the history."""
     return Sighting(mechanism.state, op.at, op.node or op.asked or "", op.key, op.id, details)
 
 
 def _superseded_read_with_drift(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find a read that a replaced leader answered under a lease which a drifting clock had made too long."""
     sighting = evidence.reported(mechanism, anomaly, RareState.SUPERSEDED_READ)
     if sighting is None or evidence.read_mode(sighting.node, sighting.at) == "stale":
         return None
     # The lease is too long if its holder's clock is slow, or if the clock of a node that waits for it is fast.
     for active in evidence.nemesis.begun:
-        drift = active.fault.amount("drift") if active.wrong_clock_nodes and active.began <= sighting.at else 0
-        for node in active.wrong_clock_nodes if drift else ():
-            if (drift < 0) == (node == sighting.node):
+        if not active.wrong_clock_nodes or active.began > sighting.at:
+            continue
+        drift = active.fault.amount("drift")
+        for node in active.wrong_clock_nodes:
+            is_holder = node == sighting.node
+            if (is_holder and drift < 0) or (not is_holder and drift > 0):
                 return Sighting(mechanism.state, sighting.at, sighting.node, sighting.key, details={"drifting": node})
     return None
 
 
 def _promoted_without_write(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
-    """The write may also have reached the new primary, and then been lost with its disk."""
+    """Find the promotion of a node that lacked an acknowledged write, unless its disk lost data in between."""
     sighting = evidence.reported(mechanism, anomaly)
     if sighting is None:
         return None
     acknowledged_us = sighting.details["at_us"]
     assert isinstance(acknowledged_us, int)
-    losses = (loss for loss in evidence.disk_losses if loss.node == sighting.node)
-    return None if any(acknowledged_us <= loss.at <= sighting.at for loss in losses) else sighting
+    for loss in evidence.disk_losses:
+        if loss.node == sighting.node and acknowledged_us <= loss.at <= sighting.at:
+            return None  # the write may have reached the new primary, and then been lost with its disk
+    return sighting
 
 
 def _acknowledged_in_fallback(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find a write that a failover lost, and that was acknowledged while the primary didn't wait for its backups."""
     lost = _promoted_without_write(evidence, LOSSY_FAILOVER, anomaly)
     if lost is None:
         return None
-    acknowledger, acknowledged_us = lost.details["acknowledger"], lost.details["at_us"]
+    acknowledger = lost.details["acknowledger"]
+    acknowledged_us = lost.details["at_us"]
     assert isinstance(acknowledged_us, int)
     for fallback in evidence.fallbacks:
         if fallback.covers(acknowledger, acknowledged_us):
@@ -159,7 +187,10 @@ def _acknowledged_in_fallback(evidence: RunEvidence, mechanism: Mechanism, anoma
 
 
 def _update_overwritten(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
-    """A few overwrites are usual on a busy key, so they explain its losses only if there were about as many."""
+    """Find an overwritten update that explains the anomaly.
+
+    A few overwrites are usual on a busy key, so they explain its losses only if there were at least 3 for every 4.
+    """
     if anomaly.kind in LOSSES:
         anomalies = (charge.anomaly for charge in evidence.service.judge.charges)
         losses = sum(other.key == anomaly.key and other.kind in LOSSES for other in anomalies)
@@ -169,6 +200,7 @@ def _update_overwritten(evidence: RunEvidence, mechanism: Mechanism, anomaly: An
 
 
 def _disk_lost(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find a disk's loss of data that may have taken a relevant write. Prefer the anomaly's nodes, then the latest."""
     charged = evidence.involved(anomaly)[0]
     is_read = charged.f in READ_OPERATIONS or anomaly.kind not in LOSSES
     if anomaly.kind in OLD_ANSWERS and not evidence.promises_fresh_reads(charged.at):
@@ -181,12 +213,14 @@ def _disk_lost(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) ->
 
 
 def _was_lost_with(evidence: RunEvidence, write: Operation, loss: DiskLoss) -> bool:
+    """Return whether a write took effect in the period that a disk lost, and may have depended on that disk."""
     if not took_effect(write) or write.ended is None or write.ended < loss.since or write.at > loss.at:
         return False
     return write.node == loss.node or not evidence.service.config.strategy.acknowledges_alone
 
 
 def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find an update behind the anomaly that was sent again, if the strategy could not recognize the retry."""
     service = evidence.service
     charged = evidence.involved(anomaly)[0]
     deduplicates = "retry" not in service.config.strategy.voids(service.config.knobs, service.cluster.sequential)
@@ -200,17 +234,18 @@ def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
 
 
 def _acknowledged_after_takeover(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find an update in the anomaly's proof that a node acknowledged after a rival had taken over from it."""
     for op in evidence.involved(anomaly):
-        if (
-            op.f not in READ_OPERATIONS
-            and took_effect(op)
-            and (rival := superseding_promotion(op, evidence.promotions))
-        ):
-            return _observed(mechanism, op, rival=rival[1], at_us=rival[0])
+        if op.f in READ_OPERATIONS or not took_effect(op):
+            continue
+        if promotion := superseding_promotion(op, evidence.promotions):
+            at_us, rival = promotion
+            return _observed(mechanism, op, rival=rival, at_us=at_us)
     return None
 
 
 def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of the charged read, unless its node was the leader or had been set to strong reads."""
     read = evidence.involved(anomaly)[0]
     leaders = [node for at, node in evidence.promotions if at <= read.at]
     asks_leader = leaders[-1:] == [read.node] or evidence.read_mode(read.node or "", read.at) == "strong"
@@ -229,6 +264,7 @@ def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Ano
 
 
 def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of the charged read if the player had set its node to stale reads."""
     read = evidence.involved(anomaly)[0]
     if read.f not in READ_OPERATIONS or evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
         return None
@@ -236,6 +272,7 @@ def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: An
 
 
 def _spent_at_several_nodes(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of the charged update if another node had accepted one of the same kind on its key."""
     charged = evidence.involved(anomaly)[0]
     earlier = (op for op in evidence.updates[anomaly.key] if op.at <= anomaly.at and took_effect(op))
     elsewhere = any(op.f == charged.f and op.node != charged.node for op in earlier)

@@ -18,7 +18,10 @@ MIN_DECLINED_SECONDS = 2  # the sites miss a primary at slightly different times
 def find_failover(
     harms: Sequence[Harm], takeovers: Sequence[Takeover], service: Service, *, is_too_far: bool
 ) -> Takeover | NoFailover | None:
-    """Return what bears on one item's harms, which are in the order of their requests."""
+    """Return the automatic failover, or the monitor's refusal to make one, that bears on an item's harms.
+
+    `harms` are in the order of their requests. `is_too_far` means that distance made them late.
+    """
     if harms[0].anomaly is not None:
         return _replaced_acknowledger(harms, takeovers)
     if not is_too_far:
@@ -38,6 +41,7 @@ def _replaced_acknowledger(harms: Sequence[Harm], takeovers: Sequence[Takeover])
 
 
 def _longest_decline(harms: Sequence[Harm], service: Service) -> NoFailover | None:
+    """Return the longest period during the harms in which the monitor declined to fail over for one reason, if any."""
     seconds = range(harms[0].key.sent_us // SECOND_US, harms[-1].key.sent_us // SECOND_US + 1)
     groups = defaultdict[tuple[int, Obstacle, str], list[DeclinedFailover]](list)
     for decline in service.cluster.evidence.declined_failovers:

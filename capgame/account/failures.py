@@ -1,4 +1,14 @@
-"""Says why requests failed, from their errors and from the true state of the cluster at the time."""
+"""Says why requests failed, from their errors and from the true state of the cluster at the time.
+
+The cluster's state is gone by the time that the causes are known, so this takes two steps:
+
+1. While the night is recorded, `FailureLog.sample` notes every *candidate* reason of each failed request, the likeliest
+   first: "its leader was slow", "it was too far away".
+2. After the reruns, `FailureLog.explain` gives each request its first candidate that they have not ruled out, and
+   returns the commonest. The slow leader is ruled out if the item has causes, and none of them slowed that node.
+
+*Calm* means without any fault or move: before the night's first, or in a rerun that leaves them all out.
+"""
 
 from __future__ import annotations
 
@@ -51,6 +61,7 @@ class FailureLog:
         self._open = defaultdict[str, list[Operation]](list)
 
     def sample(self, session: Session, since_us: int) -> None:
+        """Note the possible reasons of each request that has just failed, if it was sent from `since_us` on."""
         for service in session.services:
             failed = self._newly_failed(service, since_us)
             if not failed:
@@ -63,7 +74,7 @@ class FailureLog:
     def explain(
         self, item: Item, operations: Sequence[Operation], calm_until_us: int, calm_errors: Iterable[str]
     ) -> Explanation | None:
-        """Return the commonest reason, if it is common enough and agrees with the item's causes.
+        """Return the commonest reason for an item's failures, if it is common enough and agrees with the causes.
 
         `calm_until_us` is the time of the night's first fault or move. `calm_errors` recurred without any of them.
         """
@@ -83,7 +94,7 @@ class FailureLog:
         return Explanation(_typical(commonest, operations), tuple(commonest), is_partial)
 
     def symptom(self, product: str, op: Operation) -> Hashable:
-        """Return the same value for requests that failed in the same way."""
+        """Return a key for a request's likeliest reason, which is equal for requests that failed in the same way."""
         return next(map(_likeness, self._candidates(product, op)), None)
 
     def troubled_nodes(self, product: str, op: Operation) -> list[str]:
@@ -94,6 +105,7 @@ class FailureLog:
         return [node for node, _ in reason.obstacle.troubles]
 
     def _candidates(self, product: str, op: Operation) -> Iterator[Reason]:
+        """Yield a failed request's possible reasons: those noted at the time, then what its own outcome says."""
         yield from self._reasons.get((product, op.id), ())
         if response_status(op) is ResponseStatus.LATE:
             yield reasons.Late(0, op.deadline_us)  # `_typical` measures them together
@@ -103,6 +115,7 @@ class FailureLog:
             yield from _silent_peer(state, op)
 
     def _newly_failed(self, service: Service, since_us: int) -> list[Operation]:
+        """Return the requests that have failed or passed their deadline since the last call, and keep the open ones."""
         history = service.judge.history.operations
         new = [op for op in history[self._read[service.name] :] if op.at >= since_us and not op.part_of]
         self._read[service.name] = len(history)
@@ -117,6 +130,7 @@ class FailureLog:
         return failed
 
     def _note_reasons(self, service: Service, state: ClusterState, failed: Sequence[Operation]) -> None:
+        """Store each failed request's possible reasons and the cluster's state. Like requests are examined once."""
         known: dict[Hashable, tuple[Reason, ...]] = {}
         for op in failed:
             stock = op.key if reason_code(op.why) is ReasonCode.NO_SHARE else ""
@@ -128,6 +142,7 @@ class FailureLog:
 
 
 def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Iterator[Reason]:
+    """Yield what in the cluster's set-up or state can have made a request fail or be late, the likeliest first."""
     if service.workload.hold_us >= op.deadline_us:
         yield reasons.OverlongJob(service.workload.hold_us, op.deadline_us)
     if reason_code(op.why) in SWITCHES or op.asked not in state.nodes:
@@ -151,6 +166,7 @@ def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Itera
 
 
 def _exhausted_share(service: Service, node: str, key: str) -> Iterator[Reason]:
+    """Yield the reason that a node's share of a stock ran out, unless nothing is known of the rest of the stock."""
     inspector = service.inspector
     shares = [ask(inspector.share_of, name, key) for name in service.cluster.members if name != node]
     elsewhere = sum(share for share in shares if share)
@@ -162,6 +178,7 @@ def _exhausted_share(service: Service, node: str, key: str) -> Iterator[Reason]:
 
 
 def _distance(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
+    """Yield a reason if distance alone makes the operation miss its deadline at `node`."""
     if node not in state.members or op.group not in service.cluster.geography.groups:
         return
     is_read = op.f in READ_OPERATIONS
@@ -171,6 +188,7 @@ def _distance(service: Service, state: ClusterState, op: Operation, node: str) -
 
 
 def _short_timeout(service: Service) -> Iterator[Reason]:
+    """Yield a reason if the election timeout is shorter than every node's round trip to a majority."""
     cluster = service.cluster
     timeout_us = cluster.knobs.get(ELECTION_TIMEOUT_KNOB)
     if not isinstance(timeout_us, int) or not service.config.strategy.by_majority:
@@ -208,6 +226,7 @@ def _small_quorum(service: Service, state: ClusterState, op: Operation, node: st
 
 
 def _as_reason(service: Service, state: ClusterState, obstacle: Obstacle) -> Reason:
+    """Turn an obstacle into a reason. A missing majority gets its counts of replicas."""
     if obstacle.kind is ObstacleKind.NO_MAJORITY:
         node = state.nodes[obstacle.path[-1]]
         return _lack_of_majority(service, obstacle.path[-1], node.heard_voters, len(node.voters))
@@ -229,10 +248,10 @@ def _silent_peer(state: ClusterState, op: Operation) -> Iterator[Reason]:
 
 
 def _is_ruled_out(reason: Reason, item: Item, calm_symptoms: Container[Hashable]) -> bool:
-    """Return whether the reruns showed that a request only happened to meet this."""
+    """Return whether a reason disagrees with the item's measured causes, so that a request only happened to meet it."""
     if item.basis is Basis.STRATEGY:
-        is_unproven = _may_take_a_cause(reason) and _likeness(reason) not in calm_symptoms
-        return is_unproven or _takes_a_cause(reason)
+        is_unproven = _may_follow_fault_or_move(reason) and _likeness(reason) not in calm_symptoms
+        return is_unproven or _needs_fault_or_move(reason)
     if not item.causes or not isinstance(reason, reasons.Blocked):
         return False
     # A slow node may still be quick enough.
@@ -241,8 +260,8 @@ def _is_ruled_out(reason: Reason, item: Item, calm_symptoms: Container[Hashable]
     return any(trouble is Trouble.SLOW and node not in blamed for node, trouble in reason.obstacle.troubles)
 
 
-def _takes_a_cause(reason: Reason) -> bool:
-    """Return whether it can only come from a fault or a move."""
+def _needs_fault_or_move(reason: Reason) -> bool:
+    """Return whether a reason can only come from a fault or a move, like a node that is down or frozen."""
     if isinstance(reason, reasons.Refusal):
         return reason_code(reason.error) in (*SWITCHES, ReasonCode.DISK_FULL)
     if not isinstance(reason, reasons.Blocked):
@@ -252,10 +271,10 @@ def _takes_a_cause(reason: Reason) -> bool:
     return reason.obstacle.kind not in (ObstacleKind.LEADER_CHANGES, ObstacleKind.NO_LEADER)
 
 
-def _may_take_a_cause(reason: Reason) -> bool:
-    """Return whether a fault or a move may have left it behind, like a missing leader. Overload needs only a crowd."""
+def _may_follow_fault_or_move(reason: Reason) -> bool:
+    """Return whether a reason may be the after-effect of a fault or a move, like a missing leader."""
     if isinstance(reason, reasons.Refusal):
-        return reason_code(reason.error) is not ReasonCode.OVERLOADED
+        return reason_code(reason.error) is not ReasonCode.OVERLOADED  # overload needs only a crowd
     return isinstance(reason, reasons.Blocked) and not reason.obstacle.troubles
 
 
@@ -279,6 +298,7 @@ def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Re
     if isinstance(reason, reasons.ShareExhausted):
         shares = [share for share in alike.values() if isinstance(share, reasons.ShareExhausted)]
         [(node, _)] = Counter(share.node for share in shares).most_common(1)
-        own = [share for share in shares if share.node == node]
-        return replace(own[len(own) // 2], elsewhere=statistics.median_low(share.elsewhere for share in own))
+        at_node = [share for share in shares if share.node == node]
+        elsewhere = statistics.median_low(share.elsewhere for share in at_node)
+        return replace(at_node[len(at_node) // 2], elsewhere=elsewhere)
     return reason

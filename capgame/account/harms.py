@@ -1,4 +1,12 @@
-"""Reads a session's failed requests and charges, in a form that can be compared between runs of one night."""
+"""Reads a session's failed requests and charges, in a form that can be compared between runs of one night.
+
+A small change can turn one kind of anomaly into a related one, which is no cure. So harms are compared by *family*:
+all failed requests are one, all kinds of lost update another, and all kinds of old answer a third. Any other kind of
+anomaly is a family of its own.
+
+A harm is *decided* when a run has gone far enough to show it. That is the deadline for a failed request, but only the
+end of settling for a write that the final reads found missing. A rerun can stop when the harms in question are decided.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +34,7 @@ ANSWER_MARGIN_US = SECOND_US  # in another run, the same wrong answer may come a
 
 
 class HarmKey(NamedTuple):
-    """What the same harm to the same request has in every run of a night. Operation ids differ."""
+    """Identifies the same harm to the same request in every run of a night, which an operation's id does not."""
 
     product: str
     family: str  # `FAILED`, or one name for the kinds of anomaly that a small change turns into each other
@@ -81,10 +89,12 @@ def total_share(harms: Iterable[Harm]) -> float:
 
 
 def decided_by(harms: Iterable[Harm]) -> int:
+    """Return how far a rerun must go to tell of all these harms whether they recur."""
     return max(harm.decided_us for harm in harms)
 
 
 def _failed_requests(service: Service, shift: range) -> Iterator[Harm]:
+    """Yield a harm for each request since the start of the shift that was not answered in time."""
     weights = parse_amounts(service.level.score.weights)
     limit = float(service.judge.meters.tally.uptime.size) or 1
     for op in service.judge.offered:
@@ -95,6 +105,7 @@ def _failed_requests(service: Service, shift: range) -> Iterator[Harm]:
 
 
 def _charges(service: Service, shift: range) -> Iterator[Harm]:
+    """Yield a harm for each anomaly that was charged since the start of the shift."""
     judge = service.judge
     tally = judge.meters.tally
     limit = float(tally.truth.size) or 1
@@ -119,6 +130,7 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
 
 
 def _decided_us(anomaly: Anomaly, shift: range) -> int:
+    """Return how far a rerun must go to tell whether an anomaly recurs."""
     if anomaly.at >= shift.stop:
         return AFTER_SETTLING
     if anomaly.kind in NIGHTLY_FAMILIES:
@@ -131,6 +143,7 @@ def _key(service: Service, family: str, op: Operation) -> HarmKey:
 
 
 def _family(kind: AnomalyKind) -> str:
+    """Return the name under which an anomaly of this kind is compared between runs."""
     if kind in LOSSES:
         return AnomalyKind.LOST_WRITE
     if kind in OLD_ANSWERS:

@@ -30,7 +30,10 @@ PlayAgain = Callable[[Causes, int], Rerun | None]
 
 
 def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
-    """Return the account of a run's weakest product, for a budget of `events`."""
+    """Return the account of a run's weakest product, spending about `events` simulator events at most on reruns.
+
+    If the run can't be repeated, its items have no causes.
+    """
     if not _has_harm(run.result) or not can_replay_run(run.judged):
         return observed_account(run)
     moves = tuple((record.at, record.move) for record in run.judged.operator.records)
@@ -54,6 +57,7 @@ def observed_account(run: HeadlessRun, product: str | None = None) -> Account:
 
 
 def _investigate(config: RunConfig, moves: TimedMoves, result: RunResult, events: int) -> Account | None:
+    """Play a run again, and return its weakest product's account. Return None if that doesn't reproduce `result`."""
     with closing(NightPlayer(config, moves, _end_us(config.level.duration_us, result))) as player:
         try:
             recording = player.record()
@@ -74,11 +78,15 @@ def _end_us(duration_us: int, result: RunResult) -> int:
 
 
 class _TurnOver(Exception):
-    pass
+    """Interrupts the attribution when it asks for a second new rerun in one turn."""
 
 
 class Investigation:
-    """The search for the causes of some products' harms in a recorded night. `faults` limits those that it tries."""
+    """The search for the causes of some products' harms in a recorded night.
+
+    Call `finish` to get the account at once, or `take_turn` until it returns one. `events` is the budget for reruns,
+    and `faults` limits the faults that are suspected.
+    """
 
     def __init__(
         self,
@@ -107,6 +115,7 @@ class Investigation:
         return replace(self._builder.build([Finding(self._harms, Basis.UNKNOWN)]), is_complete=False)
 
     def finish(self) -> Account:
+        """Make all the reruns that are still needed, and return the account."""
         return self._attribute(self._measure)
 
     def take_turn(self) -> Account | None:
@@ -127,6 +136,7 @@ class Investigation:
             return None
 
     def _attribute(self, measure: Callable[[Causes, int], Comparison | None]) -> Account:
+        """Build the account, with a fresh budget and reruns from `measure`. Harms that cost nothing are only pooled."""
         budget = RerunBudget(measure, self._recording.events_by, self._events)
         free = [harm for harm in self._harms if not (harm.cost or harm.broken_contracts)]
         costly = [harm for harm in self._harms if harm.cost or harm.broken_contracts]
@@ -134,6 +144,7 @@ class Investigation:
         return self._builder.build([*findings, Finding(free, Basis.POOLED)])
 
     def _measure(self, without: Causes, until_us: int) -> Comparison | None:
+        """Compare the run with a rerun `without` some causes, which is played only once. Return None if it crashes."""
         if (without, until_us) not in self._measured:
             rerun = self._play_again(without, until_us)
             changed = range(min(cause.at_us for cause in without), max(cause.until_us for cause in without))

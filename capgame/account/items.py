@@ -30,6 +30,12 @@ class Basis(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Item:
+    """One entry of the account: harms on one meter that have the same causes.
+
+    `alternatives` reads as an "or" of "and"s. `((cut, promote),)` means that the harm needed both, and
+    `((cut,), (crash,))` that either was enough. It is empty unless the basis is `NEEDED` or `ENOUGH`.
+    """
+
     product: str
     meter: Meter
     kind: AnomalyKind | None  # None for failed requests, and for a pool of several kinds

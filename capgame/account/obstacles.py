@@ -55,6 +55,8 @@ class ObstacleKind(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Obstacle:
+    """One thing in a request's way, and where on the request's path it is."""
+
     kind: ObstacleKind
     path: Path  # as far as the obstacle
     troubles: tuple[tuple[str, Trouble], ...] = ()  # by node
@@ -69,6 +71,8 @@ class Obstacle:
 
 @dataclass(frozen=True, slots=True)
 class NodeCondition:
+    """What is wrong with one node, and which others it needs in order to answer."""
+
     outage: Trouble | None = None  # what makes it turn requests away or ignore them
     slowness: Trouble | None = None
     forwards_to: str = ""  # its leader, unless that has stepped down
@@ -103,6 +107,7 @@ class ClusterState:
     absent_holder: tuple[str, Trouble] | None = None  # a stopped worker whose lock has not passed on yet
 
     def is_cut(self, end: str, other: str) -> bool:
+        """Return whether the link between two ends is cut in either direction."""
         return _touches(self.cut_links, [(end, other)])
 
 
@@ -139,11 +144,13 @@ def blockages(state: ClusterState, group: str, name: str) -> Iterator[Obstacle]:
 
 
 def _path(state: ClusterState, name: str) -> Path:
+    """Return the nodes that a request to `name` visits: that node, and its leader if it forwards to one."""
     leader = state.nodes[name].forwards_to
     return (name, leader) if leader else (name,)
 
 
 def _blockages_on_path(state: ClusterState, full_path: Path) -> Iterator[Obstacle]:
+    """Yield each outage, cut link and missing majority along a path, nearest first."""
     for length, name in enumerate(full_path, 1):
         path = full_path[:length]
         node = state.nodes[name]
@@ -180,6 +187,7 @@ def peer_trouble(state: ClusterState, writer: str, peer: str) -> Trouble | None:
 
 
 def _elections(state: ClusterState, name: str) -> Iterator[Obstacle]:
+    """Yield an obstacle if the leader keeps changing, and one if there is no leader."""
     if state.elections >= FREQUENT_LEADER_CHANGES:
         yield Obstacle(ObstacleKind.LEADER_CHANGES, (name,))
     if state.lacks_leader:
@@ -187,13 +195,14 @@ def _elections(state: ClusterState, name: str) -> Iterator[Obstacle]:
 
 
 def _slow_machines(state: ClusterState, name: str) -> Iterator[Obstacle]:
-    """Yield the leader before the node that was asked, because others queue up behind it."""
+    """Yield the slow nodes on the path of a request to `name`. Its leader is first, as others queue up behind it."""
     for path in dict.fromkeys((_path(state, name), (name,))):
         if slowness := state.nodes[path[-1]].slowness:
             yield Obstacle(ObstacleKind.TROUBLED_NODE, path, ((path[-1], slowness),))
 
 
 def _degraded_links(state: ClusterState, group: str, name: str) -> Iterator[Obstacle]:
+    """Yield the faults that degrade a link which a group's request to `name` has to use, newest first."""
     path = _path(state, name)
     peers = state.nodes[path[-1]].waits_for
     links = [(CLIENT_PREFIX + group, name), (name, path[-1])]
@@ -219,6 +228,7 @@ def _degraded_quorum(state: ClusterState, path: Path) -> Iterator[Obstacle]:
 
 
 def _touches(affected: Collection[Link], links: Sequence[Link]) -> bool:
+    """Return whether any of `links` is among the `affected` ones, in either direction."""
     return any(link in affected or link[::-1] in affected for link in links)
 
 

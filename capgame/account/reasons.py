@@ -48,6 +48,8 @@ class ShareExhausted:
 
 @dataclass(frozen=True, slots=True)
 class OverlongJob:
+    """A job holds its lock for so long that it can never meet its deadline."""
+
     hold_us: int
     deadline_us: int
 
@@ -64,12 +66,16 @@ class TooFar:
 
 @dataclass(frozen=True, slots=True)
 class Late:
+    """The answers came, but after their deadline."""
+
     median_us: int
     deadline_us: int
 
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
+    """The requests were answered with an error."""
+
     error: str  # as the strategy gave it
 
 
@@ -137,8 +143,10 @@ class NoFailover:
 
 
 def is_worth_naming(explained: int, total: int) -> bool:
+    """Return whether a reason explains at least a third of an item's requests."""
     return explained > 0 and 3 * explained >= total
 
 
 def is_partial(explained: int, total: int) -> bool:
+    """Return whether a reason explains at most half of an item's requests."""
     return 2 * explained <= total

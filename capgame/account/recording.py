@@ -30,6 +30,7 @@ class Recording:
         return list(range(self.shift.start + SAMPLE_INTERVAL_US - 1, self.shift.stop, SAMPLE_INTERVAL_US))
 
     def sample(self, session: Session) -> None:
+        """Note the session's count of events, and the possible reasons of the requests that have just failed."""
         self._times.append(session.now)
         self._event_counts.append(session.timeline.events)
         self.failures.sample(session, self.shift.start)

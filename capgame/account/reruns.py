@@ -63,7 +63,10 @@ class NightPlayer:
 
     @gc.gc_paused()
     def rerun(self, without: Causes, until_us: int) -> Rerun | None:
-        """Return None if the strategy crashes on the changed night, or a snapshot's job ends without an answer."""
+        """Play the night `without` some causes up to `until_us`, from a snapshot if there is one, and return its harms.
+
+        Return None if the strategy crashes on the changed night, or a snapshot's job ends without an answer.
+        """
         script = _Script(self._moves, self._shift, without, until_us)
         first_change_us = min(cause.at_us for cause in without)
         earlier = [snapshot for snapshot in self._snapshots if snapshot.at < first_change_us]
@@ -99,11 +102,11 @@ class NightPlayer:
 
 
 def clean_up_hooks(causes: Causes) -> Iterator[tuple[int, SessionHook]]:
-    """Yield the hooks that make up for the omissions among some causes. They take no attention from other moves."""
+    """Yield timed hooks that make the omitted moves among some causes, at no cost in attention."""
     for cause in causes:
         if isinstance(cause, Omission):
             yield cause.at_us, partial(_carry_out, cause.move)
-            if cause.undoes and cause.until_us < cause.undoes.until_us:
+            if cause.undoes and cause.until_us < cause.undoes.until_us:  # the next fault needs that move again
                 yield cause.until_us, partial(_carry_out, cause.undoes.move)
 
 
@@ -112,6 +115,7 @@ def _carry_out(move: Move, session: Session) -> None:
 
 
 async def _play_rest(script: _Script, session: Session) -> Rerun:
+    """Play a session from where it is to the script's `until_us`, without the script's causes. Return its harms."""
     session.nemesis.left_out = [cause.fault for cause in script.without if isinstance(cause, FaultCause)]
     dropped = [cause.index for cause in script.without if isinstance(cause, MoveCause)]
     made = sum(record.accepted for record in session.operator.records)

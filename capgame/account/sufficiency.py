@@ -1,7 +1,12 @@
 """Finds the sets of causes that are each enough for some harm, where leaving out any single cause changes nothing.
 
-It shrinks the suspects to one such set. Then it breaks every known set, by leaving out one cause of each. If the harm
-still recurs, there is another set among the rest. Sets may overlap, as when any two of three crashes end a majority.
+1. Find a *circle*: some suspects, such that the harm is gone when they are all left out.
+2. Shrink the circle to a minimal set that still brings the harm about.
+3. Break every known set, by leaving out one cause of each. If the harm still recurs, there is another set among the
+   rest, so go back to step 2 with those.
+
+Sets may overlap. If any two of the crashes A, B and C end a majority, step 2 finds {A, B}. The harm recurs without A,
+which leads to {B, C}, and without B, which leads to {A, C}. Every way to break all three sets cures it, so that is all.
 """
 
 from __future__ import annotations
@@ -34,10 +39,13 @@ class SufficiencySearch:
         self._budget = budget
 
     def run(self, circles: Sequence[Causes]) -> SufficientSets:
-        """Search the first circle of suspects without which the harms are gone. All others stay in the night."""
+        """Return the sets of causes that are each enough for the harms, as far as the budget and the reruns can tell.
+
+        Only the first of `circles` without which the harms are gone is searched. All other suspects stay in the night.
+        """
         sets: list[Causes] = []
         try:
-            circle = next((circle for circle in circles if circle and self._are_gone(self._without(circle))), ())
+            circle = self._choose_circle(circles)
             while circle and (left_out := self._find_gap(sets)) is not None:
                 if len(sets) == MAX_SETS:
                     raise _Inconclusive
@@ -45,6 +53,13 @@ class SufficiencySearch:
         except _Inconclusive:
             return SufficientSets(tuple(sets), is_exhaustive=False)
         return SufficientSets(tuple(sets), is_exhaustive=True)
+
+    def _choose_circle(self, circles: Sequence[Causes]) -> Causes:
+        """Return the first set of suspects without which the harms are gone, or an empty one."""
+        for circle in circles:
+            if circle and self._are_gone(self._without(circle)):
+                return circle
+        return ()
 
     def _find_gap(self, sets: Sequence[Causes]) -> Causes | None:
         """Return one cause of each set, without which the harms still recur, or None if there is no such choice."""
@@ -59,7 +74,10 @@ class SufficiencySearch:
         return None
 
     def _minimal_set(self, circle: Causes, left_out: Causes) -> Causes:
-        """Leave out one more suspect after the other, latest first, and return those that can't be spared."""
+        """Return a minimal part of `circle`, with none of `left_out`, that still brings the harms about.
+
+        It drops one suspect after another, latest first, and keeps those without which the harms would be gone.
+        """
         kept = []
         for suspect in reversed(circle):
             if suspect in left_out:
@@ -71,6 +89,7 @@ class SufficiencySearch:
         return in_time_order(reversed(kept))
 
     def _recur_without(self, causes: Causes) -> bool:
+        """Return whether most of the harms recur without these causes. Raise `_Inconclusive` if a rerun can't tell."""
         if not causes:
             return True
         comparison = self._without(causes)
@@ -81,6 +100,7 @@ class SufficiencySearch:
         raise _Inconclusive  # many are absent, but that may be chance
 
     def _are_gone(self, comparison: Comparison) -> bool:
+        """Return whether at least half of the harms are gone in a rerun."""
         return 2 * sum(harm in comparison.gone for harm in self._harms) >= len(self._harms)
 
     def _without(self, causes: Causes) -> Comparison:

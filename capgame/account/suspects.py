@@ -50,24 +50,34 @@ def list_omissions(session: Session, shift: range, suspects: Causes) -> list[Omi
     """Return the clean-ups for which there was time after a heal, and that the player didn't make."""
     faults = [suspect for suspect in suspects if isinstance(suspect, FaultCause)]
     moves = [suspect for suspect in suspects if isinstance(suspect, MoveCause)]
-    heals = heal_times([_as_it_happened(cause, shift) for cause in faults])
-    omissions = []
-    for healed_us in heals:
+    return [*_omitted_undos(session, shift, faults, moves), *_omitted_replays(session, shift, faults, moves)]
+
+
+def _omitted_undos(
+    session: Session, shift: range, faults: Sequence[FaultCause], moves: Sequence[MoveCause]
+) -> Iterator[Omission]:
+    """Yield an omission for each move that was left in force after the heal of a fault that it may have answered."""
+    for healed_us in heal_times([_as_it_happened(cause, shift) for cause in faults]):
         if healed_us + REACTION_US >= shift.stop:
             break
-        at_us = healed_us + CLEAN_UP_DELAY_US
         next_fault_us = min((fault.at_us for fault in faults if fault.at_us >= healed_us), default=shift.stop)
         healed = [fault for fault in faults if fault.until_us == healed_us]
         for cause in moves:
             undo = _undoing_move(session, cause.move)
             until_us = min(cause.until_us, next_fault_us)
-            if undo and _may_answer(cause, healed) and cause.at_us < healed_us < until_us - REACTION_US:
-                omissions.append(Omission(at_us, until_us, undo, cause))
+            was_left_on = cause.at_us < healed_us < until_us - REACTION_US
+            if undo and was_left_on and _may_answer(cause, healed):
+                yield Omission(healed_us + CLEAN_UP_DELAY_US, until_us, undo, cause)
+
+
+def _omitted_replays(
+    session: Session, shift: range, faults: Sequence[FaultCause], moves: Sequence[MoveCause]
+) -> Iterator[Omission]:
+    """Yield an omission for each time after which the player could have replayed discarded updates, but didn't."""
     for due_us in _replay_times(faults, moves, shift):
         if due_us + REACTION_US < shift.stop and _lacks_replay(session, moves, due_us):
             at_us = due_us + CLEAN_UP_DELAY_US + REPLAY.row.takes_us
-            omissions.append(Omission(at_us, shift.stop, REPLAY))
-    return omissions
+            yield Omission(at_us, shift.stop, REPLAY)
 
 
 def _replay_times(faults: Sequence[FaultCause], moves: Sequence[MoveCause], shift: range) -> list[int]:
@@ -77,7 +87,9 @@ def _replay_times(faults: Sequence[FaultCause], moves: Sequence[MoveCause], shif
     if not heals:
         return []
     changes = [cause.at_us + cause.move.row.takes_us for cause in moves if cause.move.knob_change]
-    return [*heals, *(at for at in changes[-1:] if at > heals[-1])]
+    if changes and changes[-1] > heals[-1]:
+        return [*heals, changes[-1]]
+    return heals
 
 
 def _may_answer(move: MoveCause, faults: Sequence[FaultCause]) -> bool:
@@ -86,6 +98,7 @@ def _may_answer(move: MoveCause, faults: Sequence[FaultCause]) -> bool:
 
 
 def _faults(session: Session, shift: range, begun: Sequence[ActiveFault]) -> Iterator[FaultCause]:
+    """Yield a suspect for each fault that began during the shift and hit something."""
     cluster = session.services[0].cluster
     for active in begun:
         is_tonight = shift.start <= active.began <= shift.stop  # a run may be stopped at the instant of a wipe
@@ -104,6 +117,7 @@ def _faults(session: Session, shift: range, begun: Sequence[ActiveFault]) -> Ite
 
 
 def _moves(session: Session, shift: range) -> Iterator[MoveCause]:
+    """Yield a suspect for each move that was carried out, other than a probe."""
     records = [record for record in session.operator.records if record.accepted]
     for index, record in enumerate(records):
         if record.done and not record.move.row.in_fog:  # a probe only informs
@@ -112,6 +126,10 @@ def _moves(session: Session, shift: range) -> Iterator[MoveCause]:
 
 
 def _end_of_effect(record: MoveRecord, later: Sequence[MoveRecord], shift: range) -> int:
+    """Return until when a move was in force.
+
+    A setting or an appointment lasts until a `later` move replaces it or the shift ends. Others end when they are done.
+    """
     verb = record.move.row
     if verb.again is not RepeatEffect.SETS and not verb.appoints:
         return record.due
@@ -146,6 +164,7 @@ def _undoing_move(session: Session, move: Move) -> Move | None:
 
 
 def _lacks_replay(session: Session, moves: Sequence[MoveCause], healed_us: int) -> bool:
+    """Return whether discarded updates are left to replay, and no `reconcile` took effect from `healed_us` on."""
     has_discards = any(service.inspector.discarded_updates() for service in session.services)
     if not (can_replay(session) and has_discards):
         return False

@@ -66,6 +66,7 @@ def find_absent_holder(service: Service, newest_first: Iterable[ActiveFault]) ->
 def _read_node(
     service: Service, name: str, statuses: Mapping[str, NodeStatus], cut_links: set[tuple[str, str]]
 ) -> NodeCondition:
+    """Return what is wrong with a node, and which others it depends on. A node without a status is down."""
     machines = service.cluster.machines
     status = statuses.get(name)
     if status is None:
@@ -87,6 +88,7 @@ def _read_node(
 
 
 def _outage(machine: Machine) -> Trouble | None:
+    """Return what makes a machine that is up ignore or refuse requests, if anything."""
     if machine.paused:
         return Trouble.PAUSED
     if machine.fenced:
@@ -97,6 +99,7 @@ def _outage(machine: Machine) -> Trouble | None:
 
 
 def _slowness(machine: Machine, status: NodeStatus) -> Trouble | None:
+    """Return what makes a node answer slowly, if anything."""
     queue = machine.queue
     if status.catching_up:
         return Trouble.CATCHING_UP

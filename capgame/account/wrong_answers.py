@@ -21,7 +21,8 @@ from capgame.strategies.mechanisms import RareState
 MAX_EXAMINED = 60  # of an item's charges, evenly spaced
 DIRTY_READ = "dirty-read"
 NO_SEAT_LEFT = "no-seat-left"
-MINOR_NODE_ONE_IN = 5
+MINOR_NODE_ONE_IN = 5  # a node is not named if another was sighted more than this many times as often
+# Only a fault or a move brings these about, so they can't explain what the strategy does anyway.
 STATES_WITH_A_CAUSE = (
     RareState.DISK_LOST,
     RareState.RESTARTED_WITHOUT_WRITE,
@@ -32,7 +33,7 @@ STATES_WITH_A_CAUSE = (
 
 
 def explain_wrong_answers(evidence: RunEvidence, item: Item, harms: Sequence[Harm]) -> Explanation | None:
-    """Return the commonest reason, if it is common enough and agrees with the item's causes."""
+    """Return the commonest reason for an item's wrong answers, if it is common enough and agrees with the causes."""
     sample = harms[:: math.ceil(len(harms) / MAX_EXAMINED)]
     by_name = defaultdict[str, list[tuple[Harm, Sighting]]](list)
     for harm in sample:
@@ -52,6 +53,7 @@ def explain_wrong_answers(evidence: RunEvidence, item: Item, harms: Sequence[Har
 
 
 def _lasting_fork(evidence: RunEvidence, item: Item) -> Explanation | None:
+    """Explain diverged writes by the several nodes that still led at the end. Return None in any other case."""
     if item.kind is not AnomalyKind.DIVERGED_WRITE:
         return None
     statuses = ask(evidence.service.statuses) or {}
@@ -62,6 +64,7 @@ def _lasting_fork(evidence: RunEvidence, item: Item) -> Explanation | None:
 
 
 def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Sighting] | None:
+    """Return the name of what explains one anomaly (a dirty read, a resold seat or a mechanism), with its evidence."""
     if dirty := evidence.dirty_reads.get(anomaly):
         return DIRTY_READ, Sighting(DIRTY_READ, dirty.read.at, dirty.read.node or "", anomaly.key)
     was_resold = anomaly.operations[0] in evidence.service.judge.ledger.refundable
@@ -75,7 +78,7 @@ def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Si
 
 
 def _ruled_out_states(item: Item) -> tuple[RareState, ...]:
-    """Return the states that the reruns showed an item's requests only happened to meet."""
+    """Return the rare states that can't be an item's reason, because they need a cause that it doesn't have."""
     if item.basis is Basis.STRATEGY:
         return STATES_WITH_A_CAUSE
     if item.causes and not any(map(_may_lose_disk, item.causes)):
@@ -90,6 +93,7 @@ def _may_lose_disk(cause: Cause) -> bool:
 
 
 def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:
+    """Make one reason of all the sightings for `name`, with their main nodes."""
     nodes = _main_nodes(sighting.node for sighting in sightings)
     if name == DIRTY_READ:
         return reasons.DirtyReads(nodes)
@@ -101,6 +105,7 @@ def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:
 
 
 def _main_nodes(nodes: Iterable[str]) -> tuple[str, ...]:
+    """Return the distinct nodes, the commonest first, without those that are rare beside it."""
     counts = Counter(nodes)
     most = max(counts.values())
     return tuple(node for node, count in counts.most_common() if MINOR_NODE_ONE_IN * count >= most)

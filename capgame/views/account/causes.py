@@ -48,10 +48,10 @@ def summarize_causes(item: Item) -> str:
 
 
 def _describe_alternatives(sets: Sequence[Sequence[str]]) -> str:
-    """Name the causes that are in every set once, and then the choice between the others."""
+    """Word several sets of causes that are each enough: "A or B", "A + (B or C)" or "any 2 of A, B and C"."""
     common = [name for name in sets[0] if all(name in names for names in sets)]
-    rests = [[name for name in names if name not in common] for names in sets]
-    if not all(rests):
+    rests = [_without(names, common) for names in sets]
+    if not all(rests):  # the common causes are enough by themselves
         return " + ".join(common)
     others = list(dict.fromkeys(name for names in rests for name in names))
     size = len(rests[0])
@@ -64,11 +64,16 @@ def _describe_alternatives(sets: Sequence[Sequence[str]]) -> str:
     return tr("account.each-enough", causes=choice)
 
 
+def _without(names: Sequence[str], unwanted: Sequence[str]) -> list[str]:
+    return [name for name in names if name not in unwanted]
+
+
 def _bracket(names: Sequence[str]) -> str:
     return names[0] if len(names) == 1 else f"({' + '.join(names)})"
 
 
 def _name_causes(item: Item, topology: Topology, start_us: int) -> dict[Cause, str]:
+    """Return a phrase for each of an item's causes, such as "n1 down at 0:20"."""
     faults = [cause for cause in item.causes if isinstance(cause, FaultCause)]
     starts = [FaultStart(cause.fault, cause.target, cause.leader) for cause in faults]
     labels = dict(zip(faults, timeline_labels(starts, topology), strict=True))

@@ -30,6 +30,8 @@ POOL_MARK = "·"
 
 @dataclass(frozen=True, slots=True)
 class ItemView:
+    """An item, and the phrases from which screens and reports put its entry together."""
+
     item: Item
     mark: str  # its letter on the timeline
     harm: str  # "89 lost seats", and what they count as if that differs
@@ -84,7 +86,7 @@ def item_views(account: Account, level: Level, unit_price: Decimal = ONE) -> tup
 
 
 def leading_items(items: Sequence[ItemView]) -> list[ItemView]:
-    """Return the few that a result shows."""
+    """Return the few items that a result shows: the first, then those that cost much or break a contract. No pools."""
     named = [view for view in items if view.item.basis is not Basis.POOLED]
     notable = [view for view in named[1:] if view.item.share >= NOTABLE_SHARE or view.item.broken_contracts]
     return [*named[:1], *notable][:MAX_LEADING_ITEMS]
@@ -134,6 +136,7 @@ def _repeats_cause(item: Item) -> bool:
 
 
 def _describe_place(item: Item, start_us: int) -> str:
+    """Say where and when an item's requests were sent: "DOOR, 0:07–0:37"."""
     if len(item.regions) > MAX_REGIONS_NAMED:
         where = tr("account.regions", count=len(item.regions))
     else:

@@ -16,7 +16,7 @@ from capgame.views.wording.dirty_reads import name_nodes
 
 
 def describe_explanation(explanation: Explanation | None, start_us: int) -> str:
-    """Return a sentence, or "" without an explanation. Its times count from `start_us`."""
+    """Put an item's reason into a sentence, or return "" without one. Its times count from `start_us`."""
     if explanation is None:
         return ""
     sentence = _describe_reason(explanation.reason, start_us)
@@ -24,6 +24,7 @@ def describe_explanation(explanation: Explanation | None, start_us: int) -> str:
 
 
 def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> str:
+    """Say when the cluster failed over, or when and why its monitor declined to. Return "" for None."""
     if failover is None:
         return ""
     if isinstance(failover, Takeover):
@@ -106,6 +107,7 @@ def _name_troubled_node(reason: reasons.Blocked) -> str:
 
 
 def _describe_peers(troubles: tuple[tuple[str, Trouble], ...]) -> str:
+    """Name nodes with what was wrong with them, in one clause for each kind of trouble."""
     by_trouble = defaultdict[Trouble, list[str]](list)
     for peer, trouble in troubles:
         by_trouble[trouble].append(peer)
@@ -117,6 +119,7 @@ def _describe_peers(troubles: tuple[tuple[str, Trouble], ...]) -> str:
 
 
 def _describe_share(reason: reasons.ShareExhausted) -> str:
+    """Say that a node had used up its share of a stock, and what had become of the other shares."""
     who = tr("account.node-in", node=reason.node, region=region_name(reason.region))
     if reason.wiped:
         return tr("account.share-wiped", who=who, nodes=join_names(reason.wiped), count=len(reason.wiped))
