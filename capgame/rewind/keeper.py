@@ -220,9 +220,12 @@ class _KeeperCache:
         self.wording: Wording | None = None  # snapshots keep the one that was active when they were forked
 
     def keeper_for(self, config: RunConfig) -> RunKeeper:
+        """Return the cached keeper, or replace it with a new one if the run or the wording has changed."""
         if self.keeper is None or self.config != config or self.wording != current_wording():
             self.close()
-            self.config, self.wording, self.keeper = config, current_wording(), create_keeper(config)
+            self.wording = current_wording()
+            self.keeper = create_keeper(config)
+            self.config = config
         return self.keeper
 
     def close(self) -> None:

@@ -1,7 +1,8 @@
-"""Plays outlooks in the keeper's process, a short turn at a time.
+"""Plays outlooks a short turn at a time, in the worker process that also keeps the snapshots for rewinding.
 
-Between two turns the process can answer a rewind, and the player can select another move. So nothing waits for a whole
-run, however long the level is.
+The game calls `continue_outlook` with the same id until the answer is no longer `Progress.UNFINISHED`. Between two
+turns the process can answer a rewind, and the player can select another move. So nothing waits for a whole run, however
+long the level is.
 """
 
 from __future__ import annotations
@@ -30,8 +31,12 @@ class OutlookWorker:
         self._steps: Generator[None, None, Outlook] | None = None
 
     def take_turn(self, run_id: int, query: OutlookQuery, turn_s: float) -> Outlook | Progress:
-        """Continue the query's run for about `turn_s`. A run with another id is abandoned."""
-        steps, self._steps = self._steps, None  # a run that ends or raises must not be continued
+        """Play the query's run for about `turn_s` seconds, and return its outlook if it has ended.
+
+        The same `run_id` as in the last turn continues that run. Another id abandons it and starts a new one.
+        """
+        steps = self._steps
+        self._steps = None  # a run that ends or raises must not be continued
         if steps is None or run_id != self._run_id:
             steps = outlook_steps(query)
         deadline = time.perf_counter() + turn_s
@@ -52,7 +57,10 @@ _worker = OutlookWorker()
 
 
 def continue_outlook(run_id: int, query: OutlookQuery) -> Outlook | Progress | RunCrash | None:
-    """Give this process's worker a turn. Return None if the run can't be played, for example for lack of memory."""
+    """Play one more turn of an outlook in this process, and return the outlook or `Progress.UNFINISHED`.
+
+    Return a `RunCrash` if the run crashes, and None if it can't be played, for example for lack of memory.
+    """
     try:
         return _worker.take_turn(run_id, query, TURN_S)
     except Exception as error:

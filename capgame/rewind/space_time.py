@@ -31,7 +31,9 @@ def space_time_job(shown: int, moves: TimedMoves, *, explains: bool = True, key:
 
 
 async def _build_space_time(session: Session, shown: int, moves: TimedMoves, explains: bool, key: str) -> SpaceTimeView:
-    judge, now = session.services[shown].judge, session.now
+    """Return the messages behind the latest visible wrong answer if `explains`, or else those of the last moments."""
+    judge = session.services[shown].judge
+    now = session.now
     visibility = VisibilityFilter(session)
     if explains and now >= session.duration and visibility.shows_wrong_answers:
         await session.settle()  # only the final reads reveal a lost write

@@ -30,8 +30,10 @@ def parse_samples(text: object) -> tuple[ScoreSample, ...]:
 
 def parse_saved_moves(saved: object) -> TimedMoves | None:
     """Parse a saved list of (time, move text) pairs. Return None if the value is malformed."""
+    if not isinstance(saved, list):
+        return None
     try:
-        return tuple((int(at), parse_move(text)) for at, text in saved) if isinstance(saved, list) else None
+        return tuple((int(at), parse_move(text)) for at, text in saved)
     except (TypeError, ValueError, OverflowError, AttributeError, BadInput):
         return None
 

@@ -1,7 +1,11 @@
 """The clean-up that an outlook assumes after a heal that is still to come.
 
+Without it, a freeze during a short partition would seem to refuse writes for the rest of the night. So the outlook
+makes the routine moves for the player:
+
 1. A freeze or a fence is undone. So is a drain or shedding, once no fault of any kind is left.
-2. Discarded updates are replayed, unless no seat is left for any of them.
+2. The updates that a change of primary discarded are applied again (a *replay*: `reconcile all replay`), unless they
+   are ticket sales and no seat is left for any of them.
 3. After the last heal, the sales that will find no seat are refunded, if that is cheaper than leaving them.
 
 The moves go through the console, which refuses what the level doesn't allow or the player can't afford.
@@ -46,12 +50,13 @@ def clean_up_steps(session: Session, since: int) -> Iterator[int]:
 
 
 def heal_times(faults: Sequence[Fault]) -> list[int]:
-    """Return the times at which a fault ends and leaves nothing to wait for, earliest first."""
+    """Return the times at which a fault ends and no cut or temporary outage remains, earliest first."""
     ends = {fault.at + fault.for_us for fault in faults if fault.for_us}
     return [at for at in sorted(ends) if not any(_delays_clean_up(fault, at) for fault in faults)]
 
 
 def _delays_clean_up(fault: Fault, at: int) -> bool:
+    """Return whether a fault is in force at `at`, and must end before a clean-up is of any use."""
     if fault.for_us is None:  # nobody waits for a dead machine, but the sides of a cut must meet first
         return fault.cuts_links and fault.at <= at
     is_outage = fault.cuts_links or fault.spec.stops
@@ -65,15 +70,17 @@ def _after_pending_moves(session: Session) -> int:
 
 
 def undoing_moves(session: Session) -> Iterator[Move]:
-    """Yield the moves of rule 1."""
+    """Yield the moves that undo each freeze and fence and, if no fault is active, each drain and all shedding."""
     for verb in session.legal_moves.verbs:
-        if session.nemesis.active and verb.origin.duty is not NodeDuty.ANSWERS:  # it may answer a slow node or link
+        # A drain or shedding may be the answer to a node or link that is still slow.
+        if session.nemesis.active and verb.origin.duty is not NodeDuty.ANSWERS:
             continue
         if verb.undoes:
+            flag = verb.origin.sets  # "frozen" for `thaw`
             for name, machine in session.cluster.machines.items():
-                if getattr(machine, verb.origin.sets):
+                if getattr(machine, flag):
                     yield Move(verb.name, (name,))
-        elif verb.free_reset:
+        elif verb.free_reset:  # `shed GROUP 0`
             for group, clients in session.clients.items():
                 if clients.shed_ppm:
                     yield Move(verb.name, (group, verb.resets))
@@ -86,6 +93,7 @@ def _should_replay(session: Session) -> bool:
 
 
 def _is_replay_useful(session: Session, service: Service) -> bool:
+    """Return whether replaying a product's discarded updates saves any, without ruling out a refund that saves more."""
     if not service.inspector.discarded_updates():
         return False
     waiting = [sale for sale in _refundable(service) if sale.is_waiting]
@@ -102,6 +110,7 @@ def _is_replay_useful(session: Session, service: Service) -> bool:
 
 
 def _refund_steps(session: Session) -> Iterator[int]:
+    """Yield the first time at which a refund is allowed and affordable, if any. Then submit one if it is needed."""
     refund = VERBS[MoveKind.REFUND]
     times = session.operator.times_for(refund, _after_pending_moves(session))
     at = session.operator.attention.affords_at(refund.cost, times.start)
@@ -113,11 +122,12 @@ def _refund_steps(session: Session) -> Iterator[int]:
 
 
 def _refunds_needed(service: Service) -> int:
+    """Count the discarded and the oversold tickets that are better refunded than left as they are."""
     sales = _refundable(service)
     count = 0
     if _is_worse_than_refund(service, AnomalyKind.LOST_SEAT):
         count += sum(sale.is_waiting for sale in sales)
-    # Without that price, a ticket beyond the seats was charged when it was sold.
+    # If the level has no price for `NO_SEAT`, an oversold ticket was already charged when it was sold.
     if AnomalyKind.NO_SEAT in service.judge.prices and _is_worse_than_refund(service, AnomalyKind.NO_SEAT):
         excess = sum(sale.lacks_seat and not sale.is_waiting for sale in sales)
         count += max(0, excess - _coming_cancellations(service))
@@ -130,6 +140,7 @@ def _coming_cancellations(service: Service) -> int:
 
 
 def _is_worse_than_refund(service: Service, kind: AnomalyKind) -> bool:
+    """Return whether an anomaly of this kind breaks a contract, or costs more than a refund."""
     breaks_contract = any(kind in CONTRACTS[name] for name in service.level.score.contracts)
     return breaks_contract or lookup_amount(service.judge.prices, kind) > _refund_price(service)
 
@@ -139,5 +150,10 @@ def _refund_price(service: Service) -> Decimal:
 
 
 def _refundable(service: Service) -> list[RefundableSale]:
-    node = refunding_node(service) if service.workload.reader.limit else None
-    return [] if node is None else refundable_tickets(service, node)
+    """Return the sales that can be refunded now: none without a limited stock, or without a node to send them to."""
+    if not service.workload.reader.limit:
+        return []
+    node = refunding_node(service)
+    if node is None:
+        return []
+    return refundable_tickets(service, node)

@@ -1,7 +1,10 @@
 """Plays an outlook: the moves so far, perhaps one more, and the assumed clean-up, on the known night.
 
-It is an ordinary run from 0:00 of a level that has nothing unannounced in it, so it needs no copy of the live run and
-has nothing to leak.
+It is an ordinary run from 0:00, and needs no copy of the live one. Its level has no unannounced future, so the result
+can't give a coming surprise away.
+
+`outlook_steps` takes an `OutlookQuery` and is a generator: each `next` plays a little more, and the `Outlook` is its
+return value. The caller can abandon it at any step, as it does when the player selects another move.
 """
 
 from __future__ import annotations
@@ -41,6 +44,7 @@ class OutlookQuery:
 
     @classmethod
     def of(cls, session: Session, move: Move | None = None, seen_us: int = 0) -> OutlookQuery:
+        """Return the query for the present moment of a session."""
         moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
         return cls(session.config, moves, session.now, seen_us, move)
 
@@ -52,16 +56,18 @@ class ProductOutlook:
     failed: Decimal  # of the uptime budget
     charged: Decimal  # of the correctness budget
     charges: tuple[tuple[str, Decimal], ...]  # each pair of a kind and a price that occurs
-    broken: tuple[str, ...]  # contracts
+    broken: tuple[str, ...]  # the names of the broken contracts
 
 
 @dataclass(frozen=True, slots=True)
 class Outlook:
+    """How the night would end, and what had to be assumed to say so."""
+
     products: tuple[ProductOutlook, ...]  # in the level's order
     clean_up: tuple[TimedMove, ...] = ()  # the moves that it assumes
-    is_estimate: bool = False  # these three are those of `KnownNight`
-    has_open_end: bool = False
-    assumes_steady_crowds: bool = False
+    is_estimate: bool = False  # the player's knowledge of the faults or the crowds has gaps
+    has_open_end: bool = False  # a fault has no announced end, so it is assumed to last
+    assumes_steady_crowds: bool = False  # no crowd is forecast, so all are assumed to stay as they are
     failure: str = ""  # why the considered move is refused or fails
     splits: bool = False  # just after that move, several nodes lead and take writes
 
@@ -87,30 +93,30 @@ def outlook_steps(query: OutlookQuery) -> Generator[None, None, Outlook]:
             yield from _advance(session, at)
             session.operator.submit(move)
         yield from _advance(session, query.now)
-        attempt = _Attempt(session, query.move)
-        own_count = len(records)
+        considered = _ConsideredMove(session, query.move)
+        first_clean_up = len(records)  # the records before this index are the player's
 
         if not is_playground:
             for at in clean_up_steps(session, query.now):
-                yield from attempt.advance(at)
-        yield from attempt.advance(session.duration)
+                yield from considered.advance(at)
+        yield from considered.advance(session.duration)
         for until in session.settle_steps():
             run_stepped(session.timeline.advance(until))
             yield
 
         return Outlook(
             products=tuple(map(_product_outlook, session.services)),
-            clean_up=tuple((record.at, record.move) for record in records[own_count:] if record.done),
+            clean_up=tuple((record.at, record.move) for record in records[first_clean_up:] if record.done),
             is_estimate=night.is_estimate,
             has_open_end=night.has_open_end,
             assumes_steady_crowds=night.assumes_steady_crowds,
-            failure=attempt.failure,
-            splits=attempt.splits,
+            failure=considered.failure,
+            splits=considered.splits,
         )
 
 
-class _Attempt:
-    """Submits the considered move, if there is one, and watches what comes of it."""
+class _ConsideredMove:
+    """Submits the considered move, if there is one, and notes whether it fails or leaves several leaders."""
 
     def __init__(self, session: Session, move: Move | None) -> None:
         self._session = session
@@ -129,10 +135,11 @@ class _Attempt:
 
     @property
     def failure(self) -> str:
+        """Why the move was refused or has failed; empty if neither."""
         return self._record.why if self._record else self._refusal
 
     def advance(self, until: int) -> Generator[None, None, None]:
-        """Advance the session, and count the leaders on the way if the move has taken effect by then."""
+        """Advance the session to `until`. Stop on the way, shortly after the move, to look for several leaders."""
         session = self._session
         for at in self._count_times:
             if session.now < at <= until:
@@ -142,26 +149,33 @@ class _Attempt:
 
 
 def _advance(session: Session, until: int) -> Generator[None, None, None]:
+    """Advance the session to `until`, and yield after each `STEP_US` and at the end."""
     for at in (*range(session.now + STEP_US, until, STEP_US), until):
         run_stepped(session.advance(at))
         yield
 
 
 def _console_config(config: RunConfig) -> RunConfig:
-    """Return the rules by which tonight's console accepts moves, such as a probe, without the first page's time."""
+    """Return tonight's configuration with a console that is open from 0:00, instead of from the first page.
+
+    The outlook's console uses it to accept the same moves as tonight's, such as a probe.
+    """
     rules = replace(config.level.moves, from_page=False)
     return replace(config, level=replace(config.level, moves=rules))
 
 
 def _on_night(config: RunConfig, night: Level) -> RunConfig:
+    """Return the configuration with `night` as its level, and with that night's faults and crowds in each product."""
     products = []
-    for part in config.products:
-        cluster = replace(part.level.cluster, regions=night.cluster.regions)
-        products.append(replace(part, level=replace(part.level, faults=night.faults, cluster=cluster)))
+    for product in config.products:
+        cluster = replace(product.level.cluster, regions=night.cluster.regions)
+        level = replace(product.level, faults=night.faults, cluster=cluster)
+        products.append(replace(product, level=level))
     return replace(config, level=night, products=tuple(products))
 
 
 def _has_several_leaders(service: Service) -> bool:
+    """Return whether more than one node believes that it leads, and is up and neither fenced nor frozen."""
     if service.config.strategy.leaderless:
         return False
     leaders = [service.cluster.machines[name] for name, status in service.statuses().items() if status.leads]

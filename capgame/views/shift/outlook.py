@@ -1,4 +1,19 @@
-"""Outlooks as the meters show them: a row without a move, one with the selected move, and what they assume."""
+"""Turns outlooks (`game/outlook`) into the rows that the meters show.
+
+The first row is the *idle* outlook, in which the player makes no move now. While a move is selected, a second row has
+the outlook in which it is *tried*. Each row has a cell for each meter. Schematically:
+
+                       uptime                correctness
+    no move            ~472 (limit 100)      ~0 (limit 20)
+    with promote n2    ~31  441 fewer        ~12  12 more
+    a note on what the last row assumes, such as a clean-up after the heal
+
+1. A figure has the `mark` "~" if the outlook is an estimate.
+2. Both rows are measured against tonight's limits, and in the same unit.
+3. A move that brings one meter within its limit and takes the other beyond is shown as a *first step*, if a second
+   move could follow.
+4. Text comes in several lengths (`Wordings`), so that the renderer can choose one that fits.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +44,7 @@ Wordings = tuple[str, ...]  # longest first
 class OutlookCell:
     """Where one meter ends."""
 
-    left_ppm: int  # negative beyond the limit
+    left_ppm: int  # what is left of the budget, in parts per million; negative beyond the limit
     figure: str  # "~472"
     remarks: Wordings = ()  # the limit, or how the move changes the figure
     is_gain: bool = False
@@ -51,6 +66,8 @@ class OutlookView:
 
 @dataclass(frozen=True, slots=True)
 class _Reading:
+    """What one meter reads at the end of one outlook."""
+
     amount: Decimal  # in the meter's unit
     left_ppm: int
     breaks_contract: bool = False
@@ -62,7 +79,7 @@ class _Reading:
 
 @dataclass(frozen=True, slots=True)
 class _Meter:
-    """One meter's end without the move, and with it. They are equal while there is no outlook of a move."""
+    """One meter's end without the move (`before`) and with it (`after`). They are equal until a move is tried."""
 
     label: MeterLabel
     before: _Reading
@@ -70,17 +87,22 @@ class _Meter:
 
     @property
     def is_solved(self) -> bool:
+        """Whether the move brings the meter back within its limit."""
         return self.before.is_over and not self.after.is_over
 
     @property
-    def is_opened(self) -> bool:
+    def is_newly_over(self) -> bool:
         return self.after.is_over and not self.before.is_over
 
 
 def outlook_view(
     session: Session, idle: Outlook | None, move: Move | None, tried: Outlook | None, *, has_plan: bool = False
 ) -> OutlookView:
-    """Describe the outlooks without a move (`idle`) and with the selected one (`tried`). Either may be missing yet."""
+    """Describe the outlooks without a move (`idle`) and with the selected `move` (`tried`).
+
+    An outlook is None until it has been played, and its row then has only labels. `has_plan` means that planned moves
+    are waiting, which the outlooks leave out.
+    """
     rows = [OutlookRow(_idle_labels(has_plan=has_plan))]
     if move is not None:
         rows.append(OutlookRow((tr("outlook.with-move", move=move.text), tr("outlook.with-this"))))
@@ -88,7 +110,7 @@ def outlook_view(
         return OutlookView(tuple(rows))
 
     ends = zip(session.services, idle.products, (tried or idle).products, strict=True)
-    by_product = [_meters(*product) for product in ends]
+    by_product = [_meters(service, before, after) for service, before, after in ends]
     meters = by_product[session.shown]
     mark = "~" if idle.is_estimate else ""
     rows[0] = replace(rows[0], cells=tuple(_idle_cell(meter, mark) for meter in meters))
@@ -113,7 +135,7 @@ def _idle_labels(*, has_plan: bool) -> Wordings:
 
 
 def _describe_idling(session: Session, idle: Outlook, *, has_plan: bool) -> Wordings:
-    """Say what an outlook without a clean-up assumes. After a heal, that includes any undo that is left out."""
+    """Return the note for an idle outlook without a clean-up: its main assumption, and whether it is an estimate."""
     pending = [record.move.text for record in session.operator.records if record.pending]
     forgotten = [move.text for move in undoing_moves(session) if move.text not in pending]
     if has_plan:
@@ -132,8 +154,8 @@ def _describe_idling(session: Session, idle: Outlook, *, has_plan: bool) -> Word
 
 
 def _has_changing_crowds(level: Level) -> bool:
-    """Return whether a crowd changes under any cause. Tonight's alone could give the cause away."""
-    level = with_all_causes(level)
+    """Return whether a region's request rate changes on any of the level's possible nights."""
+    level = with_all_causes(level)  # an answer for tonight alone could give its hidden cause away
     crowds = [region.clients for region in level.cluster.regions]
     for cause in level.causes:
         crowds += [steps for _, steps in cause.clients]
@@ -141,7 +163,10 @@ def _has_changing_crowds(level: Level) -> bool:
 
 
 def _meters(service: Service, before: ProductOutlook, after: ProductOutlook) -> tuple[_Meter, _Meter]:
-    """Measure against tonight's limits, which the player sees, and in a unit that fits the charges of every row."""
+    """Return a product's uptime and correctness meters, without the move and with it.
+
+    They use tonight's limits, which the player sees, and a unit that fits the charges of every row.
+    """
     tally = service.judge.meters.tally
     uptime = _Meter(
         uptime_label(service.level, tally.uptime),
@@ -160,6 +185,7 @@ def _meters(service: Service, before: ProductOutlook, after: ProductOutlook) -> 
 
 
 def _reading(budget: ErrorBudget, spent: Decimal, price: Decimal = ONE, broken: Sequence[str] = ()) -> _Reading:
+    """Measure `spent` against a budget, in units that cost `price`. A `broken` contract is always over the limit."""
     if broken:
         return _Reading(spent / price, -WHOLE_PPM, breaks_contract=True)
     return _Reading(spent / price, replace(budget, spent=spent).left_ppm)
@@ -174,6 +200,7 @@ def _broken_remarks() -> Wordings:
 
 
 def _idle_cell(meter: _Meter, mark: str) -> OutlookCell:
+    """Return a meter's cell in the row without a move: its figure, and its limit or status as the remark."""
     reading = meter.before
     if reading.breaks_contract:
         remarks = _broken_remarks()
@@ -186,6 +213,7 @@ def _idle_cell(meter: _Meter, mark: str) -> OutlookCell:
 
 
 def _move_row(labels: Wordings, meters: Sequence[_Meter], mark: str) -> OutlookRow:
+    """Return the selected move's row: where each meter ends, and how the move changes that."""
     cells = []
     for meter in meters:
         is_gain = meter.after.left_ppm > meter.before.left_ppm
@@ -194,6 +222,7 @@ def _move_row(labels: Wordings, meters: Sequence[_Meter], mark: str) -> OutlookR
 
 
 def _describe_change(meter: _Meter) -> Wordings:
+    """Say how the move changes a meter: a contract broken or saved, or else by how much its figure differs."""
     change = meter.after.amount - meter.before.amount
     size = format_total(abs(change))
     if meter.after.breaks_contract:
@@ -210,8 +239,11 @@ def _describe_change(meter: _Meter) -> Wordings:
 
 
 def _first_step_row(session: Session, move: Move, meters: Sequence[_Meter], mark: str) -> OutlookRow | None:
-    """Return the row of a move that solves one problem and opens the other, if a second move is possible."""
-    swaps_problems = any(meter.is_solved for meter in meters) and any(meter.is_opened for meter in meters)
+    """Return a row that presents the move as the first of two, or None if it is no such move.
+
+    A first step brings one meter within its limit, takes the other beyond, and leaves a second move possible.
+    """
+    swaps_problems = any(meter.is_solved for meter in meters) and any(meter.is_newly_over for meter in meters)
     breaks_contract = any(meter.after.breaks_contract for meter in meters)  # no later move mends that
     if not swaps_problems or breaks_contract or not _has_second_move(session, move):
         return None
@@ -223,6 +255,7 @@ def _first_step_row(session: Session, move: Move, meters: Sequence[_Meter], mark
 
 
 def _has_second_move(session: Session, move: Move) -> bool:
+    """Return whether the player could follow a move with another: its undo, or any that they can afford by the end."""
     if move.row.undone_by is not None:
         return True
     attention = session.operator.attention.spend(move.cost, session.now)
@@ -231,7 +264,9 @@ def _has_second_move(session: Session, move: Move) -> bool:
 
 def _summarize_product(meters: Sequence[_Meter], mark: str) -> Wordings:
     """Describe the meters that the move changes or that end beyond their limit; nothing if there are none."""
-    full, brief, signs = [], [], []
+    full = []
+    brief = []
+    signs = []
     for meter in meters:
         if meter.before == meter.after and not meter.after.is_over:
             continue
@@ -245,16 +280,30 @@ def _summarize_product(meters: Sequence[_Meter], mark: str) -> Wordings:
         full.append(punctuate("{} ({})", count, limit))
         brief.append(f"{count} {sign}")
         signs.append(sign)
-    return (join_names(full, ""), join_names(brief, ""), "".join(signs)) if full else ()
+    if not full:
+        return ()
+    return join_names(full, ""), join_names(brief, ""), "".join(signs)
 
 
 def _describe_clean_up(moves: Sequence[TimedMove]) -> Wordings:
-    """Say what the player will have to do, with what the moves mean as far as there is room."""
+    """Say which clean-up moves an outlook assumes, and when. Return nothing if there are none."""
     if not moves:
         return ()
-    by_verb = groupby(sorted((move for _, move in moves), key=lambda move: move.verb), key=lambda move: move.row)
-    explained, partly_explained, named, verbs = [], [], [], []
-    for verb, group in by_verb:
+    first = format_clock(moves[0][0], tenths=False)
+    last = format_clock(moves[-1][0], tenths=False)
+    at = first if first == last else f"{first}–{last}"
+    listings = _list_moves([move for _, move in moves])
+    return tuple(tr("outlook.clean-up", at=at, moves=listing) for listing in listings)
+
+
+def _list_moves(moves: Sequence[Move]) -> Wordings:
+    """List moves by verb, in four lengths: from one with the targets and meaning of each verb, to the verbs alone."""
+    explained = []
+    partly_explained = []
+    named = []
+    verbs = []
+    by_verb = sorted(moves, key=lambda move: move.verb)
+    for verb, group in groupby(by_verb, key=lambda move: move.row):
         # The amount of a refund is for the player to find.
         targets = [] if verb.recovers else [" ".join(move.args) for move in group]
         name = " ".join((verb.name, *targets))
@@ -263,8 +312,4 @@ def _describe_clean_up(moves: Sequence[TimedMove]) -> Wordings:
         partly_explained.append(meaning if verb.recovers else name)
         named.append(name)
         verbs.append(verb.name)
-    first, last = (format_clock(at, tenths=False) for at, _ in (moves[0], moves[-1]))
-    at = first if first == last else f"{first}–{last}"
-    return tuple(
-        tr("outlook.clean-up", at=at, moves=join_names(names)) for names in (explained, partly_explained, named, verbs)
-    )
+    return join_names(explained), join_names(partly_explained), join_names(named), join_names(verbs)
