@@ -1,11 +1,23 @@
-"""The screen of a running shift.
+"""The screen of a running shift. It passes Textual's events on to the parts that do the work:
+
+    ShiftAttempt       the run (`live`), its planned moves, and the points that it can rewind to
+    LiveView           the latest immutable view of that run
+    ShiftRenderer      paints the view
+    PlaybackControls   the clock: pause, speed, skip and undo
+    MoveInput          the move that is being picked or typed; its `Planner` edits the planned ones
+    ShiftScreenState   the focused node, the open drawer and the banner
 
 Rules:
-1. The screen holds a `ShiftAttempt` and draws views of its run; it never reaches into the cluster.
-2. Each frame advances the run, takes a view and paints it, in that order.
+1. The screen draws views of the run; it never reaches into the cluster.
+2. Each frame advances the run, takes a view and paints it, in that order. When the time is up or the player leaves,
+   frames *settle* the run instead, until it has a result.
 3. The clock is held while the screen is covered or the window is too small.
-4. Keys are delegated: the clock's to `PlaybackControls`, moves to `MoveInput`, markers to `Planner`, and focus to
-   `ShiftScreenState`.
+4. A key goes first to whatever is open, such as a prompt (`_intercept_key`). If that doesn't use it, `BINDINGS` names
+   an action and `check_action` says whether it is available. For example, Space is bound to `clock('pause')`, so
+   Textual calls `action_clock("pause")`, which calls `PlaybackControls.toggle_pause`.
+
+A *marker* is a planned move on the timeline, and a *page* is a call on the player's pager. The playground, a week's
+nights and shifts on real servers subclass this screen.
 """
 
 from __future__ import annotations
@@ -64,8 +76,9 @@ from capgame.views.shift.view import ShiftView
 
 WATCHING_NOTE = tr_lazy("game.only-watching")
 # Time from the start of a frame until which rewind points may be prepared.
-RUNNING_PREPARE_BUDGET_S, PAUSED_PREPARE_BUDGET_S = 0.030, 0.045
-COLLECT_DELAY_S = 1.0  # after the next screen has been painted
+RUNNING_PREPARE_BUDGET_S = 0.030
+PAUSED_PREPARE_BUDGET_S = 0.045
+COLLECT_DELAY_S = 1.0  # a closed screen's memory is freed only after the next screen has been painted
 _CONFIRM_LEAVE_KEY = "y"  # deliberately not a key pressed out of habit
 _DISABLED_WHILE_WATCHING = frozenset({"take_back", "past", "again", "hint", "move"})
 # Each handler returns a note to show, or an empty string.
@@ -90,16 +103,24 @@ _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
     "past": RunAbility.REWIND,
 }
 _RECALL_KEY = "exclamation_mark"
-_NON_TARGET_KEYS = frozenset({"escape", "question_mark", _RECALL_KEY})
-_BOUND_VERBS = tuple(verb for verb in VERBS.values() if not verb.undoes)
+_NON_TARGET_KEYS = frozenset({"escape", "question_mark", _RECALL_KEY})  # these never pick a move's argument
+_BOUND_VERBS = tuple(verb for verb in VERBS.values() if not verb.undoes)  # `thaw` shares the key of `freeze`
 _MOVE_KEYS = frozenset({"colon", *(key_for_label(verb.key) for verb in _BOUND_VERBS)})
 
 
 class ShiftScreen(GameScreen, inherit_bindings=False):
     """One shift of one level. Posts `ShiftOver` with the result, or `GoHome` if the player leaves before starting.
 
-    With `watch` it runs unattended, fast and without pauses, and leaving returns to the briefing. With `autostart`
-    the clock runs at once, unless there is something to plan first.
+    Args:
+        level, offer, knobs, seed: What to play.
+        coach: Explain the first keys to a new player.
+        watch: Run unattended, fast and without pauses. Leaving returns to the briefing.
+        running: Start the clock at once.
+        race: Another run to compare this one with as it plays.
+        start: A moment of an earlier run to continue from, with that run's configuration.
+        lesson: Advice from the previous attempt's debrief.
+        retry: The plan from earlier attempts at this night, and how far they got.
+        autostart: Start the clock at once, unless there is something to plan first.
     """
 
     MOUSE_HELP = tr_lazy("keyhelp.click")
@@ -183,50 +204,65 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         super().__init__()
         self.use_words(level.words)
         self.config = configure_run(level, offer=offer, knobs=knobs, seed=seed) if start is None else start.past.config
-        self._start, self._race = start, race or Race()
-        self._open_run: LiveRun | None = None  # a run that was opened elsewhere, to show instead of a new one
-        self._offer, self._retry = offer, retry or Retry()
+        self._offer = offer
+        self._start = start
+        self._race = race or Race()
+        self._retry = retry or Retry()
+        self._watch = watch
+        self._starts_running = running or watch
+        self._autostart = autostart
         self._drag = MarkerDrag()
-        self._watch, self._starts_running, self._autostart = watch, running or watch, autostart
-        self._manual_clock = False  # no automatic pauses and no fast-forwarding
-        self._projects = True  # whether to work out how the shift would end
         self._hints = HintSequence(level.hints)
         self._state = ShiftScreenState(watching=watch, coach=coach, lesson=lesson)
+        # Subclasses may change these before this class's `compose` runs:
+        self._open_run: LiveRun | None = None  # a run that was opened elsewhere, to show instead of a new one
+        self._manual_clock = False  # no automatic pauses and no fast-forwarding
+        self._projects = True  # whether to work out how the shift would end
 
     def compose(self) -> ComposeResult:
+        """Open the run, build the parts that control and show it, and yield their widgets."""
         options = self.game.options
         if self._watch or self._manual_clock:
             options = options.without_autopause
         start = self._open_run or self._start
         self.attempt = ShiftAttempt(self.game.runs, self.config, options, watched=self._watch, start=start)
-        self.attempt.plan, self.attempt.seen_us = MovePlan(self._retry.moves), self._retry.seen_us
+        self.attempt.plan = MovePlan(self._retry.moves)
+        self.attempt.seen_us = self._retry.seen_us
         self._state.offers_help = not (self._watch or self._manual_clock)
-        new = () if self._manual_clock else self.game.campaign.new_moves
         if self._state.offers_help and self.config.level.show is None:
             self._state.new_details = self.game.campaign.new_details
-        projector = self.game.projector
-        if RunAbility.PROJECT not in self.live.abilities or not self._projects:
-            projector = Projector(self.game.keeper)
-            projector.stop()
-        self._live_view = LiveView(projector, self.live.session, watched=self._watch, new=new)
-        self._live_view.race = self._race
-        if self._retry.seen_us:
-            self._live_view.decorate = self._with_seen_faults
+        self._live_view = self._create_live_view()
         is_new_run = self._start is None or self._start.is_new_run
         self.playback = PlaybackControls(
             self.attempt, self._live_view, self._state, self.game.progress, is_new_run=is_new_run
         )
         yield from self._compose_picture(options, ShiftPicture())
 
+    def _create_live_view(self) -> LiveView:
+        new_moves = () if self._manual_clock else self.game.campaign.new_moves
+        projector = self.game.projector
+        if RunAbility.PROJECT not in self.live.abilities or not self._projects:
+            projector = Projector(self.game.keeper)  # the game's own is shared, and must not be stopped
+            projector.stop()
+        live_view = LiveView(projector, self.live.session, watched=self._watch, new=new_moves)
+        live_view.race = self._race
+        if self._retry.seen_us:
+            live_view.decorate = self._with_seen_faults
+        return live_view
+
     def _with_seen_faults(self, view: ShiftView, is_new: bool) -> ShiftView:
+        """Add what earlier attempts showed of the night to a view's forecast. A view that isn't new has it already."""
         if not is_new:
             return view
-        session, seen_us = self.live.session, self._retry.seen_us
-        if session.operator.too_soon(view.now) and not session.operator.too_soon(seen_us):  # moves can be planned
+        session = self.live.session
+        seen_us = self._retry.seen_us
+        # The console is still closed, but a player who has seen it open can plan moves for then.
+        if session.operator.too_soon(view.now) and not session.operator.too_soon(seen_us):
             view = replace(view, verbs=tuple(verb._replace(closed=False) for verb in view.verbs))
         return replace(view, forecast=forecast_view(session.level, view.now, seen_us))
 
     def _compose_picture(self, options: PlayerOptions, picture: ShiftPicture) -> ComposeResult:
+        """Build the move input and the renderer, and yield the picture's widgets and the command line."""
         self.move_input = MoveInput(
             self.attempt,
             self._live_view,
@@ -280,48 +316,64 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         asyncio.get_running_loop().call_later(COLLECT_DELAY_S, free_closed_screens, context=Context())
 
     async def frame(self, real_us: int) -> None:
-        """Advance the run by one frame and repaint."""
+        """Advance the run by a frame that took `real_us` on the wall clock, and repaint."""
         started_at = time.perf_counter()
         if self._state.settling:  # the shift is over, or the player is leaving
-            result = await self.attempt.settle(self.repaint)
-            left = self.live.session.now < self.live.session.duration
-            if result is not None:
-                played = PlayedRun.from_attempt(self.game, self.attempt, self._live_view)
-                went_back = self._start is not None or self._live_view.race is not self._race
-                self._end(
-                    ShiftOver(
-                        result, self._watch, left, played, went_back, self.attempt.intended_moves, self.live.runs_plan
-                    )
-                )
-            elif self.live.error is not None:
-                self._state.settling = False
-                self.repaint()
+            await self._settle_run()
             return
-        was_running, due = self.live.running, self._live_view.next_projection_time(self.live.session)
-        await self.attempt.frame(real_us, due)
+
+        was_running = self.live.running
+        projection_us = self._live_view.next_projection_time(self.live.session)
+        await self.attempt.frame(real_us, projection_us)
         if self.live.busy:
             return
+
         self.move_input.tick(real_us)
-        is_due = self.live.session.now == due or self.live.skipping  # a skip covers seconds in each frame
+        is_due = self.live.session.now == projection_us or self.live.skipping  # a skip covers seconds in each frame
         scope = self.renderer.frame(real_us, was_running=was_running, due=is_due)
         if scope is RepaintScope.ALL:
             self.playback.update_speed(may_hurry=not self._manual_clock)
-            split = self.view.headline.tag if self.view.headline.urgent else ""
-            if self.attempt.check_loss_and_split(self._live_view.current_loss(self.live.session), split):
-                self.repaint()
-        ended = self.live.session.now >= self.live.session.duration
-        if ended and self.live.error is None and not self.live.over:
+            self._pause_for_loss_or_split()
+
+        is_time_up = self.live.session.now >= self.live.session.duration
+        if is_time_up and self.live.error is None and not self.live.over:
             self._state.settling = True
             self.repaint()
         if self.live.session.now or scope is RepaintScope.NOTHING:  # do not delay the first paint
             budget_s = RUNNING_PREPARE_BUDGET_S if self.live.running else PAUSED_PREPARE_BUDGET_S
             await use_idle_time(self, self.attempt.prepare_rewind, started_at + budget_s)
 
+    def _pause_for_loss_or_split(self) -> None:
+        """Pause if the view shows a new loss or a new split brain."""
+        split = self.view.headline.tag if self.view.headline.urgent else ""
+        loss = self._live_view.current_loss(self.live.session)
+        if self.attempt.check_loss_and_split(loss, split):
+            self.repaint()
+
+    async def _settle_run(self) -> None:
+        """Settle the run, and post `ShiftOver` once it has a result. If the strategy crashes, stay and show that."""
+        result = await self.attempt.settle(self.repaint)
+        if result is not None:
+            message = ShiftOver(
+                result,
+                watched=self._watch,
+                left=self.live.session.now < self.live.session.duration,
+                played=PlayedRun.from_attempt(self.game, self.attempt, self._live_view),
+                went_back=self._start is not None or self._live_view.race is not self._race,
+                moves=self.attempt.intended_moves,
+                ran_plan=self.live.runs_plan,
+            )
+            self._end(message)
+        elif self.live.error is not None:
+            self._state.settling = False
+            self.repaint()
+
     def try_to_save(self) -> bool:
         """Return whether the player could continue from here after leaving. A level's shift is never saved."""
         return False
 
     def _end(self, message: Message) -> None:
+        """Save the player's speed, and post the message that takes them to the next screen."""
         self.playback.save_speed()
         self.post_message(message)
 
@@ -336,40 +388,47 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Give the key to the open prompt, if there is one, before the bindings."""
         self.playback.on_any_key()
         await self._cancel_drag()  # a key may change the markers' indexes
-        input_state, key = self.move_input.state, self.resolve_key(event.key)
-        if key != _RECALL_KEY and self._stop_reading() and key == "escape":
-            event.stop().prevent_default()
-            return
-        if input_state.mode is InputMode.TYPING and self.focused is None:  # a click beside the line took its focus
-            self.set_focus(self.move_input.line)
-            self.move_input.line.post_message(event.copy())
-            event.stop().prevent_default()
-            return
-        if input_state.mode is InputMode.LEAVING:
-            await self._answer_leave_prompt(key)
-            if key not in _MOVE_KEYS or key == _CONFIRM_LEAVE_KEY:
-                event.stop()
-                event.prevent_default()
-                return
-        if input_state.mode is InputMode.PICKING and key not in _NON_TARGET_KEYS:
-            handled = await self.move_input.press(event.key, to_us_key(event.character or ""))
-            if not handled and self.view.display is not None and super().resolve_key(event.key) == HINT_KEY:
-                self.move_input.back()
-                self.action_hint()
-                self.move_input.update_hold()
-            elif not handled:
-                self.explain_unbound(event)
-            if handled or event.is_printable:
-                event.stop()
-                event.prevent_default()
-                return
-        if await self._edit_selection(key):
+        if await self._intercept_key(event):
             event.stop().prevent_default()
         else:
             await super().on_key(event)
 
+    async def _intercept_key(self, event: events.Key) -> bool:
+        """Offer a key to the text being read, the open prompt and the selected marker. Return whether it is used up."""
+        input_state = self.move_input.state
+        key = self.resolve_key(event.key)
+        if key != _RECALL_KEY:
+            was_reading = self._stop_reading()
+            if was_reading and key == "escape":
+                return True
+        if input_state.mode is InputMode.TYPING and self.focused is None:  # a click beside the line took its focus
+            self.set_focus(self.move_input.line)
+            self.move_input.line.post_message(event.copy())
+            return True
+        if input_state.mode is InputMode.LEAVING:
+            await self._answer_leave_prompt(key)
+            also_begins_move = key in _MOVE_KEYS and key != _CONFIRM_LEAVE_KEY
+            if not also_begins_move:
+                return True
+        may_pick = input_state.mode is InputMode.PICKING and key not in _NON_TARGET_KEYS
+        if may_pick and await self._pick_argument(event):
+            return True
+        return await self._edit_selection(key)
+
+    async def _pick_argument(self, event: events.Key) -> bool:
+        """Give a key to the move being picked. Return whether it is used up, as a printable key always is."""
+        if await self.move_input.press(event.key, to_us_key(event.character or "")):
+            return True
+        if self.view.display is not None and super().resolve_key(event.key) == HINT_KEY:
+            self.move_input.back()
+            self.action_hint()
+            self.move_input.update_hold()
+        else:
+            self.explain_unbound(event)
+        return event.is_printable
+
     async def _edit_selection(self, key: str) -> bool:
-        """Return whether a selected planned move has used the key. A key that is not about it ends the selection."""
+        """Apply a key to the selected marker, and return whether it was used. An unrelated key ends the selection."""
         planner = self.move_input.planner
         if planner is None or planner.selected is None or key in (binding.key for binding in MARKER_BINDINGS):
             return False
@@ -377,20 +436,28 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         return key in SELECTION_COMMANDS
 
     async def _answer_leave_prompt(self, key: str) -> None:
+        """Close the prompt, and leave if the key confirms it. A shift that has begun is settled first."""
         await self.action_back()
-        if key == _CONFIRM_LEAVE_KEY and not self.view.now:
-            self._end(GoHome())
-        elif key == _CONFIRM_LEAVE_KEY:
+        if key != _CONFIRM_LEAVE_KEY:
+            return
+        if self.view.now:
             self._state.settling = True
             self.repaint()
+        else:
+            self._end(GoHome())
 
     def resolve_key(self, key: str) -> str:
-        """Ignore rebindings while an argument is being picked, because candidates show their literal keys."""
+        """Return the default key that a pressed key stands for, given the player's rebindings.
+
+        While an argument is being picked, candidates show their literal keys, so only a rebound Escape is translated.
+        """
         draft = self.move_input.state.draft
         if draft is None:
             return super().resolve_key(key)
         is_argument = draft.type(key.lower()) or draft.candidate_for_key(key.lower())
-        return "escape" if not is_argument and super().resolve_key(key) == "escape" else key
+        if not is_argument and super().resolve_key(key) == "escape":
+            return "escape"
+        return key
 
     def uses_key(self, key: str) -> bool:
         return super().uses_key(key) or (self.move_input.state.mode is InputMode.LEAVING and key == _CONFIRM_LEAVE_KEY)
@@ -400,17 +467,26 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             super().explain_unbound(event)
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
-        """Disable what the level or the run lacks, and everything but "back" while the leave prompt is open."""
+        """Return whether an action is available now. Textual asks before it runs a binding."""
         if not self.is_mounted:
             return hasattr(self, "move_input")  # a key can arrive before `compose` has run
-        if self._state.settling or self.move_input.state.mode is InputMode.LEAVING:
-            return action == "back" and not self._state.settling
+        if self._state.settling:
+            return False
+        if self.move_input.state.mode is InputMode.LEAVING:
+            return action == "back"
         if self._watch and not _DISABLED_WHILE_WATCHING.isdisjoint((action, *parameters)):
             return False
-        starts_clock = parameters == ("pause",) and self.live.paused
+        return self._run_supports(parameters) and self._shift_offers(action, parameters)
+
+    def _run_supports(self, parameters: tuple[object, ...]) -> bool:
+        """Return whether this kind of run can pause, change speed or rewind, if an action's parameters ask for that."""
+        if parameters == ("pause",) and self.live.paused:  # even a run that can't pause has to be started
+            return True
         required = (_REQUIRED_ABILITIES.get(parameter, RunAbility.NONE) for parameter in parameters)
-        if not starts_clock and any(ability not in self.live.abilities for ability in required):
-            return False
+        return all(ability in self.live.abilities for ability in required)
+
+    def _shift_offers(self, action: str, parameters: tuple[object, ...]) -> bool:
+        """Return whether the shift has what an action works on, such as a plan, several products or the move."""
         if action == "recall_page":
             return self._state.can_read_more
         if parameters in (("skip",), ("run_plan",)) or action == "marker":
@@ -419,32 +495,42 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             return bool(self.attempt.plan.waiting)
         if action == "product":
             return len(self.view.products) > 1
-        return action != "move" or not parameters or self.move_input.has_verb(str(parameters[0]))
+        if action == "move" and parameters:
+            return self.move_input.has_verb(str(parameters[0]))
+        return True
 
     async def action_clock(self, key: str) -> None:
+        """Run the entry of `_CLOCK_ACTIONS` that `key` names, such as "pause", and show its note if it has one."""
         if note := await _CLOCK_ACTIONS[key](self.playback):
             self.move_input.set_note(note, follows_clock=True)
         self.repaint()
 
     async def action_look(self, at: str, begin: int | Moment | None = None) -> None:
-        """Change the focus or drawer. With "past", open the look-back screen, at `begin` if given."""
-        if at != "past":
+        """Focus the "next" or "previous" node, toggle the "node" or "pager" drawer, or look back at the "past".
+
+        `begin` is the second or the moment at which to start looking back.
+        """
+        if at == "past":
+            await self._open_look_back(begin)
+        else:
             self._state.change_focus(at, self.view)
             self.repaint()
-            return
+
+    async def _open_look_back(self, begin: int | Moment | None) -> None:
+        """Pause and open the look-back screen. If the player takes over at a moment there, rewind the run to it."""
         self.attempt.set_running(False)
         await self.live.wait_idle()
         if not self.live.session.now or (self.live.over and not self._manual_clock):
             return
-        screen = PlayedRun.from_attempt(self.game, self.attempt, self._live_view).look_back_screen(
-            self.game, begin, self.view
-        )
+        played = PlayedRun.from_attempt(self.game, self.attempt, self._live_view)
+        screen = played.look_back_screen(self.game, begin, self.view)
 
         async def resume(_: None) -> None:
             if screen.takeover is not None:
                 moment, key = screen.takeover
-                self.move_input.set_note(await self.playback.rewind_to(moment, tentative=bool(key)))
-                if key:
+                note = await self.playback.rewind_to(moment, tentative=bool(key))
+                self.move_input.set_note(note)
+                if key:  # the player took over by beginning a move
                     self.app.simulate_key(key)
             self.repaint()
 
@@ -458,7 +544,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self.move_input.open_command_line()
 
     async def action_marker(self, command: str) -> None:
-        """Select the planned move "before" or "next", or apply a command to the selected one."""
+        """Select the marker "before" or "next"; or nudge, "drop", "change" or "close" the selected one."""
         await self.live.wait_idle()
         planner = self.move_input.planner
         if planner is None or self.move_input.state.mode is not InputMode.IDLE:
@@ -480,7 +566,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.repaint()
 
     async def drag_marker(self, index: int, by_us: int, *, drops: bool) -> None:
-        """Show a marker away from its time or, with `drops`, leave it there."""
+        """Select a marker and show it `by_us` away from its time. With `drops`, reschedule its move to there."""
         await self.live.wait_idle()
         if planner := self.move_input.planner:
             planner.select(index)
@@ -500,6 +586,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         await self.move_input.show_product(number)
 
     def action_again(self) -> None:
+        """Restart the shift. Ask first if it is under way."""
         from capgame.tui.widgets.confirm_screen import ConfirmScreen
 
         if self.view.now and not self.live.over:
@@ -520,7 +607,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.repaint()
 
     def action_recall_page(self) -> None:
-        """Pause and show all of a cut headline, or else the latest page. Each further press goes one page back."""
+        """Pause and show all of a truncated headline, or else the latest page. Each further press goes a page back."""
         if not self._state.read_more(self.live.session, is_paged=self.live.paused_for("page")):
             self.move_input.set_note(tr("display.no-page-yet"), refused=True)
         elif not self.live.paused:
@@ -528,7 +615,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.repaint()
 
     def on_click(self, event: events.Click) -> None:
-        """Textual calls the base class's handler as well, which passes a clicked key hint to `on_key`."""
+        """Ignore the click that ends a drag. Any other closes the text being read, unless it is on a key hint."""
+        # Textual calls the base class's handler as well, which passes a clicked key hint to `on_key`.
         target = click_target(event.style)
         if self._drag.has_moved:
             event.prevent_default()
@@ -536,6 +624,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self._stop_reading()
 
     def _stop_reading(self) -> bool:
+        """Close the expanded headline or the recalled page, and return whether one was open."""
         if was_reading := self._state.stop_reading():
             self.repaint()
         return was_reading
@@ -550,38 +639,51 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.repaint()
 
     async def action_back(self) -> None:
-        """Cancel one thing at a time, and finally ask whether to leave the shift."""
+        """Cancel the banner, or else the input, or else the focus. With nothing to cancel, ask whether to leave."""
         if self._watch:
             self._end(OpenBriefing())
             return
         if self.live.over or self.live.error is not None:
             self._end(GoHome())
             return
-        if self._state.banner is not None and self.move_input.state.mode is InputMode.IDLE:  # a prompt covers it
+        is_idle = self.move_input.state.mode is InputMode.IDLE
+        if self._state.banner is not None and is_idle:  # an open prompt would cover the banner
             self._state.banner = None
-        elif (stepped := self.move_input.back()) or not self._state.clear_focus():
-            # After a tentative rewind with no move made, return to the look-back screen.
-            suspended, start = self.attempt.suspended, self._start
-            idle = self.move_input.state.mode is InputMode.IDLE
-            if idle and suspended is not None:
-                await self.playback.restore_suspended()
-                self.repaint()
-                self.move_input.update_hold()
-                await self.action_look("past", suspended.rewound_to)
+        elif self.move_input.back():
+            if await self._undo_tentative_rewind():
                 return
-            is_untouched = idle and not self.attempt.plan.moves
-            if is_untouched and start and start.tentative and current_moment(self.live.session) <= start.moment:
-                self.dismiss()
+        elif not self._state.clear_focus():
+            if await self._undo_tentative_rewind():
                 return
-            if not stepped:
-                self.move_input.state.ask_to_leave()
+            self.move_input.state.ask_to_leave()
         self.move_input.update_hold()
 
+    async def _undo_tentative_rewind(self) -> bool:
+        """Go back to the earlier run if the player rewound to make a move, but made none. Return whether it did."""
+        if self.move_input.state.mode is not InputMode.IDLE:
+            return False
+        suspended = self.attempt.suspended
+        if suspended is not None:  # the rewind was made on this screen
+            await self.playback.restore_suspended()
+            self.repaint()
+            self.move_input.update_hold()
+            await self.action_look("past", suspended.rewound_to)
+            return True
+        start = self._start
+        if start is None or not start.tentative or self.attempt.plan.moves:
+            return False
+        is_untouched = current_moment(self.live.session) <= start.moment
+        if is_untouched:
+            self.dismiss()  # this screen was opened for the rewind
+        return is_untouched
+
     def on_mouse_down(self, event: events.MouseDown) -> None:
+        """Take hold of the marker under the pointer, unless a prompt is open."""
         is_idle = self.move_input.state.mode is InputMode.IDLE
         self._drag.press(click_target(event.style) if is_idle else None, self._time_under(event), event.button)
 
     def on_mouse_up(self) -> None:
+        """Drop the marker that is being dragged."""
         if (index := self._drag.release()) is not None:
             self.run_before_input(self.drag_marker(index, self._drag.by_us, drops=True))
 
@@ -605,24 +707,31 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self.repaint()
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:
-        """Pick a move's verb or argument, focus a node (a double click inspects it), or look back at a second."""
+        self.run_before_input(self._apply_click(target, clicks))
 
-        async def click() -> None:
-            if self.move_input.state.mode is InputMode.LEAVING or await self.move_input.click(target):
-                return
-            if target[0] == "planned" and (planner := self.move_input.planner):
-                if planner.selected == int(target[1]):
-                    await self.action_marker("change")
-                else:
-                    await self.drag_marker(int(target[1]), 0, drops=False)
-            is_past = target[0] == "second" and int(target[1]) * SECOND_US < self.view.now
+    async def _apply_click(self, target: ClickTarget, clicks: int) -> None:
+        """Pick a move's verb or argument, select a marker, look back at a second, or focus a node."""
+        if self.move_input.state.mode is InputMode.LEAVING or await self.move_input.click(target):
+            return
+        kind, value = target
+        if kind == "planned":
+            await self._select_or_change_marker(int(value))
+        elif kind == "second":
+            is_past = int(value) * SECOND_US < self.view.now
             if is_past and self.check_action("look", ("past",)):
-                await self.action_look("past", int(target[1]))
-            if target[0] != "node":
-                return
-            self._state.focused_node = target[1]
+                await self.action_look("past", int(value))
+        elif kind == "node":
+            self._state.focused_node = value
             if clicks > 1:
                 self._state.drawer = INSPECT_DRAWER
             self.repaint()
 
-        self.run_before_input(click())
+    async def _select_or_change_marker(self, index: int) -> None:
+        """Select a marker or, if it is selected already, start changing its move."""
+        planner = self.move_input.planner
+        if planner is None:
+            return
+        if planner.selected == index:
+            await self.action_marker("change")
+        else:
+            await self.drag_marker(index, 0, drops=False)

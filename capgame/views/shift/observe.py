@@ -1,7 +1,19 @@
 """Derives what the player can observe from a running session.
 
-Everything passes through a `VisibilityFilter` here, so the code that reads the result needs to know nothing of fog or
-undiscovered faults.
+The session knows more than the player may. In *fog*, a node appears only as the monitor last saw it, and an *unseen*
+fault stays off the map until it is discovered. If n2 has crashed unseen, the player should find a silent node and
+failing requests, but no crash on the timeline or in the headline.
+
+    Session ──► observe, with a VisibilityFilter ──► ObservedState ──► banner, map, timeline, pager
+
+1. Hidden facts are removed here, by the rules in `visibility.py`. Code that reads an `ObservedState` may show all of
+   it, and needs to know nothing of fog.
+2. A conclusion can give a secret away too. So the helpers below reason from the filtered `nodes`, `groups` and
+   `statuses`, and from what is no secret, such as the strategy and the player's own moves. One that needs the true
+   state, like `_can_cross_cut`, must first check that the player may know it.
+
+A *group* is the customers of one region. A node's *status* is its own report of its role in the protocol, and is
+missing from `statuses` if the player can't see it. `state.py` describes the fields of the result.
 """
 
 from __future__ import annotations
@@ -56,16 +68,18 @@ from capgame.views.wording.regions import capitalize_regions
 
 
 def observe(session: Session, status: BudgetStatus) -> ObservedState:
-    """Return the state of the shown product. `status` holds the budgets as they are displayed."""
-    visibility, service, now = VisibilityFilter(session), session.service, session.now
+    """Return what the player can see now of the product on screen. `status` holds the budgets as they are displayed."""
+    visibility = VisibilityFilter(session)
+    now = session.now
     nodes = {node.name: node for node in visibility.visible_nodes(node_views(session))}
     groups = {name: visibility.visible_group(_group_view(session, name)) for name in session.clients}
     statuses = visibility.visible_statuses()
     broken, missing_data = describe_broken_contract(session, status)
     spans = fault_spans(session, visibility.shows_fault)
+    # A reign is one node's time as leader. The first is no change of leader.
     recent_reigns = [reign for reign in session.cluster.reigns[1:] if reign.at > now - LEADER_CHANGE_WINDOW_US]
     return ObservedState(
-        product=service.name,
+        product=session.service.name,
         since=now - GROUP_WINDOW_US,
         now=now,
         design=_design(session),
@@ -98,6 +112,7 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
 
 
 def _design(session: Session) -> Design:
+    """Return the facts about the product's strategy and workload that don't change during a shift."""
     service = session.service
     strategy = service.config.strategy
     return Design(
@@ -114,6 +129,7 @@ def _design(session: Session) -> Design:
 
 
 def _group_view(session: Session, name: str) -> GroupView:
+    """Return where a group sends its requests and how the recent ones fared, before anything is hidden."""
     clients = session.clients[name]
     window = session.judge.meters.group_window(name, session.now)
     undrained = [node for node in clients.home if not session.cluster.machines[node].drained]
@@ -143,44 +159,64 @@ def _group_view(session: Session, name: str) -> GroupView:
 
 
 def _can_cross_cut(session: Session, group: str, home: Sequence[str]) -> bool:
-    """Return whether the group reaches a node that its own nodes can't. Hidden faults make this unknown."""
-    level, links = with_all_causes(session.level), session.cluster.network.links
-    if MoveKind.ROUTE not in level.moves.allow or level.cluster.fog or any(fault.unseen_us for fault in level.faults):
+    """Return whether `route` could now send a group to a node from which all its `home` nodes are cut off.
+
+    It is always False in a level that may hide a fault, because the answer would reveal the state of the links.
+    """
+    level = with_all_causes(session.level)
+    if MoveKind.ROUTE not in level.moves.allow or session.operator.too_soon(session.now):
         return False
-    if session.operator.too_soon(session.now):
+    if level.cluster.fog or any(fault.unseen_us for fault in level.faults):
         return False
-    others = (node for node in session.cluster.copies if node not in home)
-    return any(
-        session.service.reaches_node(group, node) and all(links[own, node].down for own in home) for node in others
-    )
+    links = session.cluster.network.links
+    for node in session.cluster.copies:
+        if node in home or not session.service.reaches_node(group, node):
+            continue
+        if all(links[home_node, node].down for home_node in home):
+            return True
+    return False
 
 
 def _replicas(
     session: Session, nodes: Mapping[str, NodeView], groups: Mapping[str, GroupView], statuses: Mapping[str, NodeStatus]
 ) -> dict[str, Replica]:
-    strategy, members = session.service.config.strategy, session.cluster.members
-    removed = session.service.removed_nodes() if any(status.members for status in statuses.values()) else []
+    """Return what the player knows of each node's part in the protocol."""
+    strategy = session.service.config.strategy
+    members = session.cluster.members
+    sees_membership = any(status.members for status in statuses.values())
+    removed = session.service.removed_nodes() if sees_membership else []
     replaced = _replaced_leaders(session)
-    asked = [name for group in groups.values() for name in group.asks.split()]
-    awaited = [name for status in statuses.values() for name in status.waits_for]
+    relied_on = _nodes_relied_on(groups, statuses)
     has_rival_primaries = strategy.has_primary() and sum(status.leads for status in statuses.values()) > 1
+    unknown = NodeStatus("", leads=False, epoch=0, newest=0)
     replicas = {}
     for name, node in nodes.items():
-        status = statuses.get(name, NodeStatus("", leads=False, epoch=0, newest=0))
+        status = statuses.get(name, unknown)
         is_removed = name in removed and not node.catching_up
         is_spare = is_removed or ("drained" in node.flags and not strategy.leaderless)
         is_voter = strategy.by_majority and name in statuses and name in members
+        is_rival_primary = has_rival_primaries and status.leads
         replicas[name] = Replica(
             leader=status.leader if status.leader and status.leader != name else "",
             voters=(status.voters or members) if is_voter else (),
             waits_for=status.waits_for,
             enough=status.enough,
-            accepts_writes=not (has_rival_primaries and status.leads) or _accepts_writes(session, nodes, name),
+            accepts_writes=not is_rival_primary or _accepts_writes(session, nodes, name),
             removed=is_removed,
             replaced=name in replaced,
-            in_service=node.leads or name in asked or name in awaited or not is_spare,
+            in_service=node.leads or name in relied_on or not is_spare,
         )
     return replicas
+
+
+def _nodes_relied_on(groups: Mapping[str, GroupView], statuses: Mapping[str, NodeStatus]) -> set[str]:
+    """Return the nodes that customers ask, or that must acknowledge another node's writes."""
+    names: set[str] = set()
+    for group in groups.values():
+        names.update(group.asks.split())
+    for status in statuses.values():
+        names.update(status.waits_for)
+    return names
 
 
 def _replaced_leaders(session: Session) -> list[str]:
@@ -188,26 +224,30 @@ def _replaced_leaders(session: Session) -> list[str]:
     moves = (record.move for record in reversed(session.operator.records) if record.done)
     promoted = next((move.args[0] for move in moves if move.verb == MoveKind.PROMOTE), "")
     leaders = [takeover.node for takeover in session.cluster.takeovers]
-    return [name for name in leaders if name != promoted] if leaders[-1:] == [promoted] else []
+    if not leaders or leaders[-1] != promoted:
+        return []
+    return [name for name in leaders if name != promoted]
 
 
 def _accepts_writes(session: Session, nodes: Mapping[str, NodeView], primary: str) -> bool:
     """Return whether a primary can acknowledge writes with the peers that it is seen to be connected to."""
-    strategy, cluster = session.service.config.strategy, session.cluster
+    strategy = session.service.config.strategy
+    cluster = session.cluster
     if not implements(strategy, "when_cut"):
         return False
     peers = (nodes[name] for name in nodes[primary].hears)
     side = [primary, *(peer.name for peer in peers if peer.state in RUNNING_STATES and primary in peer.hears)]
-    leads = {knob: primary for knob, declared in strategy.knobs.items() if isinstance(declared, NodeName)}
-    return strategy.when_cut(cluster.geography, {**cluster.knobs, **leads}, side, WRITE) is FailureMode.NONE
+    # `when_cut` reads the primary from the knobs, so ask as if this node had been configured as the primary.
+    as_primary = {knob: primary for knob, declared in strategy.knobs.items() if isinstance(declared, NodeName)}
+    return strategy.when_cut(cluster.geography, {**cluster.knobs, **as_primary}, side, WRITE) is FailureMode.NONE
 
 
 def _route(
     session: Session, group: GroupView, nodes: Mapping[str, NodeView], statuses: Mapping[str, NodeStatus]
 ) -> Route:
-    """Work out what distance costs a group that is routed or late. That takes knowing who leads."""
+    """Describe what distance costs a group: the detour if it is routed, and the missed deadline if it is late."""
     asked = group.asks.split()[0]
-    if asked not in statuses:
+    if asked not in statuses:  # the figures depend on who leads, which the player doesn't know
         return Route()
     detour = describe_detour(session, group.name, asked) if group.routed else ""
     too_far = describe_missed_deadline(session, group.name, asked) if group.late else ""
@@ -222,7 +262,8 @@ def _route(
 def _known_faults(session: Session, visibility: VisibilityFilter, spans: Sequence[FaultSpan]) -> Iterator[KnownFault]:
     """Yield the lasting faults among the timeline's `spans` that are still active."""
     service = session.service
-    begun = zip(filter(visibility.shows_fault, session.nemesis.begun), spans, strict=False)  # warnings follow
+    visible = filter(visibility.shows_fault, session.nemesis.begun)
+    begun = zip(visible, spans, strict=False)  # `spans` has one for each visible fault, and then the warnings
     shown = [(active, span) for active, span in begun if span.ends is None and active.fault.spec.lasts]
     needs_peers = any(active.fault.degrades_links for active, _ in shown) and _writes_need_peers(session)
     for active, span in shown:
@@ -244,31 +285,44 @@ def _known_faults(session: Session, visibility: VisibilityFilter, spans: Sequenc
 
 
 def _writes_need_peers(session: Session) -> bool:
-    strategy, cluster = session.service.config.strategy, session.cluster
+    """Return whether the strategy says that no node can answer a write when it is cut off from all others."""
+    strategy = session.service.config.strategy
+    cluster = session.cluster
+    if not implements(strategy, "when_cut"):
+        return False
     outcomes = (strategy.when_cut(cluster.geography, cluster.knobs, (name,), WRITE) for name in cluster.members)
-    return implements(strategy, "when_cut") and all(outcome is FailureMode.UNANSWERED for outcome in outcomes)
+    return all(outcome is FailureMode.UNANSWERED for outcome in outcomes)
 
 
 def _describe_fault(session: Session, active: ActiveFault, label: str) -> tuple[str, str]:
-    """Return a clause and a sentence about a fault, in terms that agree with its label on the timeline."""
-    fault, regions = active.fault, session.nemesis.topology.regions
-    if not fault.cuts_links:
-        clause = capitalize_regions(fault_clause(fault, active.target), active.target, regions)
-        if not fault.degrades_links:
-            return clause, punctuate("{}.", clause)
-        has_own_label = label == capitalize_regions(fault_label(fault, active.target), active.target, regions)
-        return label, as_sentence(clause if has_own_label else label)
+    """Return a clause and a sentence about a fault, in terms that agree with its `label` on the timeline."""
+    fault = active.fault
+    if fault.cuts_links:
+        clause = _cut_clause(session, active)
+        return clause, as_sentence(clause, names=tuple(session.cluster.machines))
+    regions = session.nemesis.topology.regions
+    clause = capitalize_regions(fault_clause(fault, active.target), active.target, regions)
+    if not fault.degrades_links:
+        return clause, punctuate("{}.", clause)
+    # Slow links that begin together may share one label, and the sentence is then about them all.
+    has_own_label = label == capitalize_regions(fault_label(fault, active.target), active.target, regions)
+    return label, as_sentence(clause if has_own_label else label)
+
+
+def _cut_clause(session: Session, active: ActiveFault) -> str:
+    """Say who is cut off from whom, and whether the cut flaps."""
     if sides := cut_sides(session, active):
         others = sides.others or tr("headline.all-others")
         clause = tr("headline.cut-off", count=sides.size, nodes=sides.apart, others=others)
     else:
-        clause = capitalize_regions(describe_cut(active.target), active.target, regions)
-    if fault.flap is not None:
-        clause = tr("headline.flapping", cut=clause)
-    return clause, as_sentence(clause, names=tuple(session.cluster.machines))
+        clause = capitalize_regions(describe_cut(active.target), active.target, session.nemesis.topology.regions)
+    if active.fault.flap is not None:
+        return tr("headline.flapping", cut=clause)
+    return clause
 
 
 def _absent_holder(session: Session, visibility: VisibilityFilter) -> NodeDown | None:
+    """Return the lock worker that a visible fault has stopped, while others may still be waiting for its lock."""
     holder = find_absent_holder(session.service, filter(visibility.shows_fault, reversed(session.nemesis.begun)))
     if holder is None:
         return None
@@ -277,7 +331,9 @@ def _absent_holder(session: Session, visibility: VisibilityFilter) -> NodeDown |
 
 
 def _loss(session: Session, status: BudgetStatus) -> ShiftLost | None:
-    charged, projected = status.live[session.shown], status.tallies[session.shown]
+    """Return how the product on screen has lost the shift, or would if it ended now. Return None if neither."""
+    charged = status.live[session.shown]
+    projected = status.tallies[session.shown]  # adds the losses that settling would reveal
     if projected.holds:
         return None
     what = _exceeded(projected if charged.holds else charged)
@@ -285,6 +341,9 @@ def _loss(session: Session, status: BudgetStatus) -> ShiftLost | None:
 
 
 def _exceeded(tally: Tally) -> str:
+    """Name what a losing tally has broken: "uptime", or else "truth" (correctness), or else "contract"."""
     if not tally.uptime.kept:
         return "uptime"
-    return "contract" if tally.truth.kept else "truth"
+    if not tally.truth.kept:
+        return "truth"
+    return "contract"
