@@ -30,12 +30,16 @@ def limit_offset(width: int) -> int:
 
 
 def draw_bar(canvas: Canvas, x: int, y: int, width: int, gauge: Gauge, colour: str) -> None:
+    """Draw a budget's bar: what is spent, what is at risk, the limit, any overspend, and a rival's mark."""
     palette = canvas.palette
     size = limit_offset(width)
     spill = width - 1 - size
 
     def cells(left_ppm: int) -> int:
-        """A budget that is partly used looks neither empty nor full, and one that is overspent always spills."""
+        """Return how many cells are filled when `left_ppm` of the budget is left.
+
+        A budget that is partly used looks neither empty nor full, and one that is overspent always spills.
+        """
         count = ((WHOLE_PPM - left_ppm) * size + WHOLE_PPM // 2) // WHOLE_PPM
         if left_ppm < 0:
             return min(size + spill, max(size + 1, count))

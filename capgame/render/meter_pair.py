@@ -43,6 +43,7 @@ def _draw_name(canvas: Canvas, area: Rect, name: MeterName) -> None:
 
 
 def _draw_reading(canvas: Canvas, area: Rect, meter: Meter, colour: str) -> None:
+    """Draw a meter's bar and its figure in the second row of `area`, if it is wide enough."""
     room = area.width - _BAR_WIDTH_MIN - 1
     if room <= 0:
         return

@@ -18,7 +18,7 @@ _SCALE_PAST_DEADLINE = 9, 8  # the scale is 9/8 of the longest deadline
 
 
 def draw_baseline_latency(canvas: Canvas, latencies: tuple[BaselineLatencyView, ...]) -> int:
-    """Draw the section and return its height."""
+    """Draw a bar for the fault-free latency of each region's operations, against the deadline. Return the height."""
     palette = canvas.palette
     deadlines = {baseline.deadline_us for baseline in latencies}
     note = (

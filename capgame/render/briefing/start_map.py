@@ -55,7 +55,10 @@ def _draw_distance(canvas: Canvas, layout: MapLayout, round_trip_us: int) -> Non
 
 
 def _draw_region_columns(canvas: Canvas, start: StartView, brief: BriefingView) -> None:
-    """A region with more replicas than rows has several of them in each row."""
+    """Draw the regions side by side, each as a box with its replicas and its demand.
+
+    A region with more replicas than rows has several of them in each row.
+    """
     palette, width = canvas.palette, (canvas.width + 1) // len(brief.regions)
     rows = max(1, min(canvas.height - _FRAME_ROWS, max(len(region.nodes) for region in brief.regions)))
     height = min(canvas.height, rows + _FRAME_ROWS + bool(start.latencies))

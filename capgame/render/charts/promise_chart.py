@@ -191,25 +191,32 @@ def _draw_staircase(canvas: Canvas, plot: Rect, corners: Sequence[tuple[int, int
 
 
 def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseAxis, axes: ChartAxes) -> None:
+    _draw_correctness_axis(canvas, plot, y_axis, axes)
+    _draw_uptime_axis(canvas, plot, x_axis)
+
+
+def _draw_correctness_axis(canvas: Canvas, plot: Rect, y_axis: PromiseAxis, axes: ChartAxes) -> None:
+    """Draw the vertical axis with its title and ticks."""
     palette = canvas.palette
     title = tr("tradeoff.correctness")
     if axes.harm:
         fewer = tr("tradeoff.fewer", harm=axes.harm.name)
         title = first_that_fits(TICK_WIDTH + plot.width - 1, punctuate("{}: {}", title, fewer), fewer) or title
-    x = (
-        canvas.put(
-            min(plot.x - 1, plot.right - 2 - text_width(title)), plot.y - 1, f"↑ {title}", palette.wrong, bold=True
-        )
-        + 1
-    )
+    title_x = min(plot.x - 1, plot.right - 2 - text_width(title))
+    x = canvas.put(title_x, plot.y - 1, f"↑ {title}", palette.wrong, bold=True) + 1
     if axes.stale_allowed:
         canvas.put(x, plot.y - 1, first_that_fits(plot.right - x, tr("tradeoff.stale-allowed")), palette.muted)
     for y in range(plot.y, plot.bottom):
         canvas.put(plot.x - 1, y, "│", palette.dim)
-    canvas.put(plot.x - 1, plot.bottom, "└" + "─" * plot.width, palette.dim)
     for cell, label in _correctness_ticks(axes, y_axis).items():
         colour = palette.ok if cell == y_axis.boundary else palette.muted
         canvas.put_right(plot.x - 1, plot.bottom - 1 - cell, Span(label, colour), Span("┤", palette.dim))
+
+
+def _draw_uptime_axis(canvas: Canvas, plot: Rect, x_axis: PromiseAxis) -> None:
+    """Draw the horizontal axis with its title, and below it the lowest uptime, the promised one and 100%."""
+    palette = canvas.palette
+    canvas.put(plot.x - 1, plot.bottom, "└" + "─" * plot.width, palette.dim)
     y = plot.bottom + 1
     canvas.put(plot.x + x_axis.boundary, plot.bottom, "┬", palette.dim)
     low, promised, whole = map(format_share, (x_axis.low_ppm, x_axis.promised_ppm, WHOLE_PPM))

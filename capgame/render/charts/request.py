@@ -118,7 +118,10 @@ def _lanes(names: Sequence[str | None], canvas: Canvas) -> tuple[dict[str | None
 
 
 def _hop_label(report: RequestReport, hop: RequestHop) -> str:
-    """A retry or a job under a lock has several exchanges with the client, of which only the last has the answer."""
+    """Return the label of a message's arrow: the client's request, the final answer, or else the kind of message.
+
+    A retry or a job under a lock has several exchanges with the client, of which only the last has the answer.
+    """
     if hop.source is None:
         return describe_request(report.request)
     replies = [other for other in report.path if other.target is None]

@@ -12,7 +12,7 @@ from capgame.render.copies.merge import MergeFrame
 from capgame.render.digits import DIGIT_ROWS, large_digits
 from capgame.render.glyphs import RenderMode
 from capgame.render.text import first_that_fits, pad
-from capgame.views.copy_picture import HARM_MARKS, REMOVAL_SIGN, CopyPicture, Count, Mark
+from capgame.views.copy_picture import HARM_MARKS, REMOVAL_SIGN, CopyPicture, Count, Mark, Part
 from capgame.views.shift.view import ShiftView
 
 MARK_STYLES = {  # the glyph, and the name of a colour in the palette
@@ -45,7 +45,10 @@ def draw_picture(
     before: CopyPicture | None = None,
     progress: float = 1.0,
 ) -> None:
-    """During a merge, only the first `progress` of a bar's cells that have changed since `before` are new."""
+    """Draw a replica's data as large digits or as a grid of cells, if `rect` has room.
+
+    During a merge, only the first `progress` of a bar's cells that have changed since `before` are new.
+    """
     if rect.width < MIN_PICTURE_WIDTH or rect.height < 1 or not (picture.parts or picture.beyond):
         return
     if picture.large and draw_large(canvas, rect, before if before and before.large and progress < 0.5 else picture):
@@ -81,31 +84,48 @@ def count_spans(canvas: Canvas, counts: Sequence[Count], max_width: int) -> list
 def legend_spans(canvas: Canvas, view: ShiftView, max_width: int, merge: MergeFrame | None = None) -> list[Span]:
     """Explain the marks that are on the map, or as many of the important ones as fit."""
     pictures = (*view.copies, *(merge.before if merge and merge.progress < 1 else ()))
-    sees_all = not any(node.seen_us_ago for node in view.nodes)
-    parts = [
-        part
-        for picture in pictures
-        if not picture.large
-        for part in (*picture.parts, *(picture.beyond or ()))
-        if part.size
-    ]
-    present = {part.mark for part in parts} - {Mark.ABSENT}
+    parts = _drawn_parts(pictures)
+    marks = {part.mark for part in parts}
     if any(picture.beyond is not None for picture in pictures):
-        present.add(Mark.OVER)
+        marks.add(Mark.OVER)
+    sees_all = not any(node.seen_us_ago for node in view.nodes)
+    spans = _explain_marks(canvas, marks, max_width, sees_all=sees_all)
+    has_removal = any(part.names and part.names[0][0] == REMOVAL_SIGN for part in parts)
+    if has_removal and max_width >= _ROOM_FOR_NAMES:
+        removal = Span(f"{REMOVAL_SIGN} {tr('copies.legend-removal')}", canvas.palette.muted)
+        if spans_width([*spans, removal]) <= max_width:
+            spans.append(removal)
+    return spans
+
+
+def _drawn_parts(pictures: Sequence[CopyPicture]) -> list[Part]:
+    """Return the parts that are not empty, of the pictures that are drawn as cells and not as large digits."""
+    parts: list[Part] = []
+    for picture in pictures:
+        if not picture.large:
+            parts += picture.parts
+            parts += picture.beyond or ()
+    return [part for part in parts if part.size]
+
+
+def _explain_marks(canvas: Canvas, marks: set[Mark], max_width: int, *, sees_all: bool) -> list[Span]:
+    """Return a glyph and a label for as many of the marks as fit, preferring those that come first in `Mark`."""
+    room = max_width + 2  # the gap after the last label need not fit
     spans: list[Span] = []
-    for mark in (mark for mark in Mark if mark in present - {Mark.OLDER}):
+    for mark in Mark:
+        if mark not in marks or mark in (Mark.ABSENT, Mark.OLDER):
+            continue
         glyph, colour = MARK_STYLES[mark]
-        entry = [Span(glyph, getattr(canvas.palette, "text" if mark is Mark.OVER else colour))]
+        if mark is Mark.OVER:
+            colour = "text"
         label = tr("copies.legend-in-sight" if mark is Mark.SHARED and not sees_all else f"copies.legend-{mark}")
-        entry.append(Span(f" {label}  ", canvas.palette.muted))
-        if spans_width([*entry, *spans]) - 2 <= max_width:
+        entry = [Span(glyph, getattr(canvas.palette, colour)), Span(f" {label}  ", canvas.palette.muted)]
+        if spans_width(entry + spans) <= room:
             spans = entry + spans
-    if Mark.OLDER in present:  # it comes and goes, so it must not move the others
+    if Mark.OLDER in marks:  # it comes and goes, so it must not move the others
         older = Span(f"{MARK_STYLES[Mark.OLDER][0]} {tr('copies.legend-older')}  ", canvas.palette.muted)
-        spans += [older] * (spans_width([*spans, older]) - 2 <= max_width)
-    removal = Span(f"{REMOVAL_SIGN} {tr('copies.legend-removal')}", canvas.palette.muted)
-    if max_width >= _ROOM_FOR_NAMES and any(part.names and part.names[0][0] == REMOVAL_SIGN for part in parts):
-        spans += [removal] * (spans_width([*spans, removal]) <= max_width)
+        if spans_width([*spans, older]) <= room:
+            spans.append(older)
     return spans
 
 

@@ -38,7 +38,10 @@ class MergeAnimation:
         self._ends_s, self._before = 0.0, ()
 
     def frame(self, view: ShiftView, real_s: float) -> MergeFrame | None:
-        """Call this with every view that is drawn."""
+        """Advance the animation of replicas merging, and return its frame; None if no merge is being shown.
+
+        Call this with every view that is drawn.
+        """
         if view.is_experiment:  # it is already in slow motion, and the player acts on what it shows
             return None
         previous, self._previous, self._now_s = self._previous, view, real_s

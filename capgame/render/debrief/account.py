@@ -36,7 +36,10 @@ class _Block:
 
 
 def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None) -> list[ItemView]:
-    """Fill the canvas with as much as fits, and give the spare rows to the picture. Return the items that it shows."""
+    """Draw the run's main harms with their causes, and in the spare rows a picture of the outcome.
+
+    Return the items for which there was room.
+    """
     items = leading_items(report.items)
     shows_data = outcome is not None and outcome.has_harmed_data and (not items or items[0].is_wrong_answer)
     blocks = _choose_blocks(canvas, report, DATA_ROWS if shows_data else 0)
@@ -71,7 +74,10 @@ def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:
 
 
 def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> list[_Block]:
-    """Return what fits, in reading order."""
+    """Return the most important blocks of the account's text that fit on the canvas, in reading order.
+
+    `picture_rows` are kept free in preference to the less important blocks.
+    """
     palette = canvas.palette
     width = min(canvas.width, MAX_TEXT_WIDTH)
     items = leading_items(report.items)
@@ -83,13 +89,15 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> li
     theorem = _Block(_wrap(describe_theorem(items), width), palette.muted)
     picture = _Block([""] * picture_rows, palette.text)
 
-    by_priority = [counts, *headings[:1], hidden_cause, *details[:1], *headings[1:2], theorem]
-    by_priority += [picture, *headings[2:], *details[1:]]
-    follows = dict(zip(details, headings, strict=True)) | dict(zip(headings[1:], headings, strict=False))
-    chosen = [counts, *headings[:1]]
-    for block in by_priority[len(chosen) :]:
+    chosen = [counts, *headings[:1]]  # even if they don't fit
+    by_priority = [hidden_cause, *details[:1], *headings[1:2], theorem, picture, *headings[2:], *details[1:]]
+    # A detail requires its heading, and a heading requires the one above it.
+    requires = dict(zip(details, headings, strict=True))
+    requires.update(zip(headings[1:], headings, strict=False))
+    for block in by_priority:
         has_room = sum(len(other.lines) for other in (*chosen, block)) <= canvas.height
-        if has_room and follows.get(block, counts) in chosen:
+        is_orphan = block in requires and requires[block] not in chosen
+        if has_room and not is_orphan:
             chosen.append(block)
 
     in_order = [hidden_cause, counts]

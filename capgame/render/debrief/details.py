@@ -26,6 +26,8 @@ def standing_text(report: DebriefView) -> StyledText:
 
 
 def draw_final_budgets(canvas: Canvas, report: DebriefView) -> int:
+    """Draw the uptime and correctness meters with their final usage and points. Return their height."""
+
     def meter(name: MeterName, budget: FinalBudgetView, used: Decimal, allowed: Decimal) -> Meter:
         count = usage_wordings(used, allowed)[-1]
         return Meter(name, budget.left_ppm, (tr("result.scores", usage=count, points=budget.points), count))

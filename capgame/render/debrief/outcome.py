@@ -14,7 +14,10 @@ from capgame.views.debrief.outcome import Outcome, RegionOutcome
 
 
 def draw_outcome(canvas: Canvas, outcome: Outcome, *, shows_data: bool) -> None:
-    """Fill the canvas. The first spare rows become margins, below and then above. It needs only one row."""
+    """Draw how a run ended: its data if `shows_data`, or else how each region was served.
+
+    It needs only one row, in which the regions are summed. The first spare rows become margins, below and then above.
+    """
     spare = canvas.height - (2 if shows_data else len(outcome.regions))
     area = Rect(0, int(spare > 1), canvas.width, canvas.height - max(0, min(2, spare)))
     if shows_data:

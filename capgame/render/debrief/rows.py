@@ -75,6 +75,7 @@ def draw_rows(canvas: Canvas, table: ResultTable, selected: int | None = None) -
 
 
 def _lay_out(table: ResultTable, width: int) -> _Columns:
+    """Return the positions and widths of the table's two meters, whose bars share the room that the text leaves."""
     rows = table.rows
     names = max(_NAME_WIDTH_MIN, *(text_width(_key(row) + row.name + _label(row) + _remark(row)) for row in rows))
     verdicts = max(_VERDICT_WIDTH_MIN, *(text_width(row.verdict) for row in rows))
@@ -87,6 +88,7 @@ def _lay_out(table: ResultTable, width: int) -> _Columns:
 
 
 def _draw_head(canvas: Canvas, table: ResultTable, columns: _Columns) -> None:
+    """Draw the table's two rows of headings: the product, each meter's name and limit, and the verdict."""
     palette, (left, right) = canvas.palette, columns.meters
     if table.product:
         canvas.put(_MARKER_WIDTH, 0, tr("result.weakest"), palette.muted)
@@ -121,6 +123,7 @@ def _draw_heading(canvas: Canvas, heading: _Heading, *, is_narrow: bool) -> tupl
 
 
 def _draw_row(canvas: Canvas, y: int, row: ResultRow, columns: _Columns) -> None:
+    """Draw one play's name, meters and verdict. A note takes the place of the correctness meter."""
     palette = canvas.palette
     room = columns.meters[0] - _MARKER_WIDTH - _GAP - text_width(_key(row) + _remark(row))
     name = Span(clip(row.name, room), palette.you if row.is_own else palette.text, row.is_own)

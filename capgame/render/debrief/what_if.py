@@ -98,35 +98,25 @@ def draw_chart(canvas: Canvas, what_if: WhatIf, measured: Measurements) -> None:
 
 
 def draw_dial(canvas: Canvas, what_if: WhatIf, measured: Measurements) -> None:
-    """Draw as many columns as fit around the selected one."""
-    palette, stops, axes = canvas.palette, what_if.stops, _axes(what_if, measured)
-    rect, points = Rect(0, 0, canvas.width, canvas.height), [measured.get(what_if.choices(stop.play)) for stop in stops]
-    heads = (tr("whatif.score"), tr("tradeoff.uptime"), axes.harm.name if axes.harm else "")
-    nearest_miss = max((point.merit for point in points if point and _overspent_label(point)), default=0)
-    legend = tr("whatif.over-legend") if nearest_miss else ""
-    heads_width = min(HEADS_WIDTH_MAX, max(map(text_width, (*heads, legend))))
-    labels_y = rect.bottom - max(len(stop.label) for stop in stops)
-    for y, head in enumerate(heads, labels_y - FIGURE_ROWS):
-        canvas.put(rect.x, y, clip(head, heads_width), palette.muted)
-    bar_rows = labels_y - FIGURE_ROWS - 1
-    canvas.put(rect.x, bar_rows - math.ceil(bar_rows * nearest_miss / MAX_SCORE), legend, palette.muted)
-    room = rect.width - heads_width - 1
-    widths = [
-        min(COLUMN_WIDTH_MAX, max(COLUMN_WIDTH_MIN, *(text_width(line) + 1 for line in stop.label))) for stop in stops
-    ]
-    if max(widths) <= room // len(stops):
-        widths = [max(*widths, min(COLUMN_WIDTH_ROOMY, room // len(stops)))] * len(stops)
-    windows = (_window(len(stops), count, what_if.position) for count in range(len(stops), 0, -1))
-    shown = next(window for window in windows if sum(widths[index] for index in window) <= room)
-    x = rect.x + heads_width + 1
+    """Draw a column with the result of each stop of the dial, as many as fit around the selected one."""
+    palette = canvas.palette
+    stops = what_if.stops
+    axes = _axes(what_if, measured)
+    points = [measured.get(what_if.choices(stop.play)) for stop in stops]
+    labels_y = canvas.height - max(len(stop.label) for stop in stops)
+    x = _draw_row_heads(canvas, labels_y - FIGURE_ROWS, points, axes) + 1
+    room = canvas.width - x
+    widths = _column_widths(what_if, room)
+    shown = _visible_columns(widths, what_if.position, room)
     if shown.start:
         canvas.put_right(x - 2, labels_y, Span(f"◂ {shown.start}", palette.you, meta=("stop", str(shown.start - 1))))
     for index in shown:
-        column = Rect(x, rect.y, widths[index], rect.height)
-        is_selected, is_own = index == what_if.position, what_if.choices(stops[index].play) == what_if.own
+        column = Rect(x, 0, widths[index], canvas.height)
+        is_selected = index == what_if.position
+        is_own = what_if.choices(stops[index].play) == what_if.own
         if is_selected and canvas.mode.coloured:
-            canvas.fill(x, rect.y, column.width - 1, rect.height, palette.you_band)
-        _draw_figures(canvas, column._replace(height=labels_y - rect.y), points[index], axes, is_own=is_own)
+            canvas.fill(x, 0, column.width - 1, column.height, palette.you_band)
+        _draw_figures(canvas, column._replace(height=labels_y), points[index], axes, is_own=is_own)
         for y, line in enumerate(stops[index].label, labels_y):
             text = _centred(clip_middle(line, column.width - 1, column.width // 2), column)
             label = Span(text, palette.background, True, palette.you) if is_selected else Span(text, palette.text, True)
@@ -135,6 +125,40 @@ def draw_dial(canvas: Canvas, what_if: WhatIf, measured: Measurements) -> None:
         x = column.right
     if shown.stop < len(stops):
         canvas.put_spans(x, labels_y, Span("▸", palette.you, meta=("stop", str(shown.stop))))
+
+
+def _draw_row_heads(canvas: Canvas, figures_y: int, points: list[PlayPoint | None], axes: ChartAxes) -> int:
+    """Name the rows of figures, and put a legend level with the top of the best run over budget. Return their width."""
+    heads = (tr("whatif.score"), tr("tradeoff.uptime"), axes.harm.name if axes.harm else "")
+    nearest_miss = max((point.merit for point in points if point and _overspent_label(point)), default=0)
+    legend = tr("whatif.over-legend") if nearest_miss else ""
+    width = min(HEADS_WIDTH_MAX, max(map(text_width, (*heads, legend))))
+    for y, head in enumerate(heads, figures_y):
+        canvas.put(0, y, clip(head, width), canvas.palette.muted)
+    bar_rows = figures_y - 1
+    legend_y = bar_rows - math.ceil(bar_rows * nearest_miss / MAX_SCORE)
+    canvas.put(0, legend_y, legend, canvas.palette.muted)
+    return width
+
+
+def _column_widths(what_if: WhatIf, room: int) -> list[int]:
+    """Return the width of each stop's column: the same for all if that fits in `room`, or else what its label needs."""
+    widths = []
+    for stop in what_if.stops:
+        needed = max(text_width(line) + 1 for line in stop.label)
+        widths.append(min(COLUMN_WIDTH_MAX, max(COLUMN_WIDTH_MIN, needed)))
+    widest = max(widths)
+    equal_share = room // len(widths)
+    if widest > equal_share:
+        return widths
+    common_width = max(widest, min(COLUMN_WIDTH_ROOMY, equal_share))
+    return [common_width] * len(widths)
+
+
+def _visible_columns(widths: list[int], selected: int, room: int) -> range:
+    """Return the indices of as many columns around the selected one as fit in `room`."""
+    windows = (_window(len(widths), size, selected) for size in range(len(widths), 0, -1))
+    return next(window for window in windows if sum(widths[window.start : window.stop]) <= room)
 
 
 def _draw_figures(canvas: Canvas, column: Rect, point: PlayPoint | None, axes: ChartAxes, *, is_own: bool) -> None:

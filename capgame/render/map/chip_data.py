@@ -54,6 +54,7 @@ def is_value_beside_name(rect: Rect, picture: CopyPicture | None, view: ShiftVie
 def value_span(
     canvas: Canvas, node: NodeView, picture: CopyPicture | None, max_width: int, before: CopyPicture | None = None
 ) -> Span:
+    """Return a replica's value in the longest wording that fits, as `old → new` if it has changed since `before`."""
     if picture is None:
         return Span(clip(node.meter or node.holds, max_width), canvas.palette.muted)
     texts = picture.values
@@ -154,7 +155,7 @@ def term_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool
 
 
 def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool) -> list[Span]:
-    """Return the details in order of importance."""
+    """Return those of a node's queue, term, log position, load and age that the view shows, most important first."""
     palette = canvas.palette
     spans = queue_spans(canvas, node, view) + term_spans(canvas, node, view, is_wide=is_wide)
     if node.newest is not None and not node.own_count and view.shows(ScreenDetail.LOG):

@@ -117,6 +117,7 @@ def _chip_background(canvas: Canvas, node: NodeView) -> str:
 def _draw_chip(
     canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, state: RenderState, options: PictureOptions
 ) -> None:
+    """Draw one node: its frame, name and status, its rows of data and requests, and any target key or focus marker."""
     background, inside = _chip_background(canvas, node), chip_inside(rect)
     _draw_chip_frame(canvas, rect, node, background)
     if background != canvas.palette.area:  # the picture's colours need a neutral ground
@@ -170,7 +171,7 @@ def _term_span(canvas: Canvas, node: NodeView, view: ShiftView, room: int, *, ha
 def _draw_value_beside_name(
     canvas: Canvas, row: Rect, node: NodeView, view: ShiftView, *, has_picture: bool
 ) -> list[Span]:
-    """Return the status that goes at the end of the row."""
+    """Draw the node's value at the start of `row` if it fits. Return the status for the caller to draw at its end."""
     picture, room = view.copy_at(node.name), row.width
     least = text_width(picture.values[-1]) + 1 if picture else 0
     details = spans_that_fit(term_spans(canvas, node, view), room - least)
@@ -221,7 +222,10 @@ def _draw_name(canvas: Canvas, inside: Rect, node: NodeView, background: str) ->
 def _status_spans(
     canvas: Canvas, node: NodeView, picture: CopyPicture | None, max_width: int, *, with_role: bool
 ) -> list[Span]:
-    """Return the status. Allowed stale reads come first, because nothing else on the screen explains them."""
+    """Return the status beside a node's name: its condition, and a label if it is allowed to serve stale reads.
+
+    That label has priority, because nothing else on the screen explains those reads.
+    """
     wordings: list[str] = []
     if picture is not None and picture.serves_stale and not node.status.is_incorrect:
         wordings = [tr("copies.stale-allowed"), tr("copies.stale-allowed-short")]
@@ -239,31 +243,52 @@ def _status_spans(
 
 def _condition_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: bool) -> list[Span]:
     """Return the node's condition and how it serves its customers or, if both don't fit, the more important one."""
-    palette, word = canvas.palette, _status_word(node)
+    word = _status_word(node)
     is_role = word == node.role and not node.place
+    is_unlabelled = word in UNLABELLED_ROLES or (is_role and not with_role)
+    text = "" if is_unlabelled else first_that_fits(max_width, *_status_wordings(node, word))
+    if node.quorum:
+        text = first_that_fits(max_width, f"{text} {node.quorum[0]}".lstrip(), *node.quorum)
+    condition = Span(text, _status_colour(canvas, node, word))
+    problem = _problem_span(canvas, node.status, max_width)
+    if not problem.text:
+        return [condition] if condition.text else []
+    if node.status in _STATUSES_THAT_REPEAT.get(word, ()):
+        return [condition] if word == NodeState.SLOW else [problem]
+    if not condition.text:
+        return [problem]
+    both = [condition, Span(tr("screens.comma"), canvas.palette.muted), problem]
+    if spans_width(both) <= max_width:
+        return both
+    return [problem] if is_role else [condition]
+
+
+def _status_wordings(node: NodeView, word: str) -> list[str]:
+    """Return the ways to show the node's status `word`, the most informative first."""
     wordings = [tr_term(word), tr_term(_SHORT_STATUS_WORDS.get(word, word))]
     if node.resync and word == _resync_label(node.resync):
         wordings.append(f"{node.resync.percent}%")
     if word == FaultKind.CLOCK and node.clock_known:
-        seconds = round(node.clock_us / SECOND_US, 1 if abs(node.clock_us) >= SECOND_US else 2)
+        decimals = 1 if abs(node.clock_us) >= SECOND_US else 2
+        seconds = round(node.clock_us / SECOND_US, decimals)
         wordings.insert(0, f"{tr_term(word)} {seconds:+g} s")
     if word == NodeState.SLOW and _operator_flag(node):
         wordings.insert(0, f"{STATE_GLYPHS[NodeState.SLOW]} {tr_term(_operator_flag(node))}")
-    text = "" if word in UNLABELLED_ROLES or (is_role and not with_role) else first_that_fits(max_width, *wordings)
-    if node.quorum:
-        text = first_that_fits(max_width, f"{text} {node.quorum[0]}".lstrip(), *node.quorum)
-    role_colour = palette.text if node.leads or node.quorum else palette.muted
-    condition = Span(text, role_colour if word == node.role else node_colour(canvas, node))
-    problem = Span("")
-    if node.status not in HEALTHY_STATUSES:
-        colour = palette.wrong if node.status.is_incorrect else palette.unanswered
-        problem = Span(first_that_fits(max_width, tr(f"display.status-{node.status}")), colour, bold=True)
-    if problem.text and node.status in _STATUSES_THAT_REPEAT.get(word, ()):
-        return [condition if word == NodeState.SLOW else problem]
-    both = [condition, Span(tr("screens.comma"), palette.muted), problem]
-    if text and problem.text and spans_width(both) <= max_width:
-        return both
-    return [span for span in ((problem, condition) if is_role else (condition, problem)) if span.text][:1]
+    return wordings
+
+
+def _status_colour(canvas: Canvas, node: NodeView, word: str) -> str:
+    if word != node.role:
+        return node_colour(canvas, node)
+    return canvas.palette.text if node.leads or node.quorum else canvas.palette.muted
+
+
+def _problem_span(canvas: Canvas, status: ReplicaStatus, max_width: int) -> Span:
+    """Return how a replica fails its customers; empty if it doesn't, or if the words don't fit."""
+    if status in HEALTHY_STATUSES:
+        return Span("")
+    colour = canvas.palette.wrong if status.is_incorrect else canvas.palette.unanswered
+    return Span(first_that_fits(max_width, tr(f"display.status-{status}")), colour, bold=True)
 
 
 def _status_word(node: NodeView) -> str:

@@ -103,7 +103,7 @@ def _draw_background(canvas: Canvas, view: ShiftView, state: RenderState, layout
 def _draw_foreground(
     canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout, customers: MapLayer
 ) -> None:
-    """Draw everything that hides messages."""
+    """Draw the parts of the map that lie over the moving messages: routes, customers, chips and labels."""
     for region, rect in layout.customers.items():  # erase links under the clients' text, but not the region's edge
         height = min(rect.height, layout.regions[region].bottom - 1 - rect.y)
         canvas.fill(rect.x, rect.y, rect.width, height, canvas.palette.area)
@@ -134,6 +134,7 @@ def map_layout(width: int, height: int, view: ShiftView) -> MapLayout:
 
 
 def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, target: TargetHint | None) -> Rect:
+    """Draw a region's name, with its target key and whether it is cut off. Return the rectangle that they cover."""
     palette = canvas.palette
     rect = layout.regions[region.name]
     y = rect.y if layout.compact else rect.y + 1

@@ -138,6 +138,7 @@ def _group_label(canvas: Canvas, group: GroupView, max_width: int) -> Span:
 
 
 def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool, with_rate: bool) -> None:
+    """Draw a group of customers in two rows: its name or rate with the counts of outcomes, and then their bar."""
     label = _group_name(group) if simple else f"{_rate(group)}/s"
     if simple and with_rate:  # to compare with the forecast, or with the nodes' load
         label = f"{_rate(group)}/s {label}" if group.routable and group.not_answered else f"{_rate(group)}/s"

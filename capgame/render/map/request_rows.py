@@ -28,25 +28,53 @@ def request_row_count(requests: RequestsView | None, height: int) -> int:
 
 
 def draw_request_rows(canvas: Canvas, rect: Rect, name: str, requests: RequestsView) -> None:
-    """With fewer than three rows, the wait and then the buttons share the answer's."""
+    """Draw what a node waits for, its last answer and its buttons.
+
+    If they can't have a row each, the wait and then the buttons share the answer's.
+    """
     node = requests.nodes[name]
-    wait = _wait_spans(canvas, node, rect.width)
-    is_waiting = bool(node.tally or node.vote or node.quorums or (node.timer and node.timer.is_overdue))
-    has_news = node.is_recent and bool(node.answer.text)
-    answer = [_answer_span(canvas, node, rect.width)] if node.request else []
-    status = wait if (is_waiting and not has_news) or not answer else answer
-    buttons = _button_spans(canvas, name, requests, rect.width) if node.takes_requests else []
-    if rect.height == 1 and (node.is_recent or is_waiting):
-        buttons = _button_spans(canvas, name, requests, 0)
-        room = rect.width - spans_width(buttons)
-        buttons += [_answer_span(canvas, node, room)] if status is answer else _wait_spans(canvas, node, room)
-    elif rect.height == 2 and requests.is_experiment and is_waiting and status is answer:
-        buttons = _button_spans(canvas, name, requests, rect.width - _BRIEF_WAIT_WIDTH)
-        buttons += _wait_spans(canvas, node, rect.width - spans_width(buttons))
-    last = [buttons] if requests.buttons else []
-    rows = [wait, answer, *last] if rect.height == 2 + len(last) else [status, *last][-rect.height :]
+    text_rows = rect.height - 1 if requests.buttons else rect.height
+    rows: list[list[Span]] = []
+    if text_rows == 2:
+        rows.append(_wait_spans(canvas, node, rect.width))
+        rows.append([_answer_span(canvas, node, rect.width)] if node.request else [])
+    elif text_rows:
+        rows.append(_answer_or_wait_spans(canvas, node, rect.width))
+    if requests.buttons:
+        rows.append(_button_row(canvas, rect, name, requests))
     for y, spans in enumerate(rows, rect.y):
         canvas.put_spans(rect.x, y, *spans)
+
+
+def _is_waiting(node: NodeActivity) -> bool:
+    """Return whether the node has a tally, a vote, a quorum or an overdue timer to show."""
+    return bool(node.tally or node.vote or node.quorums or (node.timer and node.timer.is_overdue))
+
+
+def _prefers_answer(node: NodeActivity) -> bool:
+    """Return whether the node's last request and its answer matter more than what the node waits for."""
+    if not node.request:
+        return False
+    has_just_answered = node.is_recent and bool(node.answer.text)
+    return has_just_answered or not _is_waiting(node)
+
+
+def _answer_or_wait_spans(canvas: Canvas, node: NodeActivity, width: int) -> list[Span]:
+    if _prefers_answer(node):
+        return [_answer_span(canvas, node, width)]
+    return _wait_spans(canvas, node, width)
+
+
+def _button_row(canvas: Canvas, rect: Rect, name: str, requests: RequestsView) -> list[Span]:
+    """Return the node's buttons, shortened to fit beside an answer or a wait that has no row of its own in `rect`."""
+    node = requests.nodes[name]
+    if rect.height == 1 and (node.is_recent or _is_waiting(node)):
+        keys = _button_spans(canvas, name, requests, 0)
+        return keys + _answer_or_wait_spans(canvas, node, rect.width - spans_width(keys))
+    if rect.height == 2 and requests.is_experiment and _is_waiting(node) and _prefers_answer(node):
+        buttons = _button_spans(canvas, name, requests, rect.width - _BRIEF_WAIT_WIDTH)
+        return buttons + _wait_spans(canvas, node, rect.width - spans_width(buttons))
+    return _button_spans(canvas, name, requests, rect.width) if node.takes_requests else []
 
 
 def _answer_span(canvas: Canvas, node: NodeActivity, width: int) -> Span:
@@ -80,6 +108,7 @@ def _button_spans(canvas: Canvas, name: str, requests: RequestsView, width: int)
 
 
 def _wait_spans(canvas: Canvas, node: NodeActivity, width: int) -> list[Span]:
+    """Return the quorums that the node was in, and then its tally, vote or timer; [] if they don't fit."""
     palette = canvas.palette
     colour = palette.ok if len(node.quorums) > 1 else palette.data
     spans = [Span(f" {'+'.join(node.quorums)} ", palette.background, True, colour), Span(" ")] if node.quorums else []
@@ -117,6 +146,7 @@ def _timer_spans(canvas: Canvas, timer: Timer, width: int) -> list[Span]:
 
 
 def _timer_bar(canvas: Canvas, timer: Timer, label: str, width: int) -> list[Span]:
+    """Return `label` and a bar that shrinks as the timer runs out."""
     cells = min(MAX_TIMER_CELLS, width - text_width(label))
     left = max(0, min(cells, -(-cells * timer.left_us // timer.total_us)))
     colour = canvas.palette.unanswered if timer.is_overdue else canvas.palette.muted

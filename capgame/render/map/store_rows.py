@@ -47,7 +47,7 @@ def wanted_rows(store: StorePicture) -> int:
 
 
 def lay_out_logs(stores: Collection[StorePicture], width: int, mode: RenderMode) -> LogLayout:
-    """Give columns to as many of the most important indexes as fit."""
+    """Return the columns that all replicas' logs share, for as many of the most important indexes as fit."""
     logs = [store.log for store in stores if store.log]
     if not logs:
         return LogLayout("", {})
@@ -68,6 +68,7 @@ def lay_out_logs(stores: Collection[StorePicture], width: int, mode: RenderMode)
 
 
 def draw_store_rows(canvas: Canvas, rect: Rect, store: StorePicture, layout: LogLayout) -> None:
+    """Draw what a node stores, as far as it fits: its log, any discarded entries, a caption and its other state."""
     palette, log, y = canvas.palette, store.log, rect.y
     if log is not None:
         end = _draw_entries(canvas, rect, log, layout, is_disk=store.is_disk)
@@ -107,7 +108,7 @@ def _entry_text(entry: EntryView, mode: RenderMode) -> str:
 
 
 def _draw_entries(canvas: Canvas, rect: Rect, log: LogView, layout: LogLayout, *, is_disk: bool) -> int:
-    """Return the column after the row."""
+    """Draw a log's entries in one row, with `┃` after the last committed one. Return the column after the row."""
     palette, y = canvas.palette, rect.y
     label = tr("stores.disk") if is_disk and layout.label else layout.label
     colour = palette.muted if is_disk else palette.data

@@ -43,32 +43,14 @@ def draw_walls(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapL
 
 def draw_wall_labels(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None:
     """Label each cut on its best unlabelled segment or on its ring, and mark individually cut or degraded links."""
-    palette = canvas.palette
-    taken = set[Cell]()
-    labels: list[Rect] = []
-    marks: list[tuple[CutView, str, str]] = []
-    for cut in view.cuts:
-        positions = _label_positions(layout, cut)
-        if position := next((position for position in positions if position not in taken), None):
-            word = tr("screens.wall-flap") if cut.flapping else tr("screens.wall-cut")
-            labels.append(_draw_label(canvas, position, cut, word, palette.fault))
-            taken.add(position)
-        elif not positions and cut.kind != "ring" and not cut.open:
-            marks.append((cut, "╳", palette.fault))
-    down = {link for cut in view.cuts if not cut.open for link in cut.links}
-    for noise in view.noise:
-        passable = noise._replace(links=tuple(link for link in noise.links if link not in down))
-        few = noise.kind != "ring" and len({frozenset(link) for link in passable.links}) <= _MAX_MARKED_LINKS
-        positions = [] if few or not passable.links else _label_positions(layout, noise)
-        if positions and positions[0] not in taken:
-            labels.append(
-                _draw_label(canvas, positions[0], noise, tr("screens.wall-link"), palette.unanswered, timed=False)
-            )
-            taken.add(positions[0])
-        elif not positions:
-            marks.append((passable, "≈", palette.unanswered))
-    for cut, glyph, colour in marks:
-        _draw_link_marks(canvas, layout, cut, glyph, colour, labels)
+    labels: dict[Cell, Rect] = {}
+    unlabelled_cuts = _label_cuts(canvas, view, layout, labels)
+    unlabelled_noise = _label_degraded_links(canvas, view, layout, labels)
+    obstacles = list(labels.values())
+    for cut in unlabelled_cuts:
+        _draw_link_marks(canvas, layout, cut, "╳", canvas.palette.fault, obstacles)
+    for noise in unlabelled_noise:
+        _draw_link_marks(canvas, layout, noise, "≈", canvas.palette.unanswered, obstacles)
 
 
 def sides_by_region(layout: MapLayout, cut: CutView) -> list[list[str]]:
@@ -162,6 +144,44 @@ def _draw_ring(canvas: Canvas, layout: MapLayout, cut: CutView, progress: float)
 def isolated_node(layout: MapLayout, cut: CutView) -> str | None:
     """Return the node that is alone on its side of the cut, or None."""
     return next((side[0] for side in cut.sides if len(side) == 1 and side[0] in layout.chips), None)
+
+
+def _label_cuts(canvas: Canvas, view: ShiftView, layout: MapLayout, labels: dict[Cell, Rect]) -> list[CutView]:
+    """Draw the cuts' labels and add them to `labels`, by centre. Return the cuts whose links need marks instead."""
+    to_mark = []
+    for cut in view.cuts:
+        positions = _label_positions(layout, cut)
+        free = [position for position in positions if position not in labels]
+        if free:
+            word = tr("screens.wall-flap") if cut.flapping else tr("screens.wall-cut")
+            labels[free[0]] = _draw_label(canvas, free[0], cut, word, canvas.palette.fault)
+        elif not positions and cut.kind != "ring" and not cut.open:
+            to_mark.append(cut)
+    return to_mark
+
+
+def _label_degraded_links(
+    canvas: Canvas, view: ShiftView, layout: MapLayout, labels: dict[Cell, Rect]
+) -> list[CutView]:
+    """Label each ring or large group of degraded links, and add the label to `labels`, by centre.
+
+    Return the groups whose links need marks instead, without the links that are also cut.
+    """
+    to_mark = []
+    cut_links = {link for cut in view.cuts if not cut.open for link in cut.links}
+    for noise in view.noise:
+        passable = tuple(link for link in noise.links if link not in cut_links)
+        node_pairs = {frozenset(link) for link in passable}
+        shares_label = noise.kind == "ring" or len(node_pairs) > _MAX_MARKED_LINKS
+        positions = _label_positions(layout, noise) if passable and shares_label else []
+        if not positions:
+            to_mark.append(noise._replace(links=passable))
+            continue
+        best = positions[0]
+        if best not in labels:
+            word = tr("screens.wall-link")
+            labels[best] = _draw_label(canvas, best, noise, word, canvas.palette.unanswered, timed=False)
+    return to_mark
 
 
 def _label_positions(layout: MapLayout, cut: CutView) -> list[Cell]:

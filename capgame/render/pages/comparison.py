@@ -161,35 +161,49 @@ def _stands_alone(result: Measurement, results: Sequence[Measurement]) -> bool:
 
 
 def _detail_paragraphs(row: ComparisonRow, costs: Sequence[FaultCost], fault_count: int) -> Iterator[StyledText]:
-    result, setting = row.result, row.candidate.setting
+    """Yield a run's name and, once it is measured, its harm, each fault's cost, its latencies and its strategy."""
+    result = row.result
     yield Span(f"{row.marker} {run_name(row.candidate)}", "you", bold=True)
     if not isinstance(result, Measurement):
         yield Span(tr("tradeoff.running") if result is None else result.reason, "muted")
         return
-    yield Span(tr("compare.failed", failed=result.failed, offered=result.offered), _uptime_colour(result))
-    yield Span(_wrong_kinds(result) or tr("compare.no-wrong-answers"), _wrong_colour(result))
-    if result.label is CapLabel.NEITHER and result.offered and not (result.failed and result.wrong):
-        yield Span(tr("compare.not-cp" if result.failed else "compare.not-ap"), "data")
-    if result.broken_contracts:
-        contracts = join_names([tr(f"briefing.never.{name}") for name in result.broken_contracts], "")
-        yield Span(f"✕ {contracts}", "wrong")
+    yield from _harm_paragraphs(result)
     if fault_count:
         yield Span(tr("compare.costs"), "text", bold=True)
         for cost in costs:
             yield from _cost_paragraphs(cost)
-        if len(costs) <= fault_count:
+        if len(costs) <= fault_count:  # the night without faults has a cost too
             yield Span(tr("tradeoff.running"), "muted")
     for message_id, latency in (("compare.reads", result.read_latency), ("compare.writes", result.write_latency)):
         if latency is not None:
             yield Span(tr(message_id, mean=_ms(latency.mean_us), p99=_ms(latency.p99_us)), "data")
-    if setting is not None:
-        strategy = STRATEGIES[setting.strategy]
-        knobs = {name: knob.default for name, knob in strategy.knobs.items() if not (knob.needs or knob.opt_in)}
-        knobs |= setting.presets
-        listed = [f"{name}={text}" for name, text in knobs.items() if text]
-        promises = strategy.promised(knobs)
-        yield Span(tr("sandbox.strategy-help", promises=promises, fails=strategy.describe_failures(knobs)), "muted")
-        yield Span(tr("display.knobs", knobs=join_names(listed, "")), "muted")
+    yield from _strategy_paragraphs(row.candidate)
+
+
+def _harm_paragraphs(result: Measurement) -> Iterator[StyledText]:
+    """Yield a run's failed requests, wrong answers and broken contracts, and explain a surprising CAP label."""
+    yield Span(tr("compare.failed", failed=result.failed, offered=result.offered), _uptime_colour(result))
+    yield Span(_wrong_kinds(result) or tr("compare.no-wrong-answers"), _wrong_colour(result))
+    shows_both_harms = result.failed and result.wrong
+    if result.label is CapLabel.NEITHER and result.offered and not shows_both_harms:
+        yield Span(tr("compare.not-cp" if result.failed else "compare.not-ap"), "data")
+    if result.broken_contracts:
+        contracts = join_names([tr(f"briefing.never.{name}") for name in result.broken_contracts], "")
+        yield Span(f"✕ {contracts}", "wrong")
+
+
+def _strategy_paragraphs(candidate: Candidate) -> Iterator[StyledText]:
+    """Yield what the candidate's strategy promises and how it fails, and then its knobs."""
+    setting = candidate.setting
+    if setting is None:
+        return
+    strategy = STRATEGIES[setting.strategy]
+    knobs = {name: knob.default for name, knob in strategy.knobs.items() if not (knob.needs or knob.opt_in)}
+    knobs |= setting.presets
+    listed = [f"{name}={text}" for name, text in knobs.items() if text]
+    promises = strategy.promised(knobs)
+    yield Span(tr("sandbox.strategy-help", promises=promises, fails=strategy.describe_failures(knobs)), "muted")
+    yield Span(tr("display.knobs", knobs=join_names(listed, "")), "muted")
 
 
 def _cost_paragraphs(cost: FaultCost) -> Iterator[StyledText]:

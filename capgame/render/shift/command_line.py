@@ -8,37 +8,61 @@ from capgame.render.copies.drawing import legend_spans
 from capgame.render.footer import key_hint_spans
 from capgame.render.map.walls import CROSSABLE_WALL
 from capgame.render.shift.move_bar import action_spans
-from capgame.render.state import RenderState
+from capgame.render.state import CommandLineState, RenderState
 from capgame.render.text import clip, last_cells, text_width
 from capgame.views.shift.view import ShiftView
 
 
 def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     """Draw one row, such as `: route eu n1        costs ◆   takes 0.5 s`."""
-    palette = canvas.palette
     line = state.command
-    # A short note leaves room for the button of the next step.
-    has_button = view.requests and view.requests.next_step and 2 * text_width(line.note) < canvas.width
-    is_idle = not (line.text or line.completion or line.open) and (has_button or not line.note)
-    if is_idle and (view.is_simple or not view.verbs or view.now):
+    has_input = bool(line.text or line.completion or line.open)
+    invites_typing = bool(view.verbs) and not view.is_simple
+    keeps_prompt = invites_typing and view.now == 0
+    if not (has_input or keeps_prompt or _note_needs_row(line.note, view, canvas.width)):
         _draw_legend(canvas, view, state)
         return
     max_width = max(0, canvas.width - 4)
-    text = line.text if text_width(line.text) < max_width else "…" + last_cells(line.text, max_width - 1)
-    prompt = ":" if line.text or line.completion or line.open or (view.verbs and not view.is_simple) else " "
-    end = canvas.put_spans(1, 0, Span(prompt, palette.you, bold=True), " ", Span(text, palette.text, bold=True))
-    if line.open:
-        canvas.put(end, 0, line.completion[:1] or " ", palette.background, palette.you)
-    cursor_width = 1 if line.open else 0
-    end = canvas.put(end + cursor_width, 0, line.completion[cursor_width:], palette.muted)
-    if not line.text and not line.completion and not line.open and not line.note:
-        end = canvas.put(3, 0, clip(tr("screens.invitation"), max_width), palette.muted)
-    if line.note and end + 2 < canvas.width - 1:
-        max_width = canvas.width - end - 3
-        note = clip(line.short_note if line.short_note and text_width(line.note) > max_width else line.note, max_width)
-        x = canvas.put_right(canvas.width - 2, 0, Span(note, palette.unanswered if line.refused else palette.muted))
-        if not (line.text or line.completion or line.open):
-            canvas.put_spans(1, 0, *_keys_and_legend(canvas, view, x - 4, state))
+    prompt = ":" if has_input or invites_typing else " "
+    input_end = _draw_input(canvas, prompt, line, max_width)
+    if not has_input and not line.note:
+        canvas.put(3, 0, clip(tr("screens.invitation"), max_width), canvas.palette.muted)
+    note_width = canvas.width - input_end - 3
+    if line.note and note_width > 0:
+        note_x = _draw_note(canvas, line, note_width)
+        if not has_input:
+            canvas.put_spans(1, 0, *_keys_and_legend(canvas, view, note_x - 4, state))
+
+
+def _note_needs_row(note: str, view: ShiftView, width: int) -> bool:
+    """Return whether there is a note, other than a short one beside the button for an experiment's next step."""
+    if not note:
+        return False
+    has_button = view.requests is not None and view.requests.next_step
+    return not has_button or 2 * text_width(note) >= width
+
+
+def _draw_input(canvas: Canvas, prompt: str, line: CommandLineState, max_width: int) -> int:
+    """Draw the prompt, the end of the typed text, the cursor and the completion. Return the column after them."""
+    palette = canvas.palette
+    text = line.text
+    if text_width(text) >= max_width:
+        text = "…" + last_cells(text, max_width - 1)
+    x = canvas.put_spans(1, 0, Span(prompt, palette.you, bold=True), " ", Span(text, palette.text, bold=True))
+    if not line.open:
+        return canvas.put(x, 0, line.completion, palette.muted)
+    under_cursor = line.completion[:1] or " "
+    canvas.put(x, 0, under_cursor, palette.background, palette.you)
+    return canvas.put(x + 1, 0, line.completion[1:], palette.muted)
+
+
+def _draw_note(canvas: Canvas, line: CommandLineState, max_width: int) -> int:
+    """Draw the note at the right, in its short form if necessary. Return the column in which it starts."""
+    note = line.note
+    if line.short_note and text_width(note) > max_width:
+        note = line.short_note
+    colour = canvas.palette.unanswered if line.refused else canvas.palette.muted
+    return canvas.put_right(canvas.width - 2, 0, Span(clip(note, max_width), colour))
 
 
 def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
@@ -74,9 +98,13 @@ def _describe_knobs(view: ShiftView, max_width: int) -> str:
 
 
 def _keys_and_legend(canvas: Canvas, view: ShiftView, max_width: int, state: RenderState) -> list[Span]:
-    """The first of an experiment's keys matters more than the legend, and the others less."""
+    """Return a paused experiment's key hints and the map's legend, as far as they fit.
+
+    The first key matters more than the legend, and the others less.
+    """
     spans: list[Span] = []
-    for key, label in view.requests.keys if view.requests is not None and state.paused else ():
+    keys = view.requests.keys if view.requests is not None and state.paused else ()
+    for key, label in keys:
         hint = [*key_hint_spans(canvas, key, label), Span("  ")]
         legend = _map_legend(canvas, view, max_width, state) if spans else []
         if spans_width([*spans, *hint, *legend]) <= max_width:

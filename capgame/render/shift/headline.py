@@ -34,6 +34,7 @@ class HeadlineText(NamedTuple):
 
 
 def headline_text(view: ShiftView, state: RenderState, width: int) -> HeadlineText:
+    """Wrap the current headline to `width`. One that is no prompt and may not take more rows is cut short."""
     headline = state.headline or view.headline
     if headline.is_preview:
         return HeadlineText(_wrap_preview(headline, width))
@@ -57,13 +58,16 @@ def headline_height(view: ShiftView, state: RenderState, width: int) -> int:
 def wants_spare_row(view: ShiftView, state: RenderState, width: int) -> bool:
     """Return whether the headline has a note, or an age that doesn't fit after its text."""
     headline = state.headline or view.headline
-    if headline.note or not headline.age_us:
-        return bool(headline.note)
+    if headline.note:
+        return True
+    if not headline.age_us:
+        return False
     text = headline_text(view, state, width)
     return text.is_cut or 1 + text_width(text.lines[-1] + _age_text(headline)) > width
 
 
 def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
+    """Draw the headline's tag and text, its note if there is room, and then its age or its suggested keys."""
     headline = state.headline or view.headline
     headline = headline._replace(suggestions=_rebound(headline.suggestions, state))
     palette, width = canvas.palette, canvas.width
@@ -103,7 +107,11 @@ def _tag_colours(palette: Palette, headline: Headline) -> tuple[str, str | None]
 
 
 def _draw_suggestions(canvas: Canvas, headline: Headline, text: HeadlineText, text_end: int) -> None:
-    palette, width, suggestions, below = canvas.palette, canvas.width, headline.suggestions, len(text.lines)
+    """Draw the suggested keys beside the text, or else below it, or else as many as fit after `text_end`."""
+    palette = canvas.palette
+    width = canvas.width
+    suggestions = headline.suggestions
+    below = len(text.lines)
     if (row := _inline_keys_row(headline, text, width)) is not None:
         canvas.put_right(width - 1, row, *_suggestion_spans(palette, suggestions))
     elif below < canvas.height:
@@ -120,6 +128,7 @@ def _rebound(suggestions: tuple[KeySuggestion, ...], state: RenderState) -> tupl
 
 
 def _must_show_keys(headline: Headline) -> bool:
+    """Return whether the headline's suggested keys must be shown even if they need a row of their own."""
     if headline.is_preview:  # the footer has Enter and Tab
         return False
     return headline.mood == "you" or headline.makes_room

@@ -31,8 +31,11 @@ def draw_inspector(canvas: Canvas, rect: Rect, view: ShiftView, name: str) -> No
     spare_rows = rect.bottom - y - 2
     if node.notes and spare_rows > 0:
         canvas.heading(x, y + 1, width, tr("screens.notes"))
-        for lines in (wrap(note, width) for note in node.notes):
-            for line in lines if y + 2 + len(lines) <= rect.bottom else ():
+        for note in node.notes:
+            lines = wrap(note, width)
+            if y + 2 + len(lines) > rect.bottom:
+                continue
+            for line in lines:
                 canvas.put(x, y + 2, line, canvas.palette.data)
                 y += 1
 
@@ -42,31 +45,17 @@ class _ClauseSpan(Span):
 
 
 def _property_rows(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tuple[str, list[Span]]]:
+    """Return a label and a value for each property of the node that is known and worth showing."""
     palette = canvas.palette
-    peak_load = max((count for other in view.nodes for count in other.load), default=0)
-    others = [other.name for other in view.nodes if other.name != node.name and other.role != "resource"]
-    unreachable = [name for name in others if name not in node.hears]
-    epoch = f"  {tr_term('term' if node.epoch_letter == 't' else 'epoch')} {node.epoch}" if node.epoch_letter else ""
-    role = f"{node_glyph(node)} {tr_term(node.role)}"
-    hears = [Span(" ".join(node.hears) or tr("screens.nobody"), palette.ok if node.hears else palette.fault)]
-    if unreachable and node.hears:
-        hears.append(_ClauseSpan(tr("screens.hears-not", deaf=" ".join(unreachable)), palette.fault))
-    load = [
-        Span(sparkline(node.load, peak_load, 8), node_colour(canvas, node)),
-        Span(f"  {node.per_second}/s", palette.muted),
-        Span("  " + tr("screens.queued", waiting=node.waiting) if node.waiting else "", palette.unanswered),
-    ]
     rows = [
-        (tr("screens.role"), [Span(role, palette.text, bold=True), Span(epoch, palette.muted)]),
-        (tr("screens.hears"), hears),
-        (tr("screens.load"), load),
+        (tr("screens.role"), _role_spans(canvas, node)),
+        (tr("screens.hears"), _peer_spans(canvas, view, node)),
     ]
-    if not node.load:  # the node is silent, or visible only through a monitor
-        del rows[2]
-    rows += [(tr("screens.load-parts"), [Span(node.load_parts, palette.text)])] if node.load_parts else []
-    if not node.links_known:  # these would reveal the hidden fault
-        rows[1] = (tr("screens.hears"), [Span(view.unknown, palette.muted)])
-    elif node.clock_known and node.state != "down":
+    if node.load:  # otherwise the node is silent, or visible only through a monitor
+        rows.append((tr("screens.load"), _load_spans(canvas, view, node)))
+    if node.load_parts:
+        rows.append((tr("screens.load-parts"), [Span(node.load_parts, palette.text)]))
+    if node.links_known and node.clock_known and node.state != "down":
         rows.append((tr("terms.clock"), [_clock_skew_span(canvas, node)]))
     if node.disk:
         rows.append((tr("terms.disk"), [Span(DISK_FAULT_TEXTS[node.disk], palette.fault)]))
@@ -78,11 +67,55 @@ def _property_rows(canvas: Canvas, view: ShiftView, node: NodeView) -> list[tupl
     if node.flags:
         flags = join_names([_flag_label(flag) for flag in node.flags], "")
         rows.append((tr("screens.you-set"), [Span(flags, palette.unanswered)]))
-    held = [text for text in (node.holds, node.meter) if text]
-    if held or (node.newest and not node.tail):  # without a log, show the count of updates
-        holds = ", ".join(held) or tr("screens.updates", count=node.newest)
-        rows.append((tr("screens.holds"), [Span(holds, palette.text)]))
+    if holdings := _describe_holdings(node):
+        rows.append((tr("screens.holds"), [Span(holdings, palette.text)]))
     return rows
+
+
+def _role_spans(canvas: Canvas, node: NodeView) -> list[Span]:
+    """Return the node's role, with its term or epoch if it has one."""
+    role = f"{node_glyph(node)} {tr_term(node.role)}"
+    epoch = ""
+    if node.epoch_letter:
+        word = tr_term("term" if node.epoch_letter == "t" else "epoch")
+        epoch = f"  {word} {node.epoch}"
+    return [Span(role, canvas.palette.text, bold=True), Span(epoch, canvas.palette.muted)]
+
+
+def _peer_spans(canvas: Canvas, view: ShiftView, node: NodeView) -> list[Span]:
+    """Return the peers that the node hears, and then those that it doesn't."""
+    palette = canvas.palette
+    if not node.links_known:  # they would reveal the hidden fault
+        return [Span(view.unknown, palette.muted)]
+    if not node.hears:
+        return [Span(tr("screens.nobody"), palette.fault)]
+    spans = [Span(" ".join(node.hears), palette.ok)]
+    peers = [other.name for other in view.nodes if other.name != node.name and other.role != "resource"]
+    unreachable = [name for name in peers if name not in node.hears]
+    if unreachable:
+        spans.append(_ClauseSpan(tr("screens.hears-not", deaf=" ".join(unreachable)), palette.fault))
+    return spans
+
+
+def _load_spans(canvas: Canvas, view: ShiftView, node: NodeView) -> list[Span]:
+    """Return a sparkline of the node's load, its current rate, and the length of its queue."""
+    cluster_peak = max((count for other in view.nodes for count in other.load), default=0)
+    queue = "  " + tr("screens.queued", waiting=node.waiting) if node.waiting else ""
+    return [
+        Span(sparkline(node.load, cluster_peak, 8), node_colour(canvas, node)),
+        Span(f"  {node.per_second}/s", canvas.palette.muted),
+        Span(queue, canvas.palette.unanswered),
+    ]
+
+
+def _describe_holdings(node: NodeView) -> str:
+    """Say what the node holds, or else count its updates if it has no log to show them. May be empty."""
+    held = [text for text in (node.holds, node.meter) if text]
+    if held:
+        return ", ".join(held)
+    if node.newest and not node.tail:
+        return tr("screens.updates", count=node.newest)
+    return ""
 
 
 def _resync_rows(canvas: Canvas, resync: ResyncProgress) -> list[tuple[str, list[Span]]]:

@@ -53,6 +53,7 @@ def outlook_height(state: RenderState) -> int:
 
 
 def meter_columns(canvas: Canvas, view: ShiftView) -> tuple[Column, Column]:
+    """Return the columns of the uptime and correctness meters. Labels and bars grow with the canvas's width."""
     spare = max(0, canvas.width - MIN_WIDTH)
     x = 2 + min(_LABEL_WIDTH_MAX, _LABEL_WIDTH_MIN + spare // 3)
     width = (canvas.width - x - 1 - _CORRECTNESS_EXTRA_WIDTH) // 2
@@ -65,6 +66,7 @@ def meter_columns(canvas: Canvas, view: ShiftView) -> tuple[Column, Column]:
 
 
 def draw_meters(canvas: Canvas, y: int, view: ShiftView, state: RenderState) -> None:
+    """Draw both budgets' headings, and below them the outlook's rows or, without one, what is spent so far."""
     columns = meter_columns(canvas, view)
     outlook = state.outlook
     labels = outlook.meters if outlook and outlook.meters else (view.uptime.usage.label, view.truth.usage.label)
@@ -81,7 +83,7 @@ def draw_meters(canvas: Canvas, y: int, view: ShiftView, state: RenderState) -> 
 
 
 def draw_workings(canvas: Canvas, y: int, view: ShiftView) -> None:
-    """Draw how each limit or sum comes about."""
+    """Draw one line for each budget that says how its limit or its sum is calculated."""
     width = canvas.width // 2 - 2
     for x, budget in ((1, view.uptime), (width + 3, view.truth)):
         lines = wrap_whole_sentences(budget.usage.working, width, 1, clauses=True) or [budget.usage.working]
@@ -115,6 +117,7 @@ def _draw_heading(canvas: Canvas, y: int, column: Column, label: MeterLabel) -> 
 
 
 def _spent_left_ppm(budget: BudgetView) -> int:
+    """Return the share of the budget that is left, ignoring what is only at risk. A broken contract overspends it."""
     return -WHOLE_PPM if budget.usage.broken else budget.left_ppm + budget.at_risk_ppm
 
 
@@ -134,6 +137,7 @@ def _draw_spent_row(canvas: Canvas, y: int, columns: tuple[Column, ...], view: S
 
 
 def _draw_outlook_row(canvas: Canvas, y: int, columns: tuple[Column, ...], row: OutlookRow) -> None:
+    """Draw one outlook's label, and its bar and figure for each budget; an ellipsis while it has no figures."""
     palette = canvas.palette
     _draw_row_label(canvas, y, columns[0].x, OUTLOOK_GLYPH, row.labels)
     if not row.cells:
@@ -149,6 +153,7 @@ def _draw_outlook_row(canvas: Canvas, y: int, columns: tuple[Column, ...], row: 
 
 
 def _draw_outlook_bar(canvas: Canvas, y: int, column: Column, left_ppm: int) -> None:
+    """Draw what is spent as solid, and shade what the outlook would add to leave `left_ppm`."""
     spent_ppm = _spent_left_ppm(column.budget)
     left_ppm = min(spent_ppm, left_ppm)
     gauge = Gauge(left_ppm, spent_ppm - left_ppm, hatch=OUTLOOK_GLYPH)
@@ -156,6 +161,7 @@ def _draw_outlook_bar(canvas: Canvas, y: int, column: Column, left_ppm: int) -> 
 
 
 def _rival_marks(view: ShiftView, state: RenderState) -> tuple[int | None, int | None]:
+    """Return what the rival had left of the uptime and correctness budgets, in ppm; None where it is not shown."""
     # With several products, the other run may have shown a different one, so only scores are compared.
     if state.rival is None or view.products or not view.shows(ScreenDetail.SCORE):
         return None, None

@@ -83,6 +83,7 @@ def move_bar_height(view: ShiftView, width: int) -> int:
 
 
 def _buttons(view: ShiftView) -> list[_Button]:
+    """Return a button for each verb. One that undoes another shares that verb's button."""
     undoing = {verb.key: verb for verb in view.verbs if verb.undoes}
     shows_cost = view.shows(ScreenDetail.ATTENTION)
     buttons = []
@@ -117,6 +118,7 @@ def _choose_layout(view: ShiftView, buttons: Sequence[_Button], width: int) -> _
 
 
 def _place(view: ShiftView, buttons: Sequence[_Button], width: int, style: _Style) -> _Layout:
+    """Position the buttons from left to right after the attention points, wrapping at `width`."""
     x = 1 + max(map(spans_width, _attention_rows(DARK_PALETTE, view, style))) + style.gap
     y = 0
     positions = []
@@ -136,6 +138,7 @@ def _button_width(button: _Button, style: _Style) -> int:
 
 
 def _attention_rows(palette: Palette, view: ShiftView, style: _Style) -> list[list[Span]]:
+    """Return the rows at the left of the move bar: the player's attention points and next refill, or only a title."""
     attention = view.attention
     if not attention.most:  # the player can only watch this level
         return [[]]
@@ -166,6 +169,7 @@ def _refill_text(view: ShiftView) -> str:
 
 
 def _button_rows(palette: Palette, button: _Button, key: str, style: _Style) -> list[list[Span]]:
+    """Return a button's key, name, price and meaning: in one row, or with the meaning below in a stacked style."""
     meta = ("verb", button.verb.verb)
 
     def span(text: str, colour: str) -> Span:

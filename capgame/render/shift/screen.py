@@ -50,60 +50,116 @@ class ShiftLayout:
     strip: Rect | None = None  # only in an experiment that has steps
 
 
+@dataclass(frozen=True, slots=True)
+class _ControlRows:
+    """The height of each part below the map; 0 if the part is hidden."""
+
+    timeline: int
+    action_bar: int
+    moves: int
+    command: int
+
+    @property
+    def total(self) -> int:
+        """The height of them all, with the footer's row."""
+        return self.timeline + self.action_bar + self.moves + self.command + 1
+
+
 def has_side_panel(width: int, view: ShiftView) -> bool:
     """Return whether there is a side panel. Without one, the pager and the inspector open as drawers."""
     return width >= WIDE_COLUMNS and view.shows(ScreenDetail.PAGER) and not (view.is_experiment and view.is_simple)
 
 
 def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -> ShiftLayout:
+    """Divide the screen among its parts. The map gets the rows between the headline and the controls."""
     tall = height >= TALL_ROWS
-    timeline_rows = _timeline_height(view, state, tall=tall)
-    has_side = has_side_panel(width, view)
-    full_move_rows = move_bar_height(view, width)
-    command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1
-    move_rows = full_move_rows - 1 if full_move_rows > 1 and not tall and command_rows else full_move_rows
-    action_rows = int(bool(state.actions))
-    map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
-    needed = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
-    map_top = usual_map_top = _usual_map_top(view, map_bottom - needed, tall=tall)
+    controls = _control_rows(width, view, state, tall=tall)
+    min_map_rows = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
+    map_top = _usual_map_top(view, height - controls.total - min_map_rows, tall=tall)
     top_rows, headline_rows = _share_top_rows(map_top, width, view, state)
-    if state.plan is not None and not tall:  # its lane takes a row from the map, or else from the controls
-        timeline_rows += 1
-        if map_bottom - map_top > needed or move_rows + command_rows < 2:
-            map_bottom -= 1
-        elif not command_rows or state.command.open or state.command.text or state.command.refused:
-            move_rows -= 1
-        else:
-            command_rows = 0
-    makes_room = state.headline is not None and state.headline.makes_room and not state.headline.is_preview
-    # The map matters more.
-    spare_rows = max(0, timeline_rows - 1) if not tall and makes_room else 0
-    if makes_room:
-        map_top = max(map_top, min(top_rows + headline_rows, map_bottom + spare_rows - needed))
-    if view.has_forecast:  # the player is planning from it, so it gives up only what the map can't do without
-        spare_rows = min(spare_rows, max(0, needed - (map_bottom - map_top)))
-    if spare_rows:
-        borrowed = min(spare_rows, map_top - usual_map_top)
-        timeline_rows, map_bottom = timeline_rows - borrowed, map_bottom + borrowed
-    rows = max(0, map_bottom - map_top)
-    y = map_top + rows
-    strip_rows = _strip_height(view, rows - needed, tall=tall)
-    rows -= strip_rows
+
+    if state.plan is not None and not tall:
+        spare_map_rows = height - controls.total - map_top - min_map_rows
+        controls = _with_plan_lane(controls, state.command, spare_map_rows)
+    if state.headline is not None and state.headline.makes_room and not state.headline.is_preview:
+        extra_rows, from_timeline = _find_rows_for_headline(
+            wanted_rows=top_rows + headline_rows - map_top,
+            spare_map_rows=height - controls.total - map_top - min_map_rows,
+            spare_timeline_rows=0 if tall else max(0, controls.timeline - 1),
+            has_forecast=view.has_forecast,
+        )
+        map_top += extra_rows
+        controls = replace(controls, timeline=controls.timeline - from_timeline)
+
+    free_rows = max(0, height - controls.total - map_top)
+    strip_rows = _strip_height(view, free_rows - min_map_rows, tall=tall)
+    has_side = has_side_panel(width, view)
     map_width = width - SIDE_WIDTH if has_side else width
-    area = Rect(0, map_top, map_width, rows)
+    area = Rect(0, map_top, map_width, free_rows - strip_rows)
+    strip, timeline, action_bar, moves, command = _stack_parts(
+        area.bottom, width, (strip_rows, controls.timeline, controls.action_bar, controls.moves, controls.command)
+    )
     return ShiftLayout(
         top=Rect(0, 0, width, top_rows),
         headline=Rect(0, top_rows, width, headline_rows),
         map=area,
-        side=Rect(map_width, map_top, SIDE_WIDTH, rows) if has_side else None,
+        side=Rect(map_width, map_top, SIDE_WIDTH, area.height) if has_side else None,
         drawer=_drawer_rect(area, view, state) if state.drawer and not has_side else None,
-        timeline=Rect(0, y, width, timeline_rows) if timeline_rows else None,
-        action_bar=Rect(0, y + timeline_rows, width, 1) if action_rows else None,
-        moves=Rect(0, y + timeline_rows + action_rows, width, move_rows) if move_rows else None,
-        command=Rect(0, y + timeline_rows + action_rows + move_rows, width, 1) if command_rows else None,
+        timeline=timeline,
+        action_bar=action_bar,
+        moves=moves,
+        command=command,
         keys=Rect(0, height - 1, width, 1),
-        strip=Rect(0, area.bottom, width, strip_rows) if strip_rows else None,
+        strip=strip,
     )
+
+
+def _control_rows(width: int, view: ShiftView, state: RenderState, *, tall: bool) -> _ControlRows:
+    """Return the usual heights of the parts below the map."""
+    move_rows = move_bar_height(view, width)
+    command_rows = 1
+    if move_rows > 1 and not tall:  # the command line shares the move bar's last row
+        if state.command.open or state.command.note:
+            move_rows -= 1
+        else:
+            command_rows = 0
+    return _ControlRows(
+        timeline=_timeline_height(view, state, tall=tall),
+        action_bar=1 if state.actions else 0,
+        moves=move_rows,
+        command=command_rows,
+    )
+
+
+def _with_plan_lane(controls: _ControlRows, command: CommandLineState, spare_map_rows: int) -> _ControlRows:
+    """Give the timeline a row for the plan, taken from the map, or else from the move bar or an unused command line."""
+    controls = replace(controls, timeline=controls.timeline + 1)
+    if spare_map_rows > 0 or controls.moves + controls.command < 2:
+        return controls
+    is_command_in_use = command.open or command.text or command.refused
+    if controls.command and not is_command_in_use:
+        return replace(controls, command=0)
+    return replace(controls, moves=controls.moves - 1)
+
+
+def _find_rows_for_headline(
+    *, wanted_rows: int, spare_map_rows: int, spare_timeline_rows: int, has_forecast: bool
+) -> tuple[int, int]:
+    """Return how many extra rows a long headline gets, and how many of those come from the timeline, not the map."""
+    extra_rows = max(0, min(wanted_rows, spare_map_rows + spare_timeline_rows))
+    from_timeline = min(extra_rows, spare_timeline_rows)  # the map matters more
+    if has_forecast:  # the player is planning from the timeline, so it gives up only what the map can't
+        from_timeline = min(from_timeline, max(0, extra_rows - spare_map_rows))
+    return extra_rows, from_timeline
+
+
+def _stack_parts(y: int, width: int, heights: tuple[int, ...]) -> list[Rect | None]:
+    """Return a rectangle for each height, one below the other from row `y`; None for a height of 0."""
+    rects: list[Rect | None] = []
+    for height in heights:
+        rects.append(Rect(0, y, width, height) if height else None)
+        y += height
+    return rects
 
 
 def _usual_map_top(view: ShiftView, lowest: int, *, tall: bool) -> int:
@@ -160,6 +216,7 @@ def with_risk_note(view: ShiftView, state: RenderState) -> RenderState:
 
 
 def draw_shift(size: tuple[int, int], view: ShiftView, state: RenderState) -> Canvas:
+    """Return a canvas with the whole shift screen, or with a notice if `size` is too small."""
     width, height = size
     canvas = state.canvas(width, height)
     if is_too_small(width, height):

@@ -65,20 +65,26 @@ def _draw_lower_sections(canvas: Canvas, x: int, width: int, view: ShiftView) ->
         hidden = len(view.shown_knobs) - len(knobs)
         title = tr("screens.knobs-of", product=view.product.upper()) if view.product else tr("screens.knobs")
         canvas.heading(x, y + 1, width, title, tr("screens.and-more", count=hidden) if hidden else "")
-        name_width = max(16, *(text_width(knob.name) for knob in knobs))
-        y += 2
-        for knob in knobs:
-            fg = canvas.palette.text if knob.live else canvas.palette.muted
-            mark = Span("t " if knob.live else "  ", canvas.palette.you, bold=True)
-            name = Span(f"{pad(knob.name, name_width)} ", canvas.palette.muted)
-            new = Span(" " + tr("screens.new") if knob.new else "", canvas.palette.ok, bold=True)
-            canvas.put_spans(x, y, mark, name, Span(knob.value, fg, bold=knob.live), new)
-            lines = words.get(knob.name, [])
-            for row, line in enumerate(lines, y + 1):
-                canvas.put(x + 2, row, line, canvas.palette.text)
-            canvas.set_click_target(Rect(x, y, width, 1 + len(lines)), ("knob", knob.name))
-            y += 1 + len(lines)
+        _draw_knobs(canvas, x, y + 2, width, knobs, words)
     return top
+
+
+def _draw_knobs(
+    canvas: Canvas, x: int, y: int, width: int, knobs: tuple[KnobView, ...], words: dict[str, list[str]]
+) -> None:
+    """Draw each knob's name and value, and below them its lines of `words`, which say what it does."""
+    name_width = max(16, *(text_width(knob.name) for knob in knobs))
+    for knob in knobs:
+        fg = canvas.palette.text if knob.live else canvas.palette.muted
+        mark = Span("t " if knob.live else "  ", canvas.palette.you, bold=True)
+        name = Span(f"{pad(knob.name, name_width)} ", canvas.palette.muted)
+        new = Span(" " + tr("screens.new") if knob.new else "", canvas.palette.ok, bold=True)
+        canvas.put_spans(x, y, mark, name, Span(knob.value, fg, bold=knob.live), new)
+        lines = words.get(knob.name, [])
+        for row, line in enumerate(lines, y + 1):
+            canvas.put(x + 2, row, line, canvas.palette.text)
+        canvas.set_click_target(Rect(x, y, width, 1 + len(lines)), ("knob", knob.name))
+        y += 1 + len(lines)
 
 
 def _wrap_knob_words(view: ShiftView, width: int, max_rows: int) -> dict[str, list[str]]:

@@ -17,31 +17,50 @@ GAP, COUNT_WIDTH = 3, 4
 
 
 def draw_step_strip(canvas: Canvas, view: ShiftView, state: RenderState) -> None:  # noqa: ARG001 (common signature)
+    """Draw the steps that fit around the current one, and at each end the count of those that don't."""
     if view.requests is None or (strip := view.requests.strip) is None:
         return
-    palette = canvas.palette
     cells = {cell.position: cell for cell in strip.cells}
     rows = {position: _cell_rows(canvas, cell) for position, cell in cells.items()}
-    widths = {position: max(map(spans_width, own)) + GAP for position, own in rows.items()}
-    shown, x = _visible_positions(strip, widths, canvas.width + 1), 0
+    widths = {position: max(map(spans_width, cell_rows)) + GAP for position, cell_rows in rows.items()}
+    shown = _visible_positions(strip, widths, canvas.width + 1)
+    x = 0
     if shown.start:
-        hidden = (cell.answer for cell in strip.cells if cell.position < shown.start and cell.answer)
-        mark, colour = ("✕", palette.wrong) if any(answer.verdict for answer in hidden) else ("", palette.you)
-        canvas.put(0, 0, f"‹{shown.start}{mark}", colour, bold=True, meta=(STEP_TARGET, str(shown.start - 1)))
+        _draw_earlier_count(canvas, strip, shown.start)
         x = COUNT_WIDTH
     for position in shown:
-        target, is_selected = (STEP_TARGET, str(position)), strip.is_selected and position == strip.current
-        for y, row in enumerate(rows[position]):
-            if position > shown.start:
-                canvas.put(x - 1, y, _separator(cells[position], y), palette.muted)
-            padding = Span(" " * (widths[position] - spans_width(row) - 2))
-            spans = [Span("▸" if is_selected and not y else " "), *row, padding]
-            if is_selected:
-                spans = [span._replace(fg=palette.background, bg=palette.you) for span in spans]
-            canvas.put_spans(x, y, *(span._replace(meta=target) for span in spans))
+        if position > shown.start:
+            for y in range(len(rows[position])):
+                canvas.put(x - 1, y, _separator(cells[position], y), canvas.palette.muted)
+        is_selected = strip.is_selected and position == strip.current
+        _draw_step(canvas, x, widths[position], position, rows[position], is_selected=is_selected)
         x += widths[position]
     if later := strip.count - shown.stop:
-        canvas.put_right(canvas.width - 1, 0, Span(f"{later}›", palette.you, True, meta=(STEP_TARGET, str(shown.stop))))
+        count = Span(f"{later}›", canvas.palette.you, bold=True, meta=(STEP_TARGET, str(shown.stop)))
+        canvas.put_right(canvas.width - 1, 0, count)
+
+
+def _draw_earlier_count(canvas: Canvas, strip: StripView, count: int) -> None:
+    """Draw the count of the steps that are hidden to the left, with a cross if one of them has a wrong answer."""
+    hidden = [cell for cell in strip.cells if cell.position < count]
+    text = f"‹{count}"
+    colour = canvas.palette.you
+    if any(cell.answer and cell.answer.verdict for cell in hidden):
+        text += "✕"
+        colour = canvas.palette.wrong
+    canvas.put(0, 0, text, colour, bold=True, meta=(STEP_TARGET, str(count - 1)))
+
+
+def _draw_step(canvas: Canvas, x: int, width: int, position: int, rows: list[list[Span]], *, is_selected: bool) -> None:
+    """Draw one step's rows as a clickable block, highlighted if it is selected."""
+    target = STEP_TARGET, str(position)
+    for y, row in enumerate(rows):
+        pointer = Span("▸" if is_selected and y == 0 else " ")
+        padding = Span(" " * (width - spans_width(row) - 2))
+        spans = [pointer, *row, padding]
+        if is_selected:
+            spans = [span._replace(fg=canvas.palette.background, bg=canvas.palette.you) for span in spans]
+        canvas.put_spans(x, y, *(span._replace(meta=target) for span in spans))
 
 
 def _separator(cell: StripCell, row: int) -> str:

@@ -33,7 +33,11 @@ def has_optional_row(view: ShiftView) -> bool:
 
 
 def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
-    (draw_playground_title if view.is_playground else _draw_title_row)(canvas, view, state)
+    """Draw the title, the products' tabs, the meters and, if a row is left, the ledger or the consistency model."""
+    if view.is_playground:
+        draw_playground_title(canvas, view, state)
+    else:
+        _draw_title_row(canvas, view, state)
     y = 1
     if view.products:
         _draw_products_row(canvas, y, view, state)
@@ -54,6 +58,7 @@ def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
 
 
 def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
+    """Draw the run's name, the clock, the speed or the reason for a pause, and the score."""
     palette = canvas.palette
     small = canvas.width < 100
     canvas.fill(0, 0, canvas.width, 1, palette.panel)
@@ -152,7 +157,7 @@ def _draw_products_row(canvas: Canvas, y: int, view: ShiftView, state: RenderSta
 
 
 def _product_news(index: int, product: ProductView, state: RenderState) -> tuple[str, ...]:
-    """Return the wordings, longest first, or nothing."""
+    """Return what a hidden product's tab says about its outlook or trouble, longest wording first; () if nothing."""
     if product.shown:
         return ()
     if state.outlook and state.outlook.products and state.outlook.products[index]:

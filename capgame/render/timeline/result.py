@@ -25,7 +25,7 @@ _ROWS_BESIDE_MOVES = 3  # at least: faults, outcomes, axis
 
 
 def draw_shift_overview(canvas: Canvas, report: DebriefView, marked: Sequence[ItemView] = ()) -> None:
-    """Fill the canvas, or draw nothing if it is too small.
+    """Draw a finished shift's faults, request outcomes and moves over time, unless the canvas is too small.
 
     Each `marked` item gets its letter, and the first is underlined on the axis.
     """
@@ -65,6 +65,7 @@ def draw_lanes(canvas: Canvas, report: DebriefView, lanes: Sequence[Lane]) -> in
 
 
 def _mark_items(canvas: Canvas, axis: TimeAxis, axis_y: int, views: Sequence[ItemView]) -> None:
+    """Underline the first item's period on the axis, and put each item's letter near its median time."""
     palette = canvas.palette
     first = views[0].item
     for x in range(axis.column(first.first_us), axis.column(first.last_us) + 1):

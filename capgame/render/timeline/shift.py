@@ -29,7 +29,7 @@ from capgame.render.timeline.moves import Mark, draw_move_lane
 from capgame.render.timeline.outcomes import draw_outcome_lane
 from capgame.views.claims import FaultActive
 from capgame.views.forecast.view import ComingFault, ForecastView
-from capgame.views.shift.plan import MarkerKind, MoveMarker
+from capgame.views.shift.plan import MarkerKind, MoveMarker, PlanView
 from capgame.views.shift.view import FaultSpan, ShiftView, fit_faults_in_one_lane
 
 _WIDTH_MIN = 12
@@ -37,39 +37,52 @@ _WARNING_SIGNS = {MarkerKind.FAILING: "✕ ", MarkerKind.DOUBTFUL: "? "}
 
 
 def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
+    """Draw the lanes from top to bottom: faults, request outcomes, the axis and, if there is a row for them, moves."""
     if canvas.width < _WIDTH_MIN:
         return
-    axis, plan = screen_axis(view.duration, canvas.width), state.plan
+    axis = screen_axis(view.duration, canvas.width)
     cursor_x = axis.column(view.now if state.playhead is None else state.playhead)
     view = state.latest_view or view
     forecast = None if state.script else view.forecast  # the playground draws its whole script instead
-    has_move_lane = canvas.height >= (5 if plan is None else 3)
+    has_move_lane = canvas.height >= (5 if state.plan is None else 3)
     axis_y = max(2, canvas.height - 1 - has_move_lane)
-    set_time_targets(canvas, axis, range(1, axis_y))
+    outcome_rows = range(1, axis_y)
+
+    set_time_targets(canvas, axis, outcome_rows)
     bars = [*_fault_bars(axis, view, forecast.faults if forecast else ())]
     _draw_faults(canvas, axis, bars, state.script or (), view.now, cursor_x)
-    draw_outcome_lane(canvas, range(1, axis_y), axis, view.seconds, view.now)
+    draw_outcome_lane(canvas, outcome_rows, axis, view.seconds, view.now)
     if forecast and forecast.crowds:
-        _draw_crowds(canvas, range(1, axis_y), axis, forecast, view.now)
-    on_axis = [] if has_move_lane else [axis.column(move.at) for move in view.moves]
-    draw_axis(
-        canvas,
-        axis_y,
-        axis,
-        forecast_times(forecast, view.now) if forecast else (),
-        (cursor_x, *on_axis),
-        clickable=True,
-    )
-    for x in on_axis:
+        _draw_crowds(canvas, outcome_rows, axis, forecast, view.now)
+
+    moves_on_axis = [] if has_move_lane else [axis.column(move.at) for move in view.moves]
+    announced_times = forecast_times(forecast, view.now) if forecast else ()
+    draw_axis(canvas, axis_y, axis, announced_times, (cursor_x, *moves_on_axis), clickable=True)
+    for x in moves_on_axis:
         canvas.put(x, axis_y, "▲", canvas.palette.you, bold=True)
     draw_cursor(canvas, cursor_x, range(1, axis_y + 1))
-    if has_move_lane and (view.moves or plan):
-        marks = [*_move_marks(canvas.palette, view, plan.markers if plan else ())]
-        draw_move_lane(canvas, canvas.height - 1, axis, marks, plan.attention if plan else "")
+
+    if has_move_lane:
+        _draw_moves(canvas, axis, view, state.plan)
     if state.picks_time:
-        times = [("time", str(marker_time(view.duration, canvas.width, x))) for x in range(canvas.width)]
-        for y in range(canvas.height):
-            canvas.set_click_targets(0, y, times)
+        _set_time_targets_everywhere(canvas, view.duration)
+
+
+def _draw_moves(canvas: Canvas, axis: TimeAxis, view: ShiftView, plan: PlanView | None) -> None:
+    """Draw the moves, made and planned, in the last row."""
+    if not (view.moves or plan):
+        return
+    planned = plan.markers if plan else ()
+    attention = plan.attention if plan else ""
+    marks = [*_move_marks(canvas.palette, view, planned)]
+    draw_move_lane(canvas, canvas.height - 1, axis, marks, attention)
+
+
+def _set_time_targets_everywhere(canvas: Canvas, duration_us: int) -> None:
+    """Let a click on any cell pick its column's time, whatever is drawn there."""
+    times = [("time", str(marker_time(duration_us, canvas.width, x))) for x in range(canvas.width)]
+    for y in range(canvas.height):
+        canvas.set_click_targets(0, y, times)
 
 
 def _fault_bars(axis: TimeAxis, view: ShiftView, announced: Sequence[ComingFault]) -> Iterator[FaultBar]:

@@ -24,7 +24,7 @@ _VERDICT_WIDTH = 15  # with the gap before it
 
 
 def draw_par_rows(canvas: Canvas, table: ParTable) -> int:
-    """Draw the table, and return its height."""
+    """Draw a night's cost against par, for each player and each play of the runbook. Return the height."""
     bar_width = max(2, min(_BAR_WIDTH_MAX, canvas.width - _BAR_X - _VERDICT_WIDTH))
     _draw_head(canvas, bar_width)
     y = 1

@@ -40,6 +40,13 @@ def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, nigh
     canvas.paste(0, 0, budgets)
     canvas.fill(canvas.width - _SCORE_WIDTH, 0, _SCORE_WIDTH, 1, palette.panel)
     canvas.put(1, METER_ROWS, tr("week.top.budget"), palette.text)  # beside the bars
+    x = _draw_product_tabs(canvas, y, view, state)
+    _draw_debts_and_weather(canvas, x, y, night)
+
+
+def _draw_product_tabs(canvas: Canvas, y: int, view: ShiftView, state: RenderState) -> int:
+    """Draw each product's key and name, with `!` if it is hidden and in trouble. Return the column after them."""
+    palette = canvas.palette
     x = 1
     for index, product in enumerate(view.products, 1):
         meta = ("product", product.name)
@@ -55,6 +62,12 @@ def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, nigh
             Span(name, palette.text if product.shown else palette.muted, product.shown, meta=meta),
             Span(" !  " if product.hurt and not product.shown else "    ", palette.fault, True),
         )  # fmt: skip
+    return x
+
+
+def _draw_debts_and_weather(canvas: Canvas, x: int, y: int, night: NightStatus) -> None:
+    """Draw the night's conditions at the right, and from `x` the fullest wording of the debts that fits."""
+    palette = canvas.palette
     weather = Span(night.weather, palette.unanswered)
     max_width = canvas.width - x - spans_width([weather]) - 4
     label = f"{tr('week.top.debts')} "
@@ -75,7 +88,7 @@ def debt_text(debt: Debt, *, due: bool) -> str:
 
 
 def _debt_wordings(night: NightStatus) -> tuple[str, ...]:
-    """Return the wordings, longest first. While moves are refused, none names a move."""
+    """Return the ways to list the night's debts, longest first. While moves are refused, none names a move."""
     if not night.debts:
         return ("",)
     debts = sorted(night.debts, key=lambda entry: not entry[1])
