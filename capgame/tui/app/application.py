@@ -369,6 +369,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         await self._navigation.handle(message)
 
     async def on_shift_over(self, message: ShiftOver) -> None:
+        """Open the debrief, and drop the keys that were meant for the shift. If opening it fails, go home."""
         with contain_errors(Extra.ANALYSIS):
             await self._navigation.shift_over(message, offers_servers=self.platform.offers_servers)
             if message.left or message.ran_plan:
@@ -470,7 +471,10 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         return all(screen.CAN_SUSPEND for screen in self.screen_stack if isinstance(screen, GameScreen))
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
-        """Leave ctrl+c and ctrl+q to a screen that binds them itself; the editor copies with ctrl+c."""
+        """Return whether an action of the app is enabled now.
+
+        ctrl+c and ctrl+q are left to a screen that binds them itself; the editor copies with ctrl+c.
+        """
         if action == "suspend_process":
             return self._can_suspend
         if action == "copy_selection":

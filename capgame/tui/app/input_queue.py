@@ -42,6 +42,7 @@ class HeldKeyDetector:
         return self._presses >= MIN_HELD_PRESSES
 
     def record(self, key: str, time_s: float) -> None:
+        """Count a press of `key`. Another key, or a gap too long for auto-repeat, starts the count again."""
         if key != self._key or time_s - self._time_s > MAX_HELD_GAP_S:
             self._presses = 0
         self._key = key
@@ -66,6 +67,10 @@ class InputQueue:
         return self._task is not None and not self._task.done()
 
     async def put(self, event: events.Event) -> None:
+        """Deliver an input event now, or queue it behind the earlier ones.
+
+        If the queue has fallen behind, ctrl+c skips it, and a held key's repeats are dropped unless they type text.
+        """
         seen = type(self._app.screen)
         key = event.key if isinstance(event, events.Key) else ""
         self._held_key.record(key, event.time)
@@ -99,6 +104,7 @@ class InputQueue:
         return any(worker.group == BLOCKS_INPUT and not worker.is_finished for worker in self._app.workers)
 
     def _is_repeating(self, key: str) -> bool:
+        """Return whether `key` is held down, and the queue already ends in `MAX_REPEATS` presses of it."""
         if not self._held_key.is_held:
             return False
         latest = list(self._waiting)[-MAX_REPEATS:]
@@ -125,6 +131,7 @@ class InputQueue:
             await self._wait_settled()
 
     async def _deliver_unless_late(self, event: events.Event, seen: type) -> None:
+        """Deliver the event, unless keys are being ignored or the pointer was on a screen (`seen`) that has gone."""
         if isinstance(event, events.Key):
             is_late = event.time < self._keys_ignored_until_s and not event.key.startswith("ctrl+")
             self._record_key(event, is_late=is_late)
@@ -134,6 +141,7 @@ class InputQueue:
             await self._deliver(event)
 
     def _record_key(self, event: events.Key, *, is_late: bool) -> None:
+        """Note the time of an Enter. After a dropped Enter or character, go on ignoring keys for longer."""
         is_enter = event.key == "enter"
         if is_enter:
             self._last_enter_s = event.time

@@ -121,38 +121,61 @@ class Navigator:
         self, first: Screen[None] | None, tonight: date | None, link: str, *, tutorial: bool
     ) -> None:
         """Open the first screen. A `link` to a night or puzzle opens it; a link to a run is verified on top."""
-        app = self._app
         parsed_link = self._parse_link(link) if link else None
         self._placeholder = self.campaign.level if first or tonight or link else None
-        first = first or (parsed_link and self._screen_for_link(parsed_link))
-        code = parsed_link.code if parsed_link else ""
-        chose_level = self._skip_home and not self.campaign.is_visiting
-        if tutorial and self.home_screen is None and not chose_level and is_first_launch(self._progress):
-            self._owes_tutorial = True
-            keep_tutorial_pending(self._progress)
-        if self.home_screen is not None:
-            app.install_screen(self.home_screen, "desk")
-            await app.push_screen(self.home_screen)
-        elif first is not None:
-            await app.push_screen(first)
-        elif tonight is None and self._skip_home:
-            await app.push_screen(self._make_briefing(self.campaign))
-        elif tonight is None and tutorial and not link:
-            await app.push_screen(self._make_tutorial())
+        code = ""
+        if parsed_link:
+            first = first or self._screen_for_link(parsed_link)
+            code = parsed_link.code
+        if tutorial:
+            self._owe_tutorial_on_first_launch()
+        screen = self._prepare_first_screen(first, tonight, tutorial=tutorial and not link)
+        if screen is None:
+            await self._open_through_splash(tonight, code)
         else:
-            from capgame.tui.home.screen import SplashScreen
-
-            await app.push_screen(SplashScreen())
-            if tonight is not None:
-                app.post_message(PlayTonight(tonight))
-            else:
-                app.run_worker(self._load_and_go_home(code))  # in a worker, so that keys work meanwhile
-                code = ""
-        if code:
-            app.post_message(CodePasted(code, autoplay=True))
+            await self._app.push_screen(screen)
+            self._verify_code(code)
         self._show_save_warning()
         if self.campaign.is_senders_own_level and not self.campaign.level.is_attack:
-            app.notify(tr("saving.own-level"), severity="warning", timeout=15, markup=False)
+            self._app.notify(tr("saving.own-level"), severity="warning", timeout=15, markup=False)
+
+    def _owe_tutorial_on_first_launch(self) -> None:
+        """Keep the tutorial pending for a new player, unless they asked for a level or another home screen."""
+        chose_level = self._skip_home and not self.campaign.is_visiting
+        if self.home_screen is None and not chose_level and is_first_launch(self._progress):
+            self._owes_tutorial = True
+            keep_tutorial_pending(self._progress)
+
+    def _prepare_first_screen(
+        self, requested: Screen[None] | None, tonight: date | None, *, tutorial: bool
+    ) -> Screen[None] | None:
+        """Return the screen to open at once, or None if the daily shift or the usual home screen must be loaded."""
+        if self.home_screen is not None:
+            self._app.install_screen(self.home_screen, "desk")
+            return self.home_screen
+        if requested is not None:
+            return requested
+        if tonight is not None:
+            return None
+        if self._skip_home:
+            return self._make_briefing(self.campaign)
+        return self._make_tutorial() if tutorial else None
+
+    async def _open_through_splash(self, tonight: date | None, code: str) -> None:
+        """Show the splash screen, and start to open the daily shift or else the home screen, with `code` on top."""
+        from capgame.tui.home.screen import SplashScreen
+
+        await self._app.push_screen(SplashScreen())
+        if tonight is None:
+            self._app.run_worker(self._load_and_go_home(code))  # in a worker, so that keys work meanwhile
+        else:
+            self._app.post_message(PlayTonight(tonight))
+            self._verify_code(code)
+
+    def _verify_code(self, code: str) -> None:
+        """Have a link's share code verified and played as if it were pasted. Do nothing if it is empty."""
+        if code:
+            self._app.post_message(CodePasted(code, autoplay=True))
 
     async def _load_and_go_home(self, code: str) -> None:
         """Load the levels, then open the home screen where the player left off and verify `code`, if any."""
@@ -164,8 +187,7 @@ class Navigator:
         await self._open_home()
         if needs_all:
             self._report_broken_files()
-        if code:
-            self._app.post_message(CodePasted(code, autoplay=True))
+        self._verify_code(code)
 
     def _report_broken_files(self) -> None:
         if names := self._player_campaign.catalogue.broken_files:
@@ -357,7 +379,10 @@ class Navigator:
             self._prepare_result(shift)
 
     def _prepare_result(self, shift: ShiftScreen) -> None:
-        """The work belongs to the shift's screen, and ends with it."""
+        """Start to work out the debrief's rows and account in the background, during the shift.
+
+        The work belongs to the shift's screen, and ends with it.
+        """
         from capgame.tui.debrief.preparation import prepare_account, prepare_rows
 
         def choices_with_plan() -> RunChoices:
@@ -524,6 +549,7 @@ class Navigator:
             self._app.install_screen(message.editor, "desk")
 
     async def shift_over(self, message: ShiftOver, *, offers_servers: bool) -> None:
+        """Record the shift's result, as far as it counts for the player, and open its debrief."""
         from capgame.tui.debrief.analysis import DebriefAnalysis
         from capgame.tui.debrief.screen import DebriefScreen
         from capgame.views.debrief.view import WinScore

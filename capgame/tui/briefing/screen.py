@@ -162,7 +162,8 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         """Return a hint for the keys that matter now. A narrow screen shows the rarer ones with the details only."""
-        count, on_choice = len(self._product.cards), self.page is Page.CHOICE
+        count = len(self._product.cards)
+        on_choice = self.page is Page.CHOICE
         is_complete = self.plan.undecided_product is None
         knob_count = len(self.plan.briefing.knobs) if on_choice or self._shows_knobs else 0
         offers_extras = is_complete and (self.is_wide or self.page is Page.SCENARIO)

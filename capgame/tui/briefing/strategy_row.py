@@ -28,7 +28,10 @@ class StrategyRow(Text):
         self.offer = offer
 
     def show(self, offer: OfferCard, offers: Sequence[OfferCard], knobs: Sequence[PlanKnob], knob_index: int) -> None:
-        """The columns line up with those of all `offers`. The arrows turn the selected offer's knob at `knob_index`."""
+        """Show an offer's name, CAP label and summary, with a slider for each knob.
+
+        The columns line up with those of all `offers`. The arrows turn the selected offer's knob at `knob_index`.
+        """
         name_width = min(NAME_WIDTH_MAX, max(text_width(other.name) for other in offers))
         label = pad(_cap_label(offer), max(text_width(_cap_label(other)) for other in offers))
         warning = Span(f" {tr('verdict.no-known-win')}", "unanswered") if offer.no_known_win else ""

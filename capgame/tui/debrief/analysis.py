@@ -189,7 +189,10 @@ class DebriefAnalysis:
         return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product, self.measured)
 
     async def load_account(self, on_change: Callable[[], None]) -> None:
-        """Fill in what was seen, and then its causes. `prepare_account` has often done the work already."""
+        """Work out the run's harms and then their causes, calling `on_change` when either arrives.
+
+        `prepare_account` has often done the work already.
+        """
         choices = RunChoices.of_result(self.result, self.level)
         while not self.account.is_complete:
             progress = await take_account_turn(self._worker, self.level, choices, self.result.stopped_us)
@@ -258,6 +261,10 @@ class DebriefAnalysis:
         return self.measured[choices]
 
     async def _find_mistake(self) -> None:
+        """Play variations of the run to find the foreseeable change with most to gain, and keep it as the mistake.
+
+        If the account blames an omission, clean-up moves are tried first, and one that gains a star ends the search.
+        """
         own, known = self._view.yours, (self._view.yours, *self.trade_off.others)
         offers = tuple(sorted(self._unlocked))
         changes = await self._worker.run_on_level(list_changes, self.level, own.choices, offers, self._product, known)
@@ -296,11 +303,13 @@ class DebriefAnalysis:
         return await self._worker.run_on_level(measure_play, self.level, choices, self._product)
 
     async def load_luck(self) -> None:
+        """Add a remark to the report if the run was a lucky win, which loses on most other nights."""
         if self.result.won:
             self._luck = await self._worker.run_on_level(describe_luck, self.level, self.result) or ""
             self.report = self._build_report()
 
     def retranslate(self) -> None:
+        """Discard the findings that were worded in the previous language, so that they can be loaded again."""
         self.account = Account(is_complete=False)
         self._account_completed.clear()
         self._luck = ""
@@ -325,6 +334,7 @@ class DebriefAnalysis:
             self.other_causes = await self._worker.run_on_level(rerun_with_each_cause, self.level, self.result) or ()
 
     async def rivals(self) -> tuple[CaseOption, ...]:
+        """Return the other choices that would have cost a winner something, as examples to watch."""
         from capgame.views.case.example import list_rivals  # imported late, so that the debrief opens at once
 
         unlocked = tuple(sorted(self._unlocked))

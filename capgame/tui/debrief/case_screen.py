@@ -44,6 +44,8 @@ class CaseScreen(DrawingScreen, inherit_bindings=False):
         self._load()
 
     def _load(self) -> None:
+        """Clear the steps, and fetch those of the current example in the background, followed by the rivals."""
+
         async def fetch() -> None:
             option = await self._examples.load_current()
             if option is not None:
@@ -73,6 +75,7 @@ class CaseScreen(DrawingScreen, inherit_bindings=False):
         return draw_case(size, page, self.render_state((BACK_KEY, *back, *other, messages, HELP_KEY)))
 
     def _actions(self) -> KeyHints:
+        """Return the keys below the step: on to the next one or, at the last, close and watch the next example."""
         if self.index + 1 < len(self.steps):
             return (("↵", self.steps[self.index + 1].action or tr("tutorial.do-next")),)
         close = "↵", tr("case.do-close")
@@ -93,6 +96,7 @@ class CaseScreen(DrawingScreen, inherit_bindings=False):
         self.animation.show_end()
 
     def action_messages(self) -> None:
+        """Open the example's sequence diagram. If the player goes to another example there, play that on return."""
         position = self._examples.position
 
         def follow_diagram(_: None) -> None:

@@ -25,7 +25,7 @@ class Examples:
 
     @property
     def current(self) -> CaseOption | None:
-        """None until it is loaded, or if there are no examples."""
+        """The example at the current position; None until it is loaded, or if there are no examples."""
         return self._options[self.position % len(self._options)] if self._options else None
 
     @property
@@ -41,13 +41,17 @@ class Examples:
         return self._awaits_rivals or len(self._options) > 1
 
     async def load_current(self) -> CaseOption | None:
-        """Wait for the final account, and for the rivals' runs only if the position depends on them."""
+        """Load the list of examples and return the current one, or None if there are none.
+
+        This waits for the final account, and for the rivals' runs only if the position depends on them.
+        """
         self._options = await self._list_options()
         if self.position or self._starts_with_rivals:
             await self.load_rivals()
         return self.current
 
     async def load_rivals(self) -> None:
+        """Add a winner's other choices to the examples, if they are wanted and still missing."""
         async with self._loading_rivals:
             if self._awaits_rivals:
                 await self.analysis.rivals()  # the worker caches them
@@ -57,10 +61,12 @@ class Examples:
 
     @property
     def _starts_with_rivals(self) -> bool:
+        """Whether the other choices come first: the account is empty, or no item is selected and none is costly."""
         items = self.analysis.account.items
         return not items or (self._selected is None and not any(map(is_costly, items)))
 
     async def _list_options(self) -> list[CaseOption]:
+        """Return the examples in viewing order: usually the selected item, any loaded rivals, and the other items."""
         await self.analysis.wait_for_account()
         items = [CaseOption(view.item, view.harm) for view in self.analysis.report.items]
         rivals = await self.analysis.rivals() if self._lists_rivals else ()

@@ -46,7 +46,10 @@ class ResultPage:
         selected: int | None,
         remark: str = "",
     ) -> None:
-        """`outcome` is None until the run has been played again. A `remark` replaces the one beside the verdict."""
+        """Update every part of the result page, with the table's row `selected`.
+
+        `outcome` is None until the run has been played again. A `remark` replaces the one beside the verdict.
+        """
         remark = join_sentences(report.broken_limits, remark or _verdict_remark(report, view))
         self._verdict.update(result.verdict_text(report, remark))
         self._account.update(partial(self._draw_account, report, outcome))
@@ -56,7 +59,7 @@ class ResultPage:
         self._remarks.update(result.remarks_text(report, view))
 
     def _draw_account(self, report: DebriefView, outcome: Outcome | None, canvas: Canvas) -> None:
-        """The timeline marks the items for which there was room, and no others."""
+        """Draw the account, and have the timeline mark only the items for which there was room."""
         shown = draw_account(canvas, report, outcome)
         if shown != self._marked:
             self._marked = shown

@@ -190,7 +190,10 @@ class DebriefScreen(WidgetScreen):
         self._load()
 
     def _load(self) -> None:
-        """Load the result first. What follows is for the details and the what-if, and doesn't change it."""
+        """Start the analysis in the background, and update the screen after each step.
+
+        The result comes first. What follows is for the details and the what-if, and doesn't change it.
+        """
 
         analysis = self._findings
 
@@ -254,6 +257,7 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _hinted(self) -> tuple[str, ...]:
+        """The names of the bindings that the footer shows on the current page."""
         if self.shows_details:
             return "down", "case", "messages", "hint", "servers", "back", "help"
         if self._selected_play is not None:
@@ -264,6 +268,7 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _second_step(self) -> str:
+        """The name of the binding to suggest as the second way on: to play again, change the plan, or share the run."""
         if self._result.won and self._result.stars == 3:
             same_night = "same_night" if self._hides_cause else "retry"
             return same_night if self._result.moves and not self._findings.trade_off.distinction else "share"
@@ -294,6 +299,7 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _continue_label(self) -> str:
+        """The footer's label for Enter, which says where it leads from this result."""
         if self._in_playground:
             return tr("keys.build-on")
         if self._selected_offer and (play := self._selected_play):

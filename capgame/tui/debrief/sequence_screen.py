@@ -53,6 +53,8 @@ class SequenceScreen(WidgetScreen):
         self._load()
 
     def _load(self) -> None:
+        """Clear the diagram, and fetch that of the current example in the background."""
+
         async def fetch() -> None:
             self._option = await self._examples.load_current()
             if self._option is not None:

@@ -252,6 +252,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self.repaint()
 
     def _on_parsed(self) -> None:
+        """Show the latest parse's errors and level. Run an action that waited for it, unless the text has changed."""
         self._text.show_errors((*self._parser.latest.mistakes, *self._parser.latest.notes))
         self._linter.set_text(self._text.text)
         if self._parser.latest.level is not None:
@@ -260,7 +261,8 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             self._preview.set_level(self._parser.latest.level)
         self.repaint()
         if self._deferred_action is not None and self._parser.is_current:
-            (action, text), self._deferred_action = self._deferred_action, None
+            action, text = self._deferred_action
+            self._deferred_action = None
             self._status = ""
             self._follow_cursor()
             if text == self._text.text:
@@ -322,6 +324,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             self._linter.start(self._text.text)
 
     def action_search(self) -> None:
+        """Start a search for the level's best plays or, if one is open, end it and take what it has found."""
         if self._search.is_open:
             self._search.take_best()
         elif self._parser.level is not None:

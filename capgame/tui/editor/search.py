@@ -35,7 +35,10 @@ class BackgroundSearch:
         self._report(tr("search.editor-running", status=""))
 
     def start_despite_stale_plays(self) -> bool:
-        """Search an invalid text, or report its first other error. Return False if it has no plays to replace."""
+        """Start a search on a level that is invalid only because of plays that the search would replace.
+
+        If it has other errors, report the first instead. Return False, having done neither, if it has no such plays.
+        """
         try:
             level = load_without_found_scripts(self._text.text)
         except BadInput as error:

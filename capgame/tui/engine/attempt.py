@@ -181,6 +181,7 @@ class ShiftAttempt:
         return True
 
     def set_running(self, running: bool) -> None:
+        """Start or pause the shift's clock."""
         self.skipped_with_enter = False
         was_running = self.live.running
         if running:

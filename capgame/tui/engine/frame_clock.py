@@ -56,6 +56,7 @@ class FrameClock:
         self._last_frame_s = time.perf_counter()
 
     async def _tick(self, pump: MessagePump, on_frame: FrameCallback) -> None:
+        """Call `on_frame` at the frame rate with the elapsed microseconds, while `pump` runs. An error ends the app."""
         self._last_frame_s = due = time.perf_counter()
         try:
             while pump.is_running:

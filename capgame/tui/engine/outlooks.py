@@ -33,7 +33,10 @@ class OutlookRunner:
         return query.move in answers and answers[query.move] is None
 
     def poll(self, query: OutlookQuery | None) -> bool:
-        """Work on the query's moment and then on its move, or on nothing. Return whether a run has ended."""
+        """Start the run for the next outlook that `query` lacks, unless one is under way. Return whether one has ended.
+
+        The outlook without a move comes first. A run that is no longer wanted is abandoned; None wants no run.
+        """
         self._wanted = None if query is None else self._first_missing(query)
         if self._task is not None and not self._task.done():
             return False
@@ -49,6 +52,7 @@ class OutlookRunner:
         self._wanted = None
 
     def _first_missing(self, query: OutlookQuery) -> OutlookQuery | None:
+        """Return the next query to run: first without the move, then with it. Return None if both are answered."""
         answers = self._answers_at(query)
         for move in (None, query.move):
             if move not in answers:
@@ -56,6 +60,7 @@ class OutlookRunner:
         return None
 
     def _answers_at(self, query: OutlookQuery) -> dict[Move | None, Outlook | None]:
+        """Return the cached outlooks of the query's moment, by move. Another moment or language empties the cache."""
         moment = replace(query, move=None), current_wording()
         if moment != self._moment:
             self._moment = moment
@@ -63,6 +68,7 @@ class OutlookRunner:
         return self._answers
 
     async def _fetch(self, query: OutlookQuery, answers: dict[Move | None, Outlook | None]) -> None:
+        """Run an outlook in turns while it is still wanted, and store it in `answers`; store None if it fails."""
         run_id = next(_run_ids)
         while query == self._wanted:
             try:

@@ -69,6 +69,7 @@ class KeeperProcess:
         return cast("Outlook | Progress | None", await self._run(partial(continue_outlook, run_id, query)))
 
     async def _run(self, task: Callable[[], Any]) -> Any:
+        """Run `task` in the keeper's process. Report a crashed run and return None. Raises KeeperUnavailable."""
         from capgame.game.crashes import RunCrash
 
         try:
@@ -119,7 +120,7 @@ class AnalysisWorker:
         quiet: bool = False,
         is_final: Callable[[T], bool] = lambda _: True,
     ) -> T | None:
-        """Run `job(level, *given)` with caching. The level is sent as source text."""
+        """Run `job(level, *args)` in the worker, with caching. The level is sent as source text."""
         key = job, level.hash, *(_run_identity(arg) if isinstance(arg, RunResult) else arg for arg in args)
         return await self.run_cached(
             key, call_with_level, job, level.source, level.path, *args, level=level, quiet=quiet, is_final=is_final
@@ -134,7 +135,7 @@ class AnalysisWorker:
         quiet: bool = False,
         is_final: Callable[[T], bool] = lambda _: True,
     ) -> T | None:
-        """Run `job(*given)`, caching the result under the job, `key` and the current wording.
+        """Run `job(*args)`, caching the result under the job, `key` and the current wording.
 
         `level` is the one that the job plays, for the command that repeats a crashed run. A `quiet` job only fills
         the cache, and leaves it to a later one to report a failure. An answer is cached only if it `is_final`.

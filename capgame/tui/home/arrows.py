@@ -16,6 +16,7 @@ def step_vertically(home: HomeView, delta: int) -> StationView | None:
 
 
 def step_sideways(home: HomeView, delta: int) -> StationView:
+    """Return the level `delta` places along the selected level's row, wrapping around at its ends."""
     rows = group_by_row(home.stations)
     row, column = _find_selected(rows)
     return rows[row][(column + delta) % len(rows[row])]

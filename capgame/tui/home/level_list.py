@@ -72,6 +72,7 @@ def line_rows(home: HomeView, *, is_wide: bool, with_acts: bool) -> Iterator[Sty
 
 
 def _row_key(station: StationView) -> tuple[str, str]:
+    """Return a key that a level of the main line shares with its side levels, and with no others."""
     if not station.level_number:
         return "", station.id  # a level in no pack has a row to itself
     return station.builds_on or station.level_number, ""
@@ -85,7 +86,10 @@ def _heading(levels: ActLevels) -> StyledText:
 
 
 def _side_level(station: StationView) -> StyledText:
-    """Its stars take the place of its glyph and of a part of the line, so that selecting it moves nothing."""
+    """Return a side level's entry in its row: a connecting line, its glyph or its stars, and its title.
+
+    Its stars take the place of its glyph and of a part of the line, so that selecting it moves nothing.
+    """
     mark: StyledText = [Span("──", "dim"), _glyph(station), _name(station, _pointer(station))]
     if station.stars and not station.is_selected:
         mark = _stars(station)

@@ -156,6 +156,7 @@ def next_fault_time(live: LiveRun, *, was_paused: bool = False) -> int:
 def fault_form(
     shift: ShiftScreen, text: str, focus: str, index: int | None = None, *, was_paused: bool = False
 ) -> FaultForm:
+    """Return the form that adds a fault to the level's `text`, or edits the one at `index`."""
     session = shift.live.session
     strategy = session.service.config.strategy
     leader_role = ""

@@ -49,7 +49,10 @@ class MessageActions:
         return True
 
     async def choose(self, name: str = "") -> None:
-        """Offer the named message, or else those on the map and, if none is moving, those of the last step."""
+        """Let the player pick a message to act on, with a menu if there are several.
+
+        Offer the named message, or else those on the map and, if none is moving, those of the last step.
+        """
         live = self._shift.live
         if live.pacer is None:
             self._workshop.set_note(tr("experiment.messages-need-quiet"), refused=True)

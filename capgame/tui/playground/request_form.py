@@ -38,6 +38,7 @@ class RequestForm:
         self._at = at or (session.now // TENTH_US + 1) * TENTH_US
 
     def rows(self, answers: Mapping[str, str]) -> tuple[FormRow, ...]:
+        """Return the fields of the form for a request. Which there are, and their defaults, depend on the `answers`."""
         session = self._session
         products = tuple(service.name for service in session.services)
         service = session.services[products.index(answers["product"])] if "product" in answers else session.service
@@ -76,7 +77,8 @@ class RequestForm:
             )
         if groups and not session.level.cluster.resource:
             residents = service.requests.residents
-            names = tuple(dict.fromkeys((*residents.values(), *(own.client for own in earlier if own.client))))
+            earlier_clients = [request.client for request in earlier if request.client]
+            names = tuple(dict.fromkeys((*residents.values(), *earlier_clients)))
             default_client = self._follower or residents.get(answers.get("from", region), names[0])
             rows.append(FormRow("client", tr("requests.client-help"), default_client, names))
         if len(products) > 1:

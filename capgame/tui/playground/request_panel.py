@@ -59,12 +59,17 @@ class RequestSelection:
     def view(
         self, session: Session, shift: ShiftView, fate_of: Callable[[int], Fate] | None = None
     ) -> RequestView | None:
-        """`fate_of` is the strip's, which remembers what it has seen."""
+        """Return the selected request with its report and verdict, or None if none is selected.
+
+        `fate_of` is the strip's, which remembers what it has seen.
+        """
         if self.index is None:
             return None
         level = session.level
-        number, report = _indexes_by_time(session).index(self.index) + 1, shown_report(session, self.index)
-        service = next(own for own in session.services if own.name == level.requests[self.index].product)
+        number = _indexes_by_time(session).index(self.index) + 1
+        report = shown_report(session, self.index)
+        product = level.requests[self.index].product
+        service = next(service for service in session.services if service.name == product)
         verdict = describe_verdict(report, service.judge.history.operations) if report else ""
         own_view = shift if service is session.service and not shift.is_experiment else None
         if report:

@@ -176,6 +176,7 @@ class PlaygroundScreen(ShiftScreen):
         yield self._request_panel
 
     def _decorate(self, view: ShiftView, is_new: bool) -> ShiftView:
+        """Return the view with the playground's messages and steps added, and update the action bar and the footer."""
         if pacer := self._clock.attach():
             pacer.activity.shows_captions = self.config.level.offers[0] == self.workshop.first_offer
         view = self._map.decorate(view, is_new, pacer.activity if pacer else None)

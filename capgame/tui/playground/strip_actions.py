@@ -84,6 +84,7 @@ class StripActions:
         self._screen.repaint()
 
     async def go_just_after(self) -> None:
+        """Take the experiment back to the instant after its last action, or say why that is impossible."""
         workshop, live = self._workshop, self._screen.live
         await live.wait_idle()
         if live.pacer is None:

@@ -172,6 +172,7 @@ class Workshop:
 
     @property
     def time_for_step(self) -> int:
+        """The simulated time at which a new step would happen: just after now, or after the end of a finished night."""
         live = self._screen.live
         if live.over:
             return live.session.duration + TENTH_US

@@ -161,6 +161,7 @@ class Campaign:
         return reveals_night(self.level) and not self._nights.requested(self.level)
 
     def next_night(self, wanted: str = "", *, watch: bool = False) -> str:
+        """Return the seed for the next attempt at the selected level."""
         self._check_old_best()
         return self._nights.next(self.level, wanted, watch=watch)
 
@@ -235,9 +236,13 @@ class Campaign:
 
         best_score = read_course(self.progress, self.level).get("score")
         run = self.results.best_run(self.key)
-        if not isinstance(best_score, int) or (
-            (run.night, run.score) == (result.seed, result.score) if run else result.score >= best_score
-        ):
+        if not isinstance(best_score, int):  # no course has been saved
+            is_best = True
+        elif run:
+            is_best = (run.night, run.score) == (result.seed, result.score)
+        else:
+            is_best = result.score >= best_score
+        if is_best:
             best = {
                 "score": result.score, "course": format_samples(course), "run": self._run_identity(result.seed),
                 "moves": [[move.at_us, move.text] for move in result.moves_done],
@@ -245,6 +250,7 @@ class Campaign:
             write_course(self.progress, self.level, best)
 
     def _best_course(self) -> dict[str, Any]:
+        """Return the saved moves and score over time of the level's best run; {} if there are none for this text."""
         if not self.level.shipped and self.best_run is None:  # it may be from an earlier text
             return {}
         return read_course(self.progress, self.level)
@@ -414,7 +420,10 @@ class Campaign:
         return replace(view, level_number=tr("saving.own-tag")) if self.is_senders_own_level else view
 
     def mark_received(self, opponent: Opponent | None, *, is_visiting: bool = True) -> None:
-        """Note that the selected level came with another player's run, which is no opponent if it can't be replayed."""
+        """Note that the selected level came from another player, and keep a copy if it is a new level of their own.
+
+        `opponent` is their run, or None if it can't be replayed.
+        """
         self._received, self.opponent, self.is_visiting = self.level, opponent, is_visiting
         if self.level.shipped or self.level.is_attack:
             return

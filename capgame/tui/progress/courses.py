@@ -13,13 +13,17 @@ TEXT_COURSES_SAVE_KEY = "text-courses"  # of levels that can be edited: by level
 
 
 def read_course(progress: Progress, level: Level) -> dict[str, Any]:
-    """Return the saved course. Older versions kept one for all texts, so it may not be that of this text's best run."""
+    """Return the saved course (the moves and the score over time) of the level's best run, or {}.
+
+    Older versions kept one for all texts of a level, so it may not be that of this text's best run.
+    """
     key = level_key(level)
     of_text = {} if level.shipped else progress.table(TEXT_COURSES_SAVE_KEY, key, level.hash)
     return of_text or progress.table(COURSES_SAVE_KEY, key)
 
 
 def write_course(progress: Progress, level: Level, course: dict[str, Any]) -> None:
+    """Save the course of the level's best run. A user's level has one for each text whose results are still kept."""
     key = level_key(level)
     if level.shipped:
         progress.choose(**{COURSES_SAVE_KEY: progress.table(COURSES_SAVE_KEY) | {key: course}})

@@ -75,9 +75,14 @@ class NightPicker:
         return self._progress.chosen(NIGHT_COUNTER_SAVE_KEY) is None and not self._progress.played
 
     def _is_untested(self, level: Level) -> bool:
+        """Return whether this is a user's level whose current text has not been started on its own seed."""
         return not level.shipped and self._progress.table(TESTED_SAVE_KEY).get(level_key(level)) != _checksum(level)
 
     def _new_night(self, level: Level) -> str:
+        """Return a seed: the level's own for an attack, a new player or an untested text, or else a random one.
+
+        A random night avoids recent hidden causes, and is one of the level's checked nights if possible.
+        """
         if level.is_attack:
             return level.seed
         if self._is_first or self._is_untested(level):
@@ -102,10 +107,12 @@ class NightPicker:
         return night
 
     def _next_number(self) -> int:
+        """Advance the saved counter from which seeds are made, and return a number from it."""
         initial_count = int.from_bytes(os.urandom(4))  # so that players get different nights
         return self._progress.count(NIGHT_COUNTER_SAVE_KEY, initial_count)
 
     def _has_fresh_cause(self, level: Level, night: str) -> bool:
+        """Return whether the night's hidden cause, if the level has any, differs from those of recent attempts."""
         return not level.causes or cause_for_seed(level, night).name not in self._stale_causes(level)
 
     def _stale_causes(self, level: Level) -> list[str]:
@@ -142,5 +149,5 @@ class FixedNightPicker(NightPicker):
 
 
 def _checksum(level: Level) -> int:
-    """Unlike the level's hash, this changes with its seed, plays and prose too."""
+    """Return a checksum of the level's text. Unlike its hash, this changes with its seed, plays and prose too."""
     return zlib.crc32(level.source.encode(errors="replace"))

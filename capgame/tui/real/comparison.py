@@ -81,6 +81,7 @@ def _table(columns: list[RunColumn]) -> list[tuple[str, ...]]:
 
 
 def _figures(column: RunColumn, kinds: list[str]) -> dict[str, str]:
+    """Return one run's cells by row label, with a count for each of the anomaly `kinds`."""
     report = column.report
     if report is None:
         return {tr("servers.row-score"): column.placeholder}

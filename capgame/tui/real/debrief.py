@@ -83,6 +83,7 @@ class RealDebriefScreen(WidgetScreen):
         self._save_note = ""
 
     def on_mount(self) -> None:
+        """Show the result on real servers, or why there is none, and start a simulation to compare it with."""
         run, session = self._run, self._run.session
         if session is None or run.stopped_us is None or run.failure is not None:
             self._notes = [sanitize(str(run.failure))]
@@ -135,7 +136,10 @@ class RealDebriefScreen(WidgetScreen):
         return result and mark_if_unfinished(result, until_us, session.duration)
 
     async def _compare(self, moves: TimedMoves) -> None:
-        """The moves' effect is measured between two simulations, so that it excludes how the servers differ."""
+        """Simulate the night with the same moves, and show that beside the real run.
+
+        The moves' effect is measured between two simulations, so that it excludes how the servers differ.
+        """
         result = await self._simulate(moves)
         self._columns[-1] = self._column(tr("servers.simulator"), result, tr("servers.unavailable"))
         if self._real and result:

@@ -73,6 +73,7 @@ async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunRe
 
 
 async def _copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
+    """Show the run's share code, copy it to the clipboard, and say whether that worked."""
     platform = screen.game.platform
     earned = screen.game.campaign.progress.for_text(level).distinctions(level_key(level))
     known = next((run.known for run in earned if (run.night, run.score) == (result.seed, result.score)), None)

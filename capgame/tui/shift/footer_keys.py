@@ -68,8 +68,8 @@ def with_plan_keys(keys: KeyHints, plan: PlanView) -> KeyHints:
     """Put the plan's keys in place of those for stepping through the night."""
     if not plan.has_moves:
         return keys
-    own = RUN_PLAN, keys[0], ("↑↓", tr_lazy("planner.key-edit")), CLEAR_PLAN
-    return *own, *(key for key in keys if key in TRAILING_KEYS)
+    plan_keys = RUN_PLAN, keys[0], ("↑↓", tr_lazy("planner.key-edit")), CLEAR_PLAN
+    return *plan_keys, *(key for key in keys if key in TRAILING_KEYS)
 
 
 def picking_keys(picking: MoveDraft | None) -> tuple[tuple[str, str], ...]:

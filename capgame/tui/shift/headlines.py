@@ -17,6 +17,7 @@ from capgame.render.actions import HINT, RUN_PLAN
 from capgame.render.screen import MIN_WIDTH
 from capgame.render.shift.screen import has_side_panel
 from capgame.render.text import first_sentences, text_width
+from capgame.tui.engine.autopause import PauseReason
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import cannot_be_won, describe_loss
 from capgame.tui.shift.input_state import InputMode, InputState
@@ -110,7 +111,7 @@ def plan_headline(plan: PlanView, input_state: InputState, problem: str) -> Head
             problem, suggestions = problem or question, (*suggestions, KeySuggestion("→", tr("planner.key-later")))
         return _planned_move_headline(at, move, plan, problem)._replace(suggestions=suggestions)
     if (marker := plan.selected) and input_state.mode is InputMode.IDLE:
-        keys = KeySuggestion(*RUN_PLAN), *(each for each in MARKER_SUGGESTIONS if each.key != "esc")
+        keys = KeySuggestion(*RUN_PLAN), *(hint for hint in MARKER_SUGGESTIONS if hint.key != "esc")
         return _planned_move_headline(marker.at, marker.move, plan, "")._replace(suggestions=keys)
     return None
 
@@ -142,6 +143,7 @@ def _is_quiet_opening(view: ShiftView, run: LiveRun) -> bool:
 def _opening_headline(
     view: ShiftView, width: int, new_details: Container[str], *, coach: bool, waits: bool
 ) -> Headline | None:
+    """Return what to say as a shift begins: an introduction, coaching, or how to start a clock that `waits`."""
     side_panel = has_side_panel(width, view)
     if view.display is not None:
         return introduction_headline(view, view.display.details, side_panel=side_panel, waits=waits)
@@ -155,7 +157,10 @@ def _opening_headline(
 
 
 def _resume_suggestions(run: LiveRun) -> tuple[KeySuggestion, ...]:
-    """Mention a pending move, which would otherwise look ignored on the paused map. The footer has the plain key."""
+    """Return the hint to resume the clock if a move is pending, or else nothing.
+
+    The move would otherwise look ignored on the paused map. The footer has the plain key.
+    """
     has_pending = any(record.pending for record in run.session.operator.records)
     return (KeySuggestion("space", tr("game.resume-move")),) if has_pending else ()
 
@@ -184,58 +189,91 @@ def _coach_headline(view: ShiftView, *, waits: bool) -> Headline:
 
 def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     """Explain the pause, adding the shift's own headline unless `brief`, and say how to continue."""
-    headline, reason = view.headline, run.pause_reason
-    suggestions = _resume_suggestions(run)
-    if reason is not None and reason.kind == "page":
-        addition = "" if brief or headline.mood != "trouble" else f"\n{headline.tag} · {headline.sentence}"
-        if view.aftermath and not addition:
-            addition = f"\n{view.aftermath}"
-        return Headline(
-            tr("game.page"),
-            "trouble",
-            reason.message + addition,
-            suggestions,
-            makes_room=PARAGRAPH_BREAK in reason.message,  # a probe's findings arrived with the page
-        )
-    if reason is not None and reason.kind in _TROUBLE_TAGS:
-        return Headline(tr(_TROUBLE_TAGS[reason.kind]), "trouble", reason.message, suggestions)
-    if reason is not None and reason.kind == "forecast":
-        return Headline(tr("forecast.title"), "you", join_sentences(reason.message, view.aftermath), suggestions)
-    if reason is not None and reason.kind == "found":
-        return Headline(tr("game.found"), "you", reason.message, suggestions, makes_room=True)
-    if reason is not None and reason.kind == "fall":
-        explanation = tr("game.under-half-explanation", who=reason.message)
-        if headline.mood != "trouble":
-            return Headline(tr("game.under-half"), "trouble", explanation, suggestions)
-        if headline.about and headline.about != reason.message:  # the headline is about another group than the pause
-            addition = (
-                "" if brief else "\n" + tr("game.under-half-also", who=headline.about, sentence=headline.sentence)
-            )
-            return Headline(tr("game.under-half"), "trouble", explanation + addition, suggestions)
-        headline = headline if brief else headline._replace(sentence=f"{headline.sentence}\n{explanation}")
-    return headline._replace(suggestions=suggestions)
+    headline = view.headline
+    if run.pause_reason is not None:
+        headline = _explain_pause(view, run.pause_reason, brief=brief)
+    return headline._replace(suggestions=_resume_suggestions(run))
+
+
+def _explain_pause(view: ShiftView, reason: PauseReason, *, brief: bool) -> Headline:
+    """Return the headline for this kind of automatic pause, or the shift's own if the kind has none."""
+    match reason.kind:
+        case "page":
+            return _page_headline(view, reason.message, brief=brief)
+        case "fall":
+            return _outage_headline(view.headline, reason.message, brief=brief)
+        case "forecast":
+            return Headline(tr("forecast.title"), "you", join_sentences(reason.message, view.aftermath))
+        case "found":
+            return Headline(tr("game.found"), "you", reason.message, makes_room=True)
+        case kind if kind in _TROUBLE_TAGS:
+            return Headline(tr(_TROUBLE_TAGS[kind]), "trouble", reason.message)
+    return view.headline
+
+
+def _page_headline(view: ShiftView, message: str, *, brief: bool) -> Headline:
+    """Return a pager message, and below it the shift's current trouble or else what is left to clean up."""
+    sentence = message
+    if view.headline.mood == "trouble" and not brief:
+        sentence += f"\n{view.headline.tag} · {view.headline.sentence}"
+    elif view.aftermath:
+        sentence += f"\n{view.aftermath}"
+    has_findings = PARAGRAPH_BREAK in message  # those of a probe, which arrived with the page
+    return Headline(tr("game.page"), "trouble", sentence, makes_room=has_findings)
+
+
+def _outage_headline(current: Headline, group: str, *, brief: bool) -> Headline:
+    """Explain a pause for an outage of `group`, together with any trouble that the `current` headline reports."""
+    explanation = tr("game.under-half-explanation", who=group)
+    if current.mood != "trouble":
+        return Headline(tr("game.under-half"), "trouble", explanation)
+    is_about_another_group = current.about and current.about != group
+    if is_about_another_group:
+        if not brief:
+            explanation += "\n" + tr("game.under-half-also", who=current.about, sentence=current.sentence)
+        return Headline(tr("game.under-half"), "trouble", explanation)
+    if brief:
+        return current
+    return current._replace(sentence=f"{current.sentence}\n{explanation}")
 
 
 def _picking_headline(draft: MoveDraft, input_state: InputState, view: ShiftView, *, brief: bool) -> Headline:
     """Prompt for the next argument or for Enter, and preview the move as far as it has been entered."""
-    product = next((verb.of for verb in view.verbs if verb.verb == draft.verb.name), "")
-    tag = f"{product}: " if product else ""
-    tag = (tag + (draft.ready_move or draft.move).text).upper()
+    tag = _draft_tag(draft, view)
     candidates = _candidate_suggestions(draft, input_state, brief=brief)
     if problem := input_state.draft_problem:
         if draft.argument in NUMERIC_ARGUMENTS:  # unlike half a duration, more typing won't mend it
             return Headline(tag, "you", str(problem))
         return Headline(tag, "you", input_state.note or _argument_prompt(draft, input_state))
-    if draft.ready_move is not None:
-        more = tr("game.more-nodes") if draft.may_end and draft.candidates else ""
-        headline = _preview_headline(tag, draft.ready_move, input_state, input_state.note or more)
-        alternatives = candidates if len(candidates) <= _MAX_ALTERNATIVES and len(draft.candidates) > 1 else ()
-        return headline._replace(suggestions=(*alternatives, CONFIRM_SUGGESTION))
+    if draft.ready_move is None:
+        return Headline(tag, "you", _ask_for_argument(draft, input_state, view), candidates)
+    remark = input_state.note
+    if not remark and draft.may_end and draft.candidates:
+        remark = tr("game.more-nodes")
+    headline = _preview_headline(tag, draft.ready_move, input_state, remark)
+    has_few_alternatives = len(draft.candidates) > 1 and len(candidates) <= _MAX_ALTERNATIVES
+    alternatives = candidates if has_few_alternatives else ()
+    return headline._replace(suggestions=(*alternatives, CONFIRM_SUGGESTION))
+
+
+def _draft_tag(draft: MoveDraft, view: ShiftView) -> str:
+    """Return the move so far in capitals, after the name of its product if the verb belongs to one."""
+    text = (draft.ready_move or draft.move).text
+    product = next((verb.of for verb in view.verbs if verb.verb == draft.verb.name), "")
+    if product:
+        text = f"{product}: {text}"
+    return text.upper()
+
+
+def _ask_for_argument(draft: MoveDraft, input_state: InputState, view: ShiftView) -> str:
+    """Return the question for the draft's next argument, and below it the move's preview or else its help."""
     question = input_state.note or _argument_prompt(draft, input_state)
-    if not draft.args and view.products and not draft.verb.protocol and draft.argument is not MoveArgument.KNOB:
+    affects_all_products = view.products and not draft.verb.protocol and draft.argument is not MoveArgument.KNOB
+    if affects_all_products and not draft.args:
         question = join_sentences(question, tr("game.all-products"))
-    detail = _preview_text(input_state) or "\n" + _picking_help(draft)
-    return Headline(tag, "you", question + detail, candidates)
+    if preview := _preview_text(input_state):
+        return question + preview
+    return question + "\n" + _picking_help(draft)
 
 
 def _picking_help(draft: MoveDraft) -> str:

@@ -78,6 +78,7 @@ class MoveInput:
         return self._attempt.live.session.operator.duration_us(verb) / SECOND_US
 
     def _preview(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
+        """Return what the move would do, or a notice if the preview fails with an error."""
         draft = self.state.draft
         session, move = self._attempt.live.session, Move(verb, args)
         is_ready = draft is not None and draft.ready_move == move

@@ -26,7 +26,7 @@ class ShiftOutlooks:
         self._runner = runner
 
     def poll(self) -> bool:
-        """Request what the screen lacks. Return whether something may have arrived."""
+        """Request the outlooks that the screen lacks. Return whether one may have arrived."""
         return self._runner.poll(self._query())
 
     def stop(self) -> None:
@@ -44,6 +44,7 @@ class ShiftOutlooks:
         return None
 
     def _view_of(self, query: OutlookQuery) -> OutlookView | None:
+        """Return the meters' rows from the outlooks that have arrived; None if the one without a move has failed."""
         idle_query = replace(query, move=None)
         if self._runner.has_failed(idle_query):
             return None
@@ -57,6 +58,7 @@ class ShiftOutlooks:
         return view
 
     def _query(self) -> OutlookQuery | None:
+        """Return the query for this paused moment and the selected move, or None if no outlook may be shown now."""
         live = self._attempt.live
         if live.running or not live.is_open or not self._live_view.looks_ahead:
             return None

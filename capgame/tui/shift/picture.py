@@ -6,7 +6,7 @@ the terminal without the side panel's line next to it.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 
 from capgame.i18n import tr, tr_lazy
@@ -112,31 +112,52 @@ class ShiftPicture:
             self._show_too_small(appearance)
             return
         view = live_view.view
-        render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
-        # On a low screen, a tip about planning would take the row that says what the moves do.
-        may_show_tip = live.paused and (height >= TALL_ROWS or move_bar_height(view, width) < 2)
-        render_state = _with_plan(render_state, view, move_input, state, may_show_tip=may_show_tip)
-        render_state = state.animator.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
-        if state.stepping or view.is_experiment:
-            render_state = replace(render_state, dots=None)
-        tag_moved, self._tag_share = self._tag_share != render_state.tag_progress, render_state.tag_progress
+        render_state = self._frame_state(live_view, live, move_input, state, appearance)
+        tag_moved = self._tag_share != render_state.tag_progress
+        self._tag_share = render_state.tag_progress
         if everything or tag_moved or self._layout is None:
             self._layout = shift_layout(width, height, view, render_state)
             self._position_parts(self._layout)
             is_cut = headline_text(view, render_state, width).is_cut
             state.cut_headline = (render_state.headline or view.headline) if is_cut else None
-        layout = self._layout
+        self._paint(self._layout, view, render_state, everything=everything, tag_moved=tag_moved)
+
+    def _frame_state(
+        self, live_view: LiveView, live: LiveRun, move_input: MoveInput, state: ShiftScreenState, appearance: Appearance
+    ) -> RenderState:
+        """Advance the animations, and return this frame's render state, with the plan and the note on risks."""
+        width, height = self.size
+        view = live_view.view
+        render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
+        # On a low screen, a tip about planning would take the row that says what the moves do.
+        may_show_tip = live.paused and (height >= TALL_ROWS or move_bar_height(view, width) < 2)
+        render_state = _with_plan(render_state, view, move_input, state, may_show_tip=may_show_tip)
+        speed = live.speed if live.running else 0.0
+        render_state = state.animator.frame(view, render_state, self.real_us / 1e6, speed)
+        if state.stepping or view.is_experiment:
+            return replace(render_state, dots=None)
+        return render_state
+
+    def _paint(
+        self, layout: ShiftLayout, view: ShiftView, render_state: RenderState, *, everything: bool, tag_moved: bool
+    ) -> None:
+        """Paint the map, the headline if its tag has moved, or with `everything` all parts, as one update."""
         update = begin_direct_update(self.parts["map"])
         self.parts["map"].show(self._draw_map(layout, view, render_state, everything=everything), update)
-        names = ("headline",) if tag_moved else ()
-        for name in _PAINTERS if everything else names:
+        names: Iterable[str] = ()
+        if everything:
+            names = _PAINTERS
+        elif tag_moved:
+            names = ("headline",)
+        for name in names:
             rect: Rect | None = getattr(layout, name)
             if rect is not None:
                 canvas = render_state.canvas(rect.width, rect.height)
-                (self.draw_top if name == "top" else _PAINTERS[name])(canvas, view, render_state)
+                draw = self.draw_top if name == "top" else _PAINTERS[name]
+                draw(canvas, view, render_state)
                 self.parts[name].show(canvas, update)
         if everything:
-            footer = render_state.canvas(width, 1)
+            footer = render_state.canvas(layout.keys.width, layout.keys.height)
             footer.key_labels = render_state.active_key_labels
             draw_shift_footer(footer, view, render_state, layout)
             self.parts["keys"].show(footer, update)
@@ -175,6 +196,7 @@ class ShiftPicture:
     def _render_state(
         self, live_view: LiveView, live: LiveRun, move_input: MoveInput, state: ShiftScreenState, appearance: Appearance
     ) -> RenderState:
+        """Gather what the drawing functions need to know besides the view."""
         view, input_state = live_view.view, move_input.state
         folded = not has_side_panel(self.size[0], view)
         outlook = None if state.settling else move_input.outlooks.view()
@@ -208,6 +230,7 @@ class ShiftPicture:
         )
 
     def _footer(self, view: ShiftView, live: LiveRun, input_state: InputState, state: ShiftScreenState) -> KeyHints:
+        """Return the footer's key hints: the screen's own, those of the input mode, or those that suit the level."""
         if input_state.mode is InputMode.IDLE and state.idle_keys:
             return state.idle_keys
         keys = self._keys(input_state, state, running=live.running)
@@ -220,6 +243,7 @@ class ShiftPicture:
         return keys[0], *pace_keys(session, view), *hint, *TRAILING_KEYS
 
     def _keys(self, input_state: InputState, state: ShiftScreenState, *, running: bool) -> tuple[tuple[str, str], ...]:
+        """Return the default key hints of the input mode."""
         match input_state.mode:
             case InputMode.PICKING:
                 return picking_keys(input_state.draft)
@@ -274,7 +298,6 @@ def _headline_override(
     has_outlook: bool,
 ) -> Headline | None:
     """Return the headline that replaces the shift's own, if any. Move input takes priority over other banners."""
-    width, brief = size[0], size[1] < TALL_ROWS
     if state.expanded_headline is not None:
         return state.expanded_headline
     if state.recalled_page:
@@ -284,16 +307,28 @@ def _headline_override(
             return state.banner
         if view.is_experiment and live.error is None:
             return None
-        if live.paused and live.pause_reason is not None and live.pause_reason.kind == "loss" and describe_loss(view):
-            return loss_alert(view, has_outlook=has_outlook)
-        if state.fast_forwarding and live.running and not live.skipping:
-            return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-explanation"))
-        if state.lesson and view.headline.mood == "calm" and live.pause_reason is None and view.now < OPENING_US:
-            return Headline(tr("evidence.last-night"), "you", state.lesson, () if live.running else (START_SUGGESTION,))
+        if notice := _idle_notice(view, live, state, has_outlook=has_outlook):
+            return notice
+    width, height = size
     return choose_headline(
-        view, live, input_state, coach=state.coach, settling=state.settling, brief=brief, width=width,
+        view, live, input_state, coach=state.coach, settling=state.settling, brief=height < TALL_ROWS, width=width,
         offers_help=state.offers_help, new_details=state.new_details,
     )  # fmt: skip
+
+
+def _idle_notice(view: ShiftView, live: LiveRun, state: ShiftScreenState, *, has_outlook: bool) -> Headline | None:
+    """Return the headline for a pause at a loss, a fast-forward, or the last night's lesson; None if none applies."""
+    reason = live.pause_reason
+    is_paused_by_loss = live.paused and reason is not None and reason.kind == "loss"
+    if is_paused_by_loss and describe_loss(view):
+        return loss_alert(view, has_outlook=has_outlook)
+    if state.fast_forwarding and live.running and not live.skipping:
+        return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-explanation"))
+    is_calm_opening = view.now < OPENING_US and view.headline.mood == "calm" and reason is None
+    if state.lesson and is_calm_opening:
+        suggestions = () if live.running else (START_SUGGESTION,)
+        return Headline(tr("evidence.last-night"), "you", state.lesson, suggestions)
+    return None
 
 
 def _with_ignored_pause(banner: Headline | None, live: LiveRun, input_state: InputState, width: int) -> Headline | None:
@@ -329,11 +364,9 @@ def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> Comm
 
 def draft_command_row(draft: MoveDraft, duration_s: float, *, is_valid: bool = True) -> CommandLineState:
     """Return the command row for a draft: its text, the marked candidate and its cost."""
-    price = (
-        tr("game.nothing")
-        if draft.verb.free_reset and draft.marked_candidate == draft.verb.resets
-        else "◆" * draft.effective_verb.cost or tr("game.nothing")
-    )
+    is_free_reset = draft.verb.free_reset and draft.marked_candidate == draft.verb.resets
+    cost = 0 if is_free_reset else draft.effective_verb.cost
+    price = "◆" * cost or tr("game.nothing")
     note = tr("game.price", price=price, seconds=duration_s)
     if draft.ready_move is not None and is_valid:
         return CommandLineState(text=tr("game.confirm", move=draft.ready_move.text), note=note, short_note=price)

@@ -142,6 +142,7 @@ class Planner:
         return view if shift.shows(ScreenDetail.ATTENTION) else replace(view, attention="")
 
     def _obstacles(self, plan: MovePlan, shift: ShiftView) -> Iterator[tuple[int, Obstacle]]:
+        """Yield the index of each planned move that the player can know may fail, with what stands in its way."""
         session, seen_us = self._attempt.live.session, self._attempt.seen_us
         faults = player_knowledge(session.level, session.now, seen_us).faults.at(session.now)
         made = [(record.at, record.move) for record in session.operator.records if record.accepted]

@@ -27,6 +27,7 @@ _Note = tuple[str, str, str]  # a label, a text and its colour
 
 
 def compose_dawn(week: Week, record: WeekRecord, plays: RunbookCosts, rival: WeekStanding | None) -> ComposeResult:
+    """Yield the widgets that report on the last night: its verdict, its cost against par, and the notes."""
     night = with_runbook_par(week.results[-1], [cost for _, cost in plays])
     named = [(name, cost) for (name, _), (_, cost) in zip(play_labels(len(plays)), plays, strict=True)]
     yield Text(_verdict_tag(night), COLUMN, Span(weeks.describe_causes(night), bold=True), id="verdict")
@@ -52,7 +53,10 @@ def describe_dawn(week: Week, record: WeekRecord, plays: RunbookCosts) -> Styled
 
 
 def describe_night_details(night: NightResult, plays: RunbookCosts, causes: Sequence[str]) -> StyledText:
-    """`causes` has a paragraph for each item of the night's account, or one that says why there are none yet."""
+    """Return labelled paragraphs on a night's moves, par, cost, causes and debts.
+
+    `causes` has a paragraph for each item of the night's account, or one that says why there are none yet.
+    """
     night = with_runbook_par(night, [cost for _, cost in plays])
     debts = tr("words.semicolon").join(punctuate("{} ({})", debt.description, debt.fix) for debt in night.debts)
     helped = (tr(f"week.acts.{name}") for name in night.helped if name not in weeks.KIT_FIELDS)

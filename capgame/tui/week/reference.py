@@ -35,7 +35,7 @@ RUNBOOKS = {
 
 
 def compose_briefing(week: Week, record: WeekRecord, separator: str) -> ComposeResult:
-    """`separator` goes between the rows of facts."""
+    """Yield the widgets that tell the week's story and rules. `separator` goes between the rows of facts."""
     tally, today = week.session.tally, daily.today().weekday()
     yield Text(tr("week.brief.story"), classes="section")
     if today and weeks.strip_edition(record.name) == weeks.this_week() and not record.practice:

@@ -493,6 +493,7 @@ class DayScreen(WidgetScreen):
         self._show_page(dawn=bool(self.week_attempt.week.results))
 
     def action_details(self) -> None:
+        """Open a page with the last night's details, whose causes are measured in the background."""
         week = self.week_attempt.week
         night = week.results[-1]
         past = week.seed, tuple(week.results)

@@ -94,6 +94,7 @@ class GameScreen(Screen[None], inherit_bindings=False):
 
     @on(events.ScreenResume)
     def _restore_words(self) -> None:
+        """Put this screen's level words (its unit and places) back in force, if it is the active screen."""
         if self.is_active:
             set_level_words(self._level_words)
 
