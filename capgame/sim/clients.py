@@ -1,12 +1,27 @@
 """Request-reply clients: they send operations, retry them, and record the outcomes.
 
+Each region's clients are one *group*. An *arrival* is a time, drawn before the run, when a customer wants something.
+It becomes an *operation* in the history, on a *session*: one client, with at most one operation open. Each request that
+is sent for the operation is an *attempt*.
+
+An operation has two time limits. After its *deadline* an answer is late, and the client retries if it may, but goes on
+listening. At its *timeout* the client gives up. For a write with one retry:
+
+    first attempt   second attempt   outcome
+    no reply        Ok               ok
+    Refused         Refused          fail: it did not happen
+    Unsure          Refused          info: the first attempt may have taken effect
+    no reply        Refused          info, at the timeout
+
+To follow an operation, read `ask`, `_attempt`, `arrive` (which handles a reply, not an arrival) and `_complete`.
+
 Rules:
 1. The load is open-loop: operations start at their arrival times, however slow the replies are.
 2. An arrival uses the longest-idle session in its region, or opens a new one. A session keeps to one local node and
    moves to the next when that one does not reply. Only the operator routes it to another region.
-3. `retry` allows several attempts per operation. The outcome is `ok` if any attempt succeeds, `fail` if all are
-   refused, and otherwise `info`. Each session is a Jepsen process, and `info` retires the process.
-4. After `timeout` the client gives up: an update is `info`, and a read is `fail`.
+3. An operation is `ok` if any attempt succeeds, and `fail` if all are refused. Otherwise an update is `info`, and a
+   read, which changes nothing, is `fail`.
+4. Each session is a Jepsen process. After an `info`, it goes on under a new process number.
 5. A fixed share of arrivals roam: they are sent from another region, and the operator's controls for that region apply
    to them. The share does not depend on the replies.
 6. A manual request (`send`) goes to the named node, ignoring routing, draining and shedding. Its retries, if it
@@ -43,7 +58,7 @@ class ClientBehavior:
     timeout_us: Mapping[str, int]
     retry: int = 0
     identity: bool = True
-    roaming_ppm: int = 0
+    roaming_ppm: int = 0  # the share of arrivals that are sent from another region, in parts per million
 
 
 @dataclass(slots=True)
@@ -64,6 +79,7 @@ class ManualClient:
     idle: list[ClientSession] = field(default_factory=list)  # the last one is used next
 
     def prefer_first_session(self) -> None:
+        """Order the idle sessions so that the one that was opened first is used next."""
         self.idle.sort(key=self.sessions.index, reverse=True)
 
 
@@ -76,16 +92,17 @@ class PendingOperation:
     )  # fmt: skip
 
     def __init__(self, operation: Operation, session: ClientSession, owner: RequestClients, retries: int) -> None:
-        self.operation, self.session = operation, session
+        self.operation = operation
+        self.session = session
         self.node: str | None = None  # for a manual request, the node of its first attempt
         self.client: ManualClient | None = None  # only for a manual request
-        self.retries = retries
+        self.retries = retries  # retries allowed in all
         self.left = retries  # retries remaining
         self.owner = owner  # the group that owns the session
         self.attempts: list[int] = []  # ids of the unanswered calls
         self.soon = 1  # attempts scheduled but not yet sent
         self.doubt = False  # some attempt may have taken effect
-        self.why = ""
+        self.why = ""  # the reason for the latest failure; empty after a timeout
         self.over = False
 
 
@@ -101,7 +118,11 @@ class RequestAttempt(NamedTuple):
 
 
 class RequestClients(ClientGroup):
-    """The request-reply clients of one region."""
+    """The request-reply clients of one region.
+
+    `asker` (the workload) chooses each operation's key and value. `recorder` (the judge) is told of each invocation and
+    completion. As in Jepsen, `f` is the name of an operation, such as "read" or "reserve".
+    """
 
     def __init__(
         self,
@@ -117,13 +138,16 @@ class RequestClients(ClientGroup):
         self.elsewhere: tuple[RequestClients, ...] = ()  # the other groups, to whose regions clients may roam
         streams = cluster.timeline.streams
         stream_name = cluster.address + group
-        self._retry_draw, self._roam_draw = streams.draw(f"retry/{stream_name}"), streams.draw(f"roam/{stream_name}")
-        self._source, self._behavior, self._recorder = asker, habits, recorder
+        self._retry_draw = streams.draw(f"retry/{stream_name}")
+        self._roam_draw = streams.draw(f"roam/{stream_name}")
+        self._source = asker
+        self._behavior = habits
+        self._recorder = recorder
         self._idle: defaultdict[str, deque[ClientSession]] = defaultdict(deque)  # by the group that they are visiting
         self.resident = ManualClient()  # sends the manual requests that name no client
         self._sessions_opened = 0
         self._evidence = cluster.evidence
-        self._calls: dict[int, PendingOperation] = {}
+        self._calls: dict[int, PendingOperation] = {}  # by the call id of each unanswered attempt
         self._timeouts = TimeoutQueue(self.timeline, self.timeline.world, self._on_timeout)
         self._deadlines = TimeoutQueue(self.timeline, self.timeline.world, self._on_deadline)
 
@@ -133,11 +157,11 @@ class RequestClients(ClientGroup):
         idle = self._idle[location.group]
         session = idle.popleft() if idle else self._open_session(location)
         key, value = self._source.question(arrival, self.group, session.process)
-        location._begin(
-            PendingOperation(self._invoke(session, arrival.f, key, value), session, self, self._behavior.retry)
-        )
+        op = self._invoke(session, arrival.f, key, value)
+        location._begin(PendingOperation(op, session, self, self._behavior.retry))
 
     def send(self, node: str, f: str, key: str, value: Any, *, retry: bool = False) -> Operation:
+        """Send a manual request to `node` as this region's own client, and return its entry in the history."""
         return self.send_as(self.resident, node, f, key, value, retry=retry)
 
     def send_as(self, client: ManualClient, node: str, f: str, key: str, value: Any, *, retry: bool) -> Operation:
@@ -154,6 +178,7 @@ class RequestClients(ClientGroup):
     def _invoke_manual(
         self, client: ManualClient, node: str, f: str, key: str, value: Any, retries: int
     ) -> PendingOperation:
+        """Record the invocation of a manual request, on an idle session of the client or a new one. Send nothing."""
         if client.idle:
             session = client.idle.pop()
             session.place = self
@@ -162,12 +187,15 @@ class RequestClients(ClientGroup):
             client.sessions.append(session)
         session.turn = self.home.index(node) if node in self.home else 0
         pending = PendingOperation(self._invoke(session, f, key, value), session, self, retries)
-        pending.node, pending.client = node, client
+        pending.node = node
+        pending.client = client
         return pending
 
     def _invoke(self, session: ClientSession, f: str, key: str, value: Any) -> Operation:
+        """Create an operation, and record its invocation in the trace and the history."""
         self.counters.operations = number = self.counters.operations + 1
-        now, group = self.timeline.now, session.place.group
+        now = self.timeline.now
+        group = session.place.group
         # Positional arguments: keywords would double the cost of creating an operation.
         op = Operation(number, session.process, group, f, key, value, now, -1, self._behavior.deadline_us[f])
         self._record(op, "invoke", value)
@@ -176,6 +204,7 @@ class RequestClients(ClientGroup):
         return op
 
     def _begin(self, pending: PendingOperation) -> None:
+        """Start an operation's timeout and its first attempt, or fail it at once if the operator sheds it."""
         op = pending.operation
         if self.is_shed():
             pending.why = SHED_REASON
@@ -199,19 +228,23 @@ class RequestClients(ClientGroup):
     def spread(self) -> None:
         """Spread the idle sessions evenly over the region's nodes, opening more so that each has at least one."""
         idle = self._idle[self.group]
-        idle.extend(self._open_session(self) for _ in range(-len(idle) % len(self.home) if idle else len(self.home)))
+        node_count = len(self.home)
+        shortfall = -len(idle) % node_count if idle else node_count  # up to a multiple of the number of nodes
+        idle.extend(self._open_session(self) for _ in range(shortfall))
         for turn, session in enumerate(idle):
             session.turn = turn
 
     def _attempt(self, pending: PendingOperation) -> None:
-        op, timeline = pending.operation, self.timeline
+        """Send the operation's next attempt, unless an earlier one has completed it in the meantime."""
+        op = pending.operation
+        timeline = self.timeline
         if op.completion is not None:
             return
         pending.soon -= 1
         op.attempts = pending.retries + 1 - pending.left
         node = pending.node if pending.node and op.attempts == 1 else self.next_node(pending.session.turn)
         op.asked = node
-        op.anew = 0 if self._behavior.identity else op.attempts - 1
+        op.anew = 0 if self._behavior.identity else op.attempts - 1  # retries that look like new operations
         if node is None:
             pending.why = self.all_drained
             self._retry_or_conclude(pending, None)
@@ -225,8 +258,13 @@ class RequestClients(ClientGroup):
             self._deadlines.add(op.deadline_us, RequestAttempt(pending, call_id))
 
     def _build_request(self, pending: PendingOperation, call_id: int) -> Request:
-        """Build the request. Its identity is the operation's id, or a new negative number if attempts share none."""
-        op, context = pending.operation, pending.session.context
+        """Return the `Read` or `Write` for an attempt.
+
+        Its identity is the operation's id, by which a server recognises a retry. If the level turns `identity` off,
+        each attempt gets a new negative number instead, except for a manual request without retries.
+        """
+        op = pending.operation
+        context = pending.session.context
         identity = op.id if self._behavior.identity or (pending.node and not pending.retries) else -call_id
         if op.f in READ_OPERATIONS:
             return Read(op.key, identity, op.f, context)
@@ -237,7 +275,7 @@ class RequestClients(ClientGroup):
     def arrive(self, envelope: tuple[str, int, Any]) -> None:
         """Handle a reply. It is ignored if the client has already given up."""
         node, call_id, reply = envelope
-        pending = self._calls.pop(-call_id, None)
+        pending = self._calls.pop(-call_id, None)  # a reply carries the negative of its request's call id
         if pending is None:
             return
         pending.attempts.remove(-call_id)
@@ -263,6 +301,7 @@ class RequestClients(ClientGroup):
         session.turn = self.turn_after(pending.operation.asked, session.turn)
 
     def _retry_or_conclude(self, pending: PendingOperation, node: str | None) -> None:
+        """Schedule a retry in 20 to 100 ms. If none is left, give up once no attempt is outstanding."""
         if pending.left:
             pending.left -= 1
             pending.soon += 1
@@ -272,6 +311,7 @@ class RequestClients(ClientGroup):
             self._conclude(pending, node)
 
     def _on_timeout(self, pending: PendingOperation) -> None:
+        """Give up on an operation, and move its session to the next node."""
         pending.doubt = True
         pending.why = ""
         self._switch_node(pending)
@@ -284,6 +324,7 @@ class RequestClients(ClientGroup):
         self._complete(pending, INFO if indefinite else FAIL, empty_reply, pending.why)
 
     def _complete(self, pending: PendingOperation, completion: Completion, answer: Ok, why: str = "") -> None:
+        """End an operation: forget its unanswered attempts, free its session, and record the outcome."""
         for call_id in pending.attempts:
             del self._calls[call_id]
         pending.attempts.clear()
@@ -291,8 +332,10 @@ class RequestClients(ClientGroup):
         op = pending.operation
         if answer.no:
             traced_value = f"{answer.value} {answer.no}"
+        elif op.value is not None:
+            traced_value = op.value
         else:
-            traced_value = op.value if op.value is not None else format_value(answer.value)
+            traced_value = format_value(answer.value)
         self._record(op, completion, traced_value)
         if completion is INFO:
             pending.session.process = self.counters.new_process()

@@ -81,9 +81,12 @@ class Cluster:
         self.directory: Any = None  # the lease directory, if the strategy uses one
         self.stocks: tuple[str, ...] = ()  # keys that have an initial stock
         self.clients_retry = True  # if not, no node needs to keep what it would answer a retry with
+        self.scripted = False  # true while a script, rather than the operator, makes a move
         self._last_epoch = 1
         self.knobs: dict[str, Any] = dict(knobs)
         self.sequential = sequential or Register()  # the data type that the cluster replicates
+
+        # What the run records, and the hooks of those who watch it.
         self.reached: Counter[str] = Counter()  # coverage probe counts for fuzzing; never affects a run
         self.evidence = Evidence()  # for debriefs and the ledger
         self.recovery = RecoveryRecord(set(), set())
@@ -93,9 +96,9 @@ class Cluster:
         self.reigns: list[Leadership] = []  # every time that a node began to lead
         self.before_takeover: Callable[[], None] | None = None  # must not affect the run
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
-        self.scripted = False  # true while a script, rather than the operator, makes a move
         self.news: list[tuple[int, str]] = []  # (time, text) of moves that finished later
         self.aborts: list[tuple[int, str]] = []  # (time, node) for each node that stopped on a corrupt log
+
         self.network = _build_network(timeline, geography, product)
         sites = dedicated_sites(geography)
         if host is not None:
@@ -104,29 +107,41 @@ class Cluster:
             name: self.network.leaving(name)
             for name in (*geography.nodes, *map(client_endpoint, geography.groups), *sites)
         }
-        self.machines: dict[str, Machine] = {
+        self.machines: dict[str, Machine] = self._create_machines(make, host)
+        self.seats: dict[str, Machine] = self._create_monitor_machines(sites, seat or make, host)
+        for name, machine in (*self.machines.items(), *self.seats.items()):
+            self.network.attach(name, machine)
+
+    def _create_machines(
+        self, make: Callable[[Machine, Cluster, int], Incarnation], host: Cluster | None
+    ) -> dict[str, Machine]:
+        """Return a machine for each node, by name."""
+        return {
             name: Machine(
-                timeline,
+                self.timeline,
                 name,
                 region,
                 lambda machine, boot: make(machine, self, boot),
-                geography.capacity,
+                self.geography.capacity,
                 host.machines[name] if host is not None else None,
             )
-            for name, region in geography.nodes.items()
+            for name, region in self.geography.nodes.items()
         }
-        self.seats: dict[str, Machine] = {
+
+    def _create_monitor_machines(
+        self, sites: Mapping[str, str], make: Callable[[Machine, Cluster, int], Incarnation], host: Cluster | None
+    ) -> dict[str, Machine]:
+        """Return a machine for each monitor site that is not on a node, by name. `sites` gives their regions."""
+        return {
             name: Machine(
-                timeline,
+                self.timeline,
                 name,
                 region,
-                lambda machine, boot: (seat or make)(machine, self, boot),
+                lambda machine, boot: make(machine, self, boot),
                 host=host.seats[name] if host is not None else None,
             )
             for name, region in sites.items()
         }
-        for name, machine in (*self.machines.items(), *self.seats.items()):
-            self.network.attach(name, machine)
 
     @property
     def address(self) -> str:
@@ -134,7 +149,10 @@ class Cluster:
         return f"{self.product}:" if self.product else ""
 
     def note_reign(self, reign: Leadership) -> None:
-        """Record a leadership. A primary that restarts in its old epoch does not count as a takeover."""
+        """Record that a node began to lead, and also a takeover if the epoch is newer or has changed hands.
+
+        A primary that restarts in its old epoch does not count as a takeover.
+        """
         self.reigns.append(reign)
         self.evidence.note_epoch(reign.epoch)
         last = self.takeovers[-1] if self.takeovers else None

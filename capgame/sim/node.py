@@ -1,12 +1,33 @@
 """The base class of every strategy: a node that sends messages, waits, stores data and switches roles.
 
+A `Machine` lasts for the whole run, and has the disk and the clock. A `Node` is the process on it. Each boot creates a
+new one (an *incarnation*), so a crash loses all its attributes. A subclass handles messages, which are named tuples.
+Here `Store` and `Stored` are the strategy's own:
+
+    class Replica(Node):
+        @on(Write)
+        async def write(self, client, write):
+            await self.quorum(Store(write.key, write.value), need=self.majority, within=500_000)
+            return Ok(write.value, self.name)
+
+        @on(Store)
+        def store(self, source, message):
+            self.disk[message.key] = message.value
+            self.disk.sync()
+            return Stored()
+
+A *call* is a message whose sender waits for replies. Every message travels with a *call id*: a positive number for a
+call, the negative of that number for a reply to it, and 0 if no reply is expected.
+
+A larger protocol divides its handlers among *roles* such as leader and follower, of which a node has one at a time
+(`become`), and *components* such as a failure detector, which last as long as the node (`hold`).
+
 Rules:
 1. A handler marked `@on(Message)` is atomic if it is a plain `def`. An `async def` handler runs as its own task. In
    both cases the return value is the reply.
 2. The node's state may change during any `await`. Read it again afterwards, or rely on a role.
-3. A role owns handlers and tasks. Leaving the role cancels its tasks, so a deposed leader's handlers need no guard. A
-   `NodeComponent` lasts as long as the node. If several handlers match a message, the role's has priority, then the
-   node's, then a component's.
+3. Leaving a role cancels its tasks, so a deposed leader's handlers need no guard. If several handlers match a message,
+   the role's has priority, then the node's, then a component's.
 4. Outgoing messages wait for any disk sync in progress, so a node never promises what is not yet durable.
 5. If an async handler lets `NoQuorum` escape, the reply is `Unsure`.
 6. A client request that the network duplicates is handled once. Otherwise a node that had lost leadership could refuse
@@ -78,20 +99,20 @@ class Node:
         self.name = machine.name
         self.machine = machine
         self.cluster = cluster
-        self.boot = boot
+        self.boot = boot  # 1 for the machine's first incarnation
         self.disk = machine.disk
         self.clock = machine.clock
-        self.sequential = cluster.sequential
+        self.sequential = cluster.sequential  # the replicated data type, such as a register or a counter
         self.owner = EventOwner(machine.name)
         self.owner.abort = self._abort if self.aborts_on_corrupt_log else None
-        self.ready = False
+        self.ready = False  # true once `main` has started
         self.role: Role | None = None
         self.office = LeaderTerm(0, 0)  # the latest term in which this node became leader
         self._timeline = cluster.timeline
         self._links: dict[str, Link] = cluster.links[machine.name]
-        self._calls: dict[int, PendingCall] = {}
+        self._calls: dict[int, PendingCall] = {}  # the calls that await replies, by call id
         self._timeouts = TimeoutQueue(self._timeline, self.owner, self._expire)
-        # Extends the next `quorum` if it times out. It is no parameter, because users override that method.
+        # Extra time for the next `quorum` if it times out. Users override that method, so it can't be a parameter.
         self._grace_us = 0
         self._accepted_replies: dict[str, Any] = {}  # of the latest `quorum` with `accept`, for display
         self._wait_queue = WaitQueue()
@@ -100,8 +121,8 @@ class Node:
         self._streams: dict[str, ReliableStream] = {}
         self._seen_requests: set[tuple[str, int]] = set()  # (sender, call id) of the requests seen; never iterated
         self._components: list[NodeComponent] = []
-        self._base_handlers = bind_handlers(self, None)
-        self._dispatch: dict[type, BoundHandler] = self._base_handlers
+        self._base_handlers = bind_handlers(self, None)  # the node's and its components'
+        self._dispatch: dict[type, BoundHandler] = self._base_handlers  # those, and the current role's
         self.rng: UniformSource = self._timeline.streams.draw(f"node/{cluster.address}{self.name}/{boot}")
 
     def hold(self, part: P) -> P:
@@ -128,6 +149,7 @@ class Node:
         await self.main()
 
     def _abort(self) -> None:
+        """Stop this node because its log is corrupt, and tell the operator."""
         if self.owner.alive:
             self.note("aborts: its log is corrupt")
             self.tell_console(tr("crashes.aborted", node=self.name))
@@ -227,9 +249,11 @@ class Node:
         self._emit(self.peers if to is None else to, body, 0)
 
     def _emit(self, targets: Iterable[str], body: Any, call_id: int) -> None:
+        """Send a message to each target, or keep it in the outbox until the disk's sync completes (rule 4)."""
         if not self.owner.alive:
             return
-        timeline, links = self._timeline, self._links
+        timeline = self._timeline
+        links = self._links
         text = timeline.trace.words(body)
         if self.disk.busy_until <= timeline.now:
             for to in targets:
@@ -237,7 +261,8 @@ class Node:
             return
         synced_at = self.disk.busy_until
         if synced_at > self._outbox_flush_at:
-            self._outbox_flush_at, self._outbox = synced_at, []
+            self._outbox_flush_at = synced_at
+            self._outbox = []
             timeline.at(synced_at, RANK_TIMER, self.owner, _flush_outbox, self._outbox)
         for to in targets:
             self._outbox.append((links[to], call_id, body, text))
@@ -262,11 +287,13 @@ class Node:
         timeline = self._timeline
         assert timeline.current is not None, "only a task may ask"
         call = PendingCall(timeline.current, need, len(targets), accept)
-        call.grace_us, self._grace_us = self._grace_us, 0
+        call.grace_us = self._grace_us
+        self._grace_us = 0
         if accept is not None:
             self._accepted_replies = call.got
+        # With a full disk, a node leaves itself out of a call that would give it work, such as a value to store.
         asks_itself = self.name in targets and not (self.disk.full and self.weighs(body))
-        if asks_itself and call.hear(self.name, self._handle_locally(body)):
+        if asks_itself and call.hear(self.name, self._handle_locally(body)):  # its own reply decides the call
             return call.verdict(body, within)
         return await self._collect_replies(call, [name for name in targets if name != self.name], body, within)
 
@@ -289,6 +316,7 @@ class Node:
         return call.verdict(body, within)
 
     def _handle_locally(self, body: Any) -> Any:
+        """Return this node's reply to its own call, without using the network. The handler must be a plain `def`."""
         bound = self._dispatch.get(type(body))
         if bound is None:
             raise misuse.missing_handler(self, body)
@@ -301,6 +329,7 @@ class Node:
         return reply
 
     def _expire(self, call: PendingCall) -> None:
+        """End a call that has timed out and wake its task. If it has a grace period, extend it once instead."""
         if call.grace_us:
             self._timeouts.add(self.clock.duration(call.grace_us), call)
             call.grace_us = 0
@@ -342,13 +371,13 @@ class Node:
 
     # Receiving.
 
-    def receive(self, envelope: tuple[str, int, Any]) -> None:  # noqa: C901 (one call less for every message)
+    def receive(self, envelope: tuple[str, int, Any]) -> None:  # noqa: C901 (a split would add a call per message)
         """Route an incoming message: a reply to its pending call, anything else to its handler."""
         source, call_id, body = envelope
         if self.cluster.observer is not None:
             is_late = call_id < 0 and -call_id not in self._calls
             self.cluster.observer.on_receive(self.name, source, body, is_late=is_late)
-        if call_id < 0:
+        if call_id < 0:  # a reply
             call = self._calls.get(-call_id)
             if call is not None and not call.over and call.hear(source, body):
                 call.over = True
@@ -357,7 +386,7 @@ class Node:
         kind = type(body)
         if kind is Read or kind is Write:
             request = source, call_id
-            if request in self._seen_requests:
+            if request in self._seen_requests:  # rule 6
                 return
             self._seen_requests.add(request)
             if refusal := self.turned_away(kind):
@@ -375,7 +404,7 @@ class Node:
             try:
                 reply = handler(source, body)
             except CorruptLog as error:
-                error.owner = self.owner  # a delivery belongs to the network
+                error.owner = self.owner  # abort this node, although the network owns the event
                 raise
             if reply is not None and call_id:
                 self._reply(source, reply, -call_id)
@@ -391,6 +420,7 @@ class Node:
         return weight(body) if weight is not None else 0
 
     def answer(self, source: str, call_id: int, reply: Reply) -> None:
+        """Reply to the request that `source` sent with this call id."""
         self._reply(source, reply, -call_id)
 
     def turned_away(self, kind: type) -> Refused | None:
@@ -402,6 +432,7 @@ class Node:
         return None
 
     async def _run_async_handler(self, handler: Callable[..., Any], source: str, call_id: int, body: Any) -> None:
+        """Run an `async def` handler, and send its result if the sender expects a reply."""
         try:
             reply = await handler(source, body)
         except NoQuorum as error:
@@ -445,7 +476,10 @@ class Node:
             await timeline.park()
 
     async def wait_for(self, *goals: WatermarkGoal) -> None:
-        """Wait until any of the watermarks reaches its target. They are checked at every `signal`."""
+        """Wait until any goal is reached. Goals are checked at every `signal`.
+
+        A goal is a pair of a watermark (a rising number, such as a commit index) and the value that it must reach.
+        """
         timeline = self._timeline
         while True:
             for watermark, target in goals:

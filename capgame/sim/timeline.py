@@ -1,4 +1,15 @@
-"""The event queue of a simulation: one heap, one total order, and at most one task running.
+"""Virtual time: the event queue that drives a simulation, and the reason why a seed always gives the same run.
+
+Nothing here waits for a real clock. The timeline takes the earliest event from a heap, sets `now` to its time, and runs
+it. An *event* is a call of a plain function, such as a timer or the delivery of a message. A *task* is a coroutine. It
+runs until it *parks* (suspends itself), and continues when something wakes it. Each event and task has an *owner*,
+usually a node, so that a crash or a pause can stop all of that node's work at once.
+
+    timeline = SteppedTimeline("SEED")
+    timeline.at(500, RANK_MESSAGE, timeline.world, print, "second")
+    timeline.at(500, RANK_MESSAGE, timeline.world, print, "third")
+    timeline.at(500, RANK_TIMER, timeline.world, print, "first")
+    run_stepped(timeline.advance(1000))  # prints first, second, third; `now` is then 1000
 
 Rules:
 1. Every event is a heap entry ordered by `(at, rank, ticket)`: virtual time in microseconds, priority within that
@@ -11,8 +22,8 @@ Rules:
 4. A cancelled task gets `Cancelled` where it parks, even if a value was already queued for it.
 5. After `close()` nothing is recorded and no event runs, whatever a task that was still running schedules.
 
-There are two kernels: `stepped.py` drives plain coroutines, and `live.py` runs each task as a trio task. A strategy
-cannot tell them apart.
+A *kernel* is a subclass that says how tasks are run. The one in `stepped.py` drives plain coroutines, and the one in
+`live.py` runs each task as a trio task. A strategy cannot tell them apart.
 
 Known limitation: a timer cannot be removed. It stays in the heap until it is due and then does nothing. `timeouts.py`
 keeps request timeouts, which rarely fire, out of the heap.
@@ -35,7 +46,13 @@ from capgame.values.log import CorruptLog
 from capgame.values.units import SECOND_US
 
 # Ranks order the events of one instant, lowest first.
-RANK_SECOND, RANK_FAULT_END, RANK_FAULT, RANK_MOVE, RANK_TIMER, RANK_MESSAGE, RANK_ARRIVAL = range(-1, 6)
+RANK_SECOND = -1  # a virtual second ends, and its part of the trace is hashed
+RANK_FAULT_END = 0
+RANK_FAULT = 1
+RANK_MOVE = 2  # an operator's move takes effect
+RANK_TIMER = 3  # a timer fires, or a task starts
+RANK_MESSAGE = 4  # a message is delivered
+RANK_ARRIVAL = 5  # a client starts an operation
 
 EventAction = Callable[[Any], object]
 
@@ -54,7 +71,8 @@ class EventOwner:
 
     def __init__(self, name: str) -> None:
         self.name = name
-        self.abort: Callable[[], None] | None = None  # stops it if it finds its log corrupt; None fails the run
+        # Called to stop the owner when its code raises `CorruptLog`. If it is None, that error fails the whole run.
+        self.abort: Callable[[], None] | None = None
         self.alive = True
         self.paused = False
         self.awake = True  # alive and not paused
@@ -96,9 +114,9 @@ class Task:
         self.scope = scope
         self.function: Callable[..., Coroutine[Any, Any, object]] = function
         self.arguments = arguments
-        self.carrier: Any = None
+        self.carrier: Any = None  # None until the task starts
         self.context: Any = None  # belongs to the timeline's observer
-        self.value: Any = None
+        self.value: Any = None  # what `park` returns when the task resumes
         self.queued = self.cancelling = self.done = False
 
 
@@ -116,23 +134,24 @@ class Timeline(ABC):
     """Virtual time and its event queue. `now` is in microseconds; `events` counts the events run so far."""
 
     def __init__(self, seed: str, trace: Trace | None = None) -> None:
-        follow_patches()
+        follow_patches()  # honour patches that a script has made under the old names of members
         self.seed = seed
-        self.seed_as_typed = seed  # for messages: KIWI, where `seed` is K1W1
+        self.seed_as_typed = seed  # for error messages: KIWI, where the canonical `seed` is K1W1
         self.now = 0
         self.events = 0
-        self.tickets = 0
+        self.tickets = 0  # the last sequence number given to an event
         self.calls = 0  # last call id; unique per run, so a restarted node never accepts an old reply
         self.streams = RandomStreams(seed)
         self.trace = trace or Trace()
         self.closed = False
         self.world = EventOwner("world")  # owns script, network and client events; never dies or pauses
         self.observer: TaskObserver | None = None
-        self.current: Task | None = None
+        self.current: Task | None = None  # the task that is running
+        # (at, rank, ticket, owner, action, argument). Tickets are unique, so the last three are never compared.
         self.heap: list[tuple[int, int, int, EventOwner, EventAction, Any]] = []
-        # read-only callbacks, run every virtual second without counting as events.
+        # Read-only callbacks, run every virtual second without counting as events.
         self.onlookers: list[Callable[[], None]] = []
-        self._ready: deque[Task] = deque()
+        self._ready: deque[Task] = deque()  # the tasks to run before the next event
         self._failure: tuple[EventOwner, Exception] | None = None
         self._sealed: tuple[int, int] | None = None  # the value of `recorded` when `seal` was called
         self._halted = False  # set by a failure or `close`; no more events run
@@ -147,7 +166,7 @@ class Timeline(ABC):
 
     @property
     def next_event_us(self) -> int:
-        """There always is one: the end of the second."""
+        """The time of the next event. There always is one until `close`: the end of the current second."""
         return self.heap[0][0]
 
     def record(self, line: str) -> None:
@@ -165,6 +184,7 @@ class Timeline(ABC):
         return self._sealed or (self.now, self.events)
 
     def _end_second(self, _: None) -> None:
+        """Close this second of the trace, call the onlookers, and schedule the end of the next second."""
         self.trace.second(self.events)
         for onlooker in self.onlookers:
             onlooker()
@@ -220,14 +240,17 @@ class Timeline(ABC):
             task.scope.tasks.pop(task.number, None)
 
     def _fail(self, owner: EventOwner, error: Exception) -> None:
+        """Halt the run on an event's or a task's exception. A corrupt log stops only its node, if that can abort."""
         if isinstance(error, CorruptLog) and (abort := (error.owner or owner).abort) is not None:
             abort()
         elif self._failure is None and not self.closed:
-            self._failure, self._halted = (owner, error), True
+            self._failure = (owner, error)
+            self._halted = True
 
     def pause(self, owner: EventOwner) -> None:
         """Hold back the owner's events until `resume`."""
-        owner.paused, owner.awake = True, False
+        owner.paused = True
+        owner.awake = False
 
     def resume(self, owner: EventOwner) -> None:
         """Reschedule the owner's held events now, in their original order.
@@ -235,8 +258,10 @@ class Timeline(ABC):
         They all get `RANK_TIMER`. With their original ranks, every overdue timer would run before the heartbeats that
         arrived earlier, and each resume would start an election.
         """
-        owner.paused, owner.awake = False, owner.alive
-        held, owner.held = owner.held, []
+        owner.paused = False
+        owner.awake = owner.alive
+        held = owner.held
+        owner.held = []
         for action, argument in held:
             self.at(self.now, RANK_TIMER, owner, action, argument)
 
@@ -252,7 +277,8 @@ class Timeline(ABC):
 
         Return a ready task that the kernel cannot run synchronously, or None when nothing more is due.
         """
-        ready, heap = self._ready, self.heap
+        ready = self._ready
+        heap = self.heap
         self.current = None
         while not self._halted:
             if ready:

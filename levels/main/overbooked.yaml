@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../level.schema.json
+# A level is data. docs/level-reference.md describes every key.
 capgame: 1
 id: overbooked
 title: Overbooked
@@ -17,6 +18,7 @@ cluster:
   rtt: {inside: 2ms, us~eu: 80ms}
 
 strategies:
+  # The player picks one of these protocols. The values set its knobs.
   raft: {leader: n1}
   crdt: {gossip: 100ms}
   escrow: {shares: "us:80 eu:20"}
@@ -30,21 +32,24 @@ faults:
   - at: 3s
     for: 32s
     cut: us | eu
-    page: 1s
+    page: 1s  # after the fault begins, the pager rings with this text
     say: The cable is cut until 0:35. America sells about 35 seats every ten seconds, and n3 won't hear of any of them.
 
+# Moves cost points of attention. The player has one, and may move once the pager has rung.
 moves: {budget: 1, refill: 1m, allow: [reads, freeze], from: page}
 
 score:
+  # To win, meet both targets. Late, refused and unanswered requests cost uptime; anomalies cost correctness.
   model: eventual
   uptime: 60%
   correctness: 82%
   prices: {oversold: 3}
-  stars: [700, 810]
+  stars: [700, 810]  # the scores for two and three stars
 
 show: {details: [clock]}
 
 plays:
+  # Scripted runs, which `capgame lint` checks. "page 1 + 5s" is five seconds after the first page.
   - {name: idle raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
   - {name: best raft, strategy: raft, moves: [page 1 + 0s reads n3 stale], expect: [outcome is won, correctness is 100%]}
   - {name: best escrow, strategy: escrow, expect: [stars is 2]}
@@ -56,7 +61,7 @@ plays:
   - {name: the last safe second, strategy: crdt, moves: [page 1 + 18s freeze n3], expect: [stars is 3, correctness is 100%]}
   - {name: a pause, strategy: crdt, moves: [page 1 + 0s freeze n3, page 1 + 14s thaw n3], expect: [stars is 3, score >= 880]}
   - {name: best known, strategy: crdt, moves: [page 1 + 0s freeze n3, page 1 + 14s thaw n3], expect: [stars is 3]}
-lesson: {choice: on}
+lesson: {choice: on}  # the choice of strategy must matter
 
 hints:
   - "Europe's first sales do no harm: there are seats to spare. When does that stop being true?"

@@ -1,4 +1,19 @@
-"""The majority protocol's node: a replica, and the coordinator of the requests that it receives."""
+"""The ABD register (Attiya, Bar-Noy & Dolev 1995). Every node is a replica, and coordinates the requests it receives.
+
+A read and a write have the same two phases, and each phase waits for a majority:
+
+    phase   message         reply            a write                   a read
+    query   QueryRegister   VersionedValue   finds the newest version  finds the newest version
+    store   StoreRegister   StoreAck         stores the next version   stores that version again ("write-back")
+
+Any two majorities share a node, so a query sees every store that has completed. The write-back is for one that has
+not. Suppose that version 2 has reached only n1 of three nodes. A read that hears from n1 and n2 returns it. Without the
+write-back, a later read that hears from n2 and n3 would return version 1.
+
+Start at `Majority.get`, `put`, `read` and `write`. The package's `__init__.py` has the numbered rules, including the
+departures from the paper. `MajorityInspector`, `sight`, `note_version` and `cluster.evidence` only observe, for the
+screens and the ledger. The protocol decides nothing by them.
+"""
 
 from __future__ import annotations
 
@@ -71,31 +86,38 @@ WRITE_BACK = Switch(
 
 
 class MajorityInspector(ReplicaInspector):
+    """Describes the replicas and their messages for the screens and the ledger. It is not part of the protocol."""
+
     can_stay_forked = False
     shows_all_data = True
     reads_from_quorum = True
     message_kinds = MESSAGE_KINDS
 
     def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
+        """Return the operation's coordinator and the replies to its latest phase, or None if no phase has begun."""
         exchange = Exchange(op, messages)
         if not (asks := exchange.caused(QueryRegister, StoreRegister)):
             return None
         if op.f in READ_OPERATIONS and op.completion is OK:  # its value came from the first phase
             asks = exchange.caused(QueryRegister)
-        ask, nodes = asks[-1], self.cluster.members
+        ask = asks[-1]
+        nodes = self.cluster.members
         phase = [other for other in asks if other.body is ask.body]
         repliers = exchange.repliers(ask, lambda reply: reply.call in phase, VersionedValue, StoreAck)
         name = "acks" if type(ask.body) is StoreRegister else "replies"
         return exchange.tally(ask, name, nodes, repliers, len(nodes) // 2 + 1)
 
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Return a running node's versions of these keys, all of which are on its disk."""
         return self.on_disk(name, keys)
 
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Return the value and version that the node's disk has for each of these keys."""
         disk = self.cluster.machines[name].disk
         return [self._stamped(key, disk[key]) for key in keys if key in disk]
 
     def read_versions(self, op: Operation, messages: Sequence[SentMessage]) -> ReadVersions | None:
+        """Return the distinct versions that a read's majority replied with, oldest first; None if it made no query."""
         exchange = Exchange(op, messages)
         asks = [ask for ask in exchange.caused(QueryRegister) if ask.body.key == op.key]
         collected = self.acknowledgements(op, messages)
@@ -109,11 +131,13 @@ class MajorityInspector(ReplicaInspector):
         return ReadVersions([self._stamped(op.key, counted[version]) for version in sorted(counted)])
 
     def _stamped(self, key: str, versioned: VersionedValue) -> Stamped:
+        """Return a value for display, with the number and the author of its version."""
         version = versioned.version
         value = versioned.value if version.number else self.cluster.sequential.initial
         return Stamped(key, value, actor_node(version.node), number=version.number)
 
     def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        """Return why the node will ignore a query or a store (it is recovering from a wipe), or None if it won't."""
         node = self.component(name, Majority)
         if node is None or node.recovery.remembers:
             return None
@@ -126,7 +150,11 @@ class MajorityInspector(ReplicaInspector):
 
 @aliased
 class Majority(Strategy):
-    """A replica that coordinates each request in two round trips to a majority."""
+    """A replica that coordinates each request in two round trips to a majority.
+
+    `Strategy` explains the class attributes. `recovery.remembers` is false from a wipe of the node's disk until it has
+    copied its peers' data. Until then, the node takes no part in any quorum.
+    """
 
     id = "majority"
     title = "Majority"
@@ -165,6 +193,7 @@ class Majority(Strategy):
         await self.recovery.recover()
 
     def turned_away(self, kind: type) -> Refused | None:
+        """Return the refusal for a client's request, or None. A node also refuses while it recovers from a wipe."""
         refusal = super().turned_away(kind)
         if refusal or self.recovery.remembers:
             return refusal
@@ -181,14 +210,16 @@ class Majority(Strategy):
 
     @on(QueryRegister)
     def get(self, source: str, ask: QueryRegister) -> VersionedValue | None:
+        """Answer a query with this replica's version of the key. A recovering node stays silent."""
         return self.registers.stored(ask.key) if self.recovery.remembers else None
 
     @on(StoreRegister)
     def put(self, source: str, ask: StoreRegister) -> StoreAck | None:
+        """Store the value if it is newer than this replica's, and acknowledge it. A recovering node stays silent."""
         if not self.recovery.remembers:
             return None
         if self.registers.store_if_newer(ask.key, ask.told):
-            self.disk.sync()
+            self.disk.sync()  # the acknowledgement leaves only when this completes
         return StoreAck(self.recovery.wiped)
 
     # As a coordinator.
@@ -200,10 +231,10 @@ class Majority(Strategy):
         if self.machine.reads == "stale":
             current = [self.registers.stored(key) for key in touched]
         else:
-            returned = self.cluster.evidence.returned.get(read.key, ZERO_VERSION)
+            returned_earlier = self.cluster.evidence.returned.get(read.key, ZERO_VERSION)
             try:
                 current = [await self.newest(key) for key in touched]
-                if current[0].version < returned:
+                if current[0].version < returned_earlier:
                     sight(self, RareState.UNFINISHED_WRITE_MISSED, read.key, read.identity)
                 if self.knob(WRITE_BACK):
                     for key, newest in zip(touched, current, strict=True):
@@ -212,25 +243,28 @@ class Majority(Strategy):
                 return Refused(Reason(ReasonCode.NO_MAJORITY, node=self.name))
             versions = self.cluster.evidence.returned
             versions[read.key] = max(current[0].version, versions.get(read.key, ZERO_VERSION))
-        value, no = self.sequential.step(read.f, None, *map(self.state_or_initial, current))[1]
-        return Ok(value, self.name, no)
+        _, answer = self.sequential.step(read.f, None, *map(self.state_or_initial, current))
+        return Ok(answer.value, self.name, answer.no)
 
     @on(Write)
     async def write(self, client: str, write: Write) -> Reply | None:
-        """Query a majority, store a newer version at a majority, and reply."""
+        """Query a majority, apply the update to the newest state, and store the result at a majority.
+
+        Without a majority, reply `Refused` in the first phase and `Unsure` in the second, when some may have stored it.
+        """
         if write.identity in self.begun:
             return None  # a retry: storing it again could undo later writes
         if write.f == CAS:
             return Refused(Reason(ReasonCode.NO_CAS_MAJORITY))  # Herlihy 1991: consensus number 1
         self.begun.add(write.identity)
-        touched = self.sequential.keys(write.f, write.key, write.value)
+        touched = self.sequential.keys(write.f, write.key, write.value)  # a transfer, for example, has two keys
         try:
             current = [await self.newest(key) for key in touched]
         except NoQuorum:
             self.begun.discard(write.identity)  # nothing was stored, so a retry is safe
             return Refused(Reason(ReasonCode.NO_MAJORITY, node=self.name))
         states, answer = self.sequential.step(write.f, write.value, *map(self.state_or_initial, current))
-        if answer.no:
+        if answer.no:  # such as "sold-out": there is nothing to store
             return Ok(answer.value, self.name, answer.no)
         try:
             for key, newest, state in zip(touched, current, states, strict=True):
@@ -257,7 +291,7 @@ class Majority(Strategy):
         return self.sequential.initial if versioned.version == ZERO_VERSION else versioned.value
 
     async def newest(self, key: str) -> VersionedValue:
-        """Return the newest version held by a majority. Raise NoQuorum on a timeout."""
+        """Query a majority, and return the newest version that any of them has. Raise NoQuorum on a timeout."""
         replies = await self.quorum(QueryRegister(key), need=self.majority, within=self.knob(TIMEOUT))
         newest: VersionedValue = max(replies.values())
         return newest
@@ -277,19 +311,20 @@ class Majority(Strategy):
         return max(newest.version, self.registers.stored(key).version).next(self.recovery.author)
 
     def view(self) -> NodeStatus:
-        values = [value for _, value in self.registers.everything()]
+        """Return the node's status for display. It has no terms and no log, so version numbers stand in for them."""
+        registers = [versioned for _, versioned in self.registers.everything()]
+        numbers = [version.number for version, _ in registers]
+        shown_values = [value if type(value) is int else version.number for version, value in registers]
+        notes = [tr("strategies.keys", count=len(registers))]
+        if not self.recovery.remembers:
+            notes.append(tr("strategies.majority-wiped"))
         return NodeStatus(
             role="replica",
             leads=False,
-            epoch=max((value.version.number for value in values), default=0),
-            newest=max(
-                (value.value if type(value.value) is int else value.version.number for value in values), default=0
-            ),
-            log_from=sum(value.version.number for value in values),
-            notes=(
-                tr("strategies.keys", count=len(values)),
-                *(() if self.recovery.remembers else (tr("strategies.majority-wiped"),)),
-            ),
+            epoch=max(numbers, default=0),
+            newest=max(shown_values, default=0),
+            log_from=sum(numbers),
+            notes=tuple(notes),
         )
 
     @classmethod
@@ -300,7 +335,9 @@ class Majority(Strategy):
     @classmethod
     def claim(cls, knobs: Mapping[str, Any], sequential: SequentialSpec) -> str:
         model = cls.model(knobs)
-        return model if isinstance(sequential, Register) or not model else "convergent"  # rule 5
+        if model and not isinstance(sequential, Register):
+            return "convergent"  # of two concurrent read-modify-write updates, one is lost
+        return model
 
     @classmethod
     def refuses(cls, sequential: SequentialSpec) -> str:
@@ -308,6 +345,7 @@ class Majority(Strategy):
 
     @classmethod
     def asked(cls, geography: Geography, knobs: Mapping[str, Any], node: str, f: str) -> BaselineLatency:
+        """Return the fault-free latency of a read or a write (`f`) that `node` coordinates."""
         majority = majority_round_trip_us(geography, node)
         if f == "write":
             # A query, the local sync, then a store with a remote sync.
@@ -317,6 +355,7 @@ class Majority(Strategy):
 
     @classmethod
     def when_cut(cls, geography: Geography, knobs: Mapping[str, Any], side: Sequence[str], f: str) -> FailureMode:
+        """Return how requests fail on one side of a partition: only a majority answers."""
         return FailureMode.NONE if 2 * len(side) > len(geography.nodes) else FailureMode.UNANSWERED
 
 
