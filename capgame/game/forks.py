@@ -1,8 +1,18 @@
-"""Remembers what the replicas held in a lasting fork, so that the ledger can see what they have dropped since.
+"""Remembers which updates each replica held during a lasting fork, so that ending the fork can't hide their loss.
 
-Once a fork ends, the surviving side's writes hide those of the other. Only a move or a crash can end a lasting fork, so
-the replicas are read before each of those, whatever it is. A user's strategy doesn't say whether it is forked, so there
-only a node that a move resets is read.
+A *lasting fork* is a split that no heal ends, as when an old primary refuses to step down. Suppose that n1 acknowledges
+x = 1 on one side, and n2 later acknowledges x = 2 on the other. The player then wipes n1, which copies n2's data. Every
+replica ends with x = 2, just as if the second write had replaced the first, although n2 never had the first. This log
+shows that n1 did, and so the ledger charges for it (`stranded_updates` in `ledger/divergence.py`).
+
+Rules:
+1. To *read* a node is to ask the strategy for its *report* of the updates that the node has applied. It sends no
+   message, and does not affect the run.
+2. Only a move or a crash can end a lasting fork. So while there may be one, every replica is read before any move, and
+   a node is read before it crashes. A node that is down counts with what it held when it crashed.
+3. A move *resets* a node if it wipes it or forces it into a new cluster. That node is read even if no fork is known,
+   because a user's strategy need not say whether it has forked.
+4. Readings add up: the log keeps every update that a node was seen to hold.
 """
 
 from __future__ import annotations
@@ -12,23 +22,25 @@ from typing import TYPE_CHECKING
 
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.nemesis.kinds import WIPE
-from capgame.values.sequential import State
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
+    from capgame.workloads.copies.reader import UpdatesByKey
 
-HeldUpdates = Mapping[str, Set[int] | None]  # ids by node; None if the node gives no report
+HeldUpdates = Mapping[str, Set[int] | None]  # operation ids by node; None if unknown, for lack of a report
 
 
 class ForkLog:
+    """The updates that each replica of a service held while it may have been on one side of a lasting fork."""
+
     def __init__(self, service: ServiceState) -> None:
         self._service = service
-        self._held: dict[str, Set[int] | None] = {}
-        self._at_crash: dict[str, Set[int] | None] = {}  # a node that is down can't be asked
-        self._reset: set[str] = set()
+        self._held: dict[str, Set[int] | None] = {}  # all readings so far (rule 4)
+        self._at_crash: dict[str, Set[int] | None] = {}  # what each node was left with at its latest crash
+        self._reset: set[str] = set()  # the nodes that were ever wiped or forced
 
     def before_move(self, reset: Collection[str]) -> None:
-        """`reset` has the nodes that the move wipes or forces into a new cluster. They are read even without a fork."""
+        """Remember what the replicas hold before a move: all of them in a possible fork, else those that it resets."""
         if not self._can_hide_updates():
             return
         self._reset.update(reset)
@@ -36,14 +48,15 @@ class ForkLog:
         if not self._service.inspector.may_be_forked:
             names = tuple(name for name in names if name in reset)
         if names:
-            self._remember({name: self._at_crash.get(name, set()) for name in names} | self._read(names))
-
-    def held_updates(self) -> HeldUpdates:
-        """A node without a report is listed only if it was reset, since it then makes the ledger inexact."""
-        return {name: ids for name, ids in self._held.items() if ids or (ids is None and name in self._reset)}
+            holdings = {name: self._at_crash.get(name, set()) for name in names}
+            holdings.update(self._read(names))  # a running node answers for itself
+            self._remember(holdings)
 
     def before_crash(self, name: str, fate: str) -> None:
-        """Read a node that is about to stop. `fate` is what happens to its disk."""
+        """Read a node that is about to crash, and remember its updates if there may be a fork.
+
+        `fate` is what happens to its disk. After a wipe, the node holds nothing and counts as reset.
+        """
         if not self._can_hide_updates():
             return
         self._at_crash |= self._read([name])
@@ -53,36 +66,63 @@ class ForkLog:
             self._at_crash[name] = set()
             self._reset.add(name)
 
+    def held_updates(self) -> HeldUpdates:
+        """Return the updates that each node was seen to hold, leaving out the nodes with none.
+
+        A node that gave no report and was reset is listed with None: nobody knows what it lost, so the ledger's counts
+        may be estimates.
+        """
+        return {name: ids for name, ids in self._held.items() if ids or (ids is None and name in self._reset)}
+
     def _can_hide_updates(self) -> bool:
+        """Return whether the log is needed: the strategy can stay forked, and the values show individual updates."""
         return self._service.workload.reader.shows_updates and self._service.inspector.can_stay_forked
 
     def _read(self, names: Collection[str]) -> dict[str, Set[int] | None]:
-        """Return what the running ones of these nodes hold, except on the keys on which all replicas agree."""
-        service, probe = self._service, ReplicaProbe(self._service)
-        reader = service.workload.reader
-        updates = reader.updates_by_key(service.judge.history.operations)
-        keys = list(updates)
+        """Return the updates that these nodes hold, if they are running. Skip keys on which all replicas agree."""
+        probe = ReplicaProbe(self._service)
+        updates = self._service.workload.reader.updates_by_key(self._service.judge.history.operations)
+        keys = self._keys_that_may_differ(probe, list(updates))
+        return {name: self._reported_updates(probe, name, keys, updates) for name in names if name in probe.nodes}
 
-        def may_differ(values: Mapping[str, State]) -> bool:
-            return len(values) < len(probe.nodes) or reader.differ(values.values())
+    def _keys_that_may_differ(self, probe: ReplicaProbe, keys: list[str]) -> list[str]:
+        """Return the keys on which the replicas are not known to agree. While one is down, that is all of them."""
+        if len(probe.nodes) != len(self._service.cluster.copies):
+            return keys
+        states_by_node = [probe.states(name, keys) for name in probe.nodes]
+        differing = []
+        for key, *states in zip(keys, *states_by_node, strict=True):
+            if states[0] is not None and states.count(states[0]) == len(states):
+                continue  # equal states have equal values, and are much faster to read
+            values = probe.values(key)
+            if len(values) < len(probe.nodes) or self._service.workload.reader.differ(values.values()):
+                differing.append(key)
+        return differing
 
-        if len(probe.nodes) == len(service.cluster.copies):
-            rows = zip(keys, *(probe.states(name, keys) for name in probe.nodes), strict=True)
-            unequal = (key for key, *states in rows if states[0] is None or states.count(states[0]) < len(states))
-            keys = [key for key in unequal if may_differ(probe.values(key))]
+    def _reported_updates(
+        self, probe: ReplicaProbe, name: str, keys: list[str], updates: UpdatesByKey
+    ) -> set[int] | None:
+        """Return the ids of the updates of these keys that a node reports having.
 
-        def held_by(name: str) -> set[int] | None:
-            held: set[int] = set()
-            for key in keys:
-                if (report := probe.report(name, key)) is None:
-                    return None if reader.overwrites else set()
-                held.update(op.id for op in updates[key] if report.includes(op.id))
-            return held
-
-        return {name: held_by(name) for name in names if name in probe.nodes}
+        If it gives no report, return None where writes overwrite each other. For other data types return an empty set,
+        since their final values show every loss.
+        """
+        held: set[int] = set()
+        for key in keys:
+            report = probe.report(name, key)
+            if report is None:
+                return None if self._service.workload.reader.overwrites else set()
+            held.update(op.id for op in updates[key] if report.includes(op.id))
+        return held
 
     def _remember(self, holdings: HeldUpdates) -> None:
+        """Add a reading to each node's earlier ones. Store None if a report was missing and no update is known."""
         for name, held in holdings.items():
             earlier = self._held.get(name, set())
-            ids = {*(earlier or ()), *(held or ())}
-            self._held[name] = ids if ids or (earlier is not None and held is not None) else None
+            ids = set(earlier or ())
+            ids.update(held or ())
+            lacks_report = earlier is None or held is None
+            if lacks_report and not ids:
+                self._held[name] = None
+            else:
+                self._held[name] = ids

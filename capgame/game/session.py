@@ -1,8 +1,27 @@
-"""A running game: builds the simulated world from a `RunConfig`, advances it and judges it.
+"""One run of a level: builds the simulated world from a `RunConfig`, advances it and judges it.
 
-A complete run is `advance(duration)` followed by `settle()`. Splitting it into smaller advances does not change the
-digest. Replays rely on the order within an instant: timeline events run first, then the moves submitted at that
-instant.
+A session puts three things on one timeline:
+
+- a `Service` for each *product* of the level (most levels have one), with its cluster, its clients and its judge;
+- the `Nemesis`, which starts and ends the level's faults;
+- the `Operator`, which carries out the player's *moves*.
+
+A run has two phases. In the *shift*, clients send requests and the player makes moves. *Settling* then stops the load,
+heals every fault, reads the replicas, and charges for what they have lost:
+
+    session = Session(config)
+    await session.advance(19 * SECOND_US)
+    session.submit("freeze n3")
+    await session.advance(session.duration)
+    await session.settle()
+    session.close()
+    print(session.judge.meters.tally.score)
+
+Splitting the shift into smaller advances does not change the run. Replays rely on the order within an instant: timeline
+events run first, then the moves submitted at that instant.
+
+The session also writes `log`, the events that the player is told of. A *page* is an alert on the player's pager. The
+log leaves out faults that the player has not discovered, whereas the judge's history has them all.
 
 Settling a session early shows how the run would score if its faults ended now, but the session cannot continue
 afterwards. To project a run that is still in progress, settle a copy (`results/projection.py`).
@@ -52,9 +71,11 @@ from capgame.values.units import SECOND_US, format_duration
 class Session:
     """One run of a level, with its services, nemesis, operator and log of events.
 
-    `kernel` is `stepped` (headless) or `live` (trio; the timeline then needs a nursery). A `watched` session also keeps
-    recent messages for the map. A session that is not `traced` computes only the history digest, and
-    leaves out needless final reads, so it counts fewer events.
+    - `kernel` is `stepped` (headless) or `live` (trio; the timeline then needs a nursery).
+    - `traced` hashes every message, so that a replay can be verified. Without it, the session hashes only the history,
+      and leaves out needless final reads, so it counts fewer events.
+    - `keep_trace` keeps the lines of the trace, and not only their digests.
+    - `watched` keeps recent messages for the map.
     """
 
     def __init__(
@@ -106,6 +127,7 @@ class Session:
         self._start()
 
     def _create_services(self) -> tuple[Service, ...]:
+        """Return a service for each product. The first hosts the others, which share its machines."""
         first, *others = self.config.parts
         host = Service(self.timeline, first, self.log, self.explain)
         services = host, *(Service(self.timeline, part, self.log, self.explain, host) for part in others)
@@ -119,6 +141,7 @@ class Session:
         return ChainMap(*(crew.everybody for service in self.services for crew in service.worker_groups))
 
     def _start(self) -> None:
+        """Boot the machines, and schedule the faults, the clients' traffic and the level's manual requests."""
         self.services[0].cluster.boot()
         self.nemesis.start()
         for service in self.services:
@@ -187,7 +210,9 @@ class Session:
         for at, text in service.cluster.news[news_count:]:
             self.log.emit(events.ConsoleReport(at, text))
         for takeover in service.cluster.takeovers[max(1, takeover_count) :]:  # the first leader is not a change
-            at, node, word = takeover.at, takeover.node, service.config.strategy.epoch_word()
+            at = takeover.at
+            node = takeover.node
+            word = service.config.strategy.epoch_word()
             by_script = self._was_transferred_to(node, at)
             self.log.emit(events.LeaderChanged(at, node, takeover.epoch, word, by_script, product=service.name))
 
@@ -211,6 +236,7 @@ class Session:
         await self._begin_settling().run()
 
     def _begin_settling(self) -> SettlePhase:
+        """Stop the clients, and return the settle phase for the caller to run."""
         for service in self.services:
             for clients in service.clients.values():
                 clients.leave()
@@ -246,7 +272,8 @@ class Session:
         for fault in config.level.faults[len(self.level.faults) :]:
             self.nemesis.add(fault)
         self.config = config
-        self.level, self.duration = config.level, config.level.duration_us
+        self.level = config.level
+        self.duration = config.level.duration_us
         self.pages = page_calls(config.level)
         self.operator.extend(config)
         for service, part in zip(self.services, config.parts, strict=True):
@@ -311,11 +338,16 @@ class Session:
         This is the first service whose strategy uses that term, else the first with any leader, else the first.
         """
         with_leader = [service for service in self.services if not service.config.strategy.leaderless]
-        matching = [service for service in with_leader if service.config.strategy.has_primary() is (word == "primary")]
-        return next(iter(matching + with_leader), self.services[0])
+        for service in with_leader:
+            if service.config.strategy.has_primary() is (word == "primary"):
+                return service
+        return with_leader[0] if with_leader else self.services[0]
 
     def explain(self, service: Service, node: str, at: int) -> str:
-        """Return what faults `node` was under at time `at`, or an empty string."""
+        """Return a clause on the faults that `node` was under at time `at`, or an empty string.
+
+        This is the wording that results store. If screens word it differently, note that in `service.shown_clauses`.
+        """
 
         def is_undone(active: ActiveFault) -> bool:
             reset_at = self.clock_reset_at(active, (node,))
@@ -347,10 +379,12 @@ class Session:
         return geography.client_rtt_us[geography.groups[group], geography.nodes[node]]
 
     def should_report(self, active: ActiveFault) -> bool:
-        """Return whether to report a fault. A rejected one is reported only in the playground, where the player wrote
-        it.
+        """Return whether to tell the player of a fault.
+
+        One that was rejected is reported only in the playground, where the player wrote it.
         """
-        return not active.in_vain or self.level.moves.budget == UNLIMITED_ATTENTION
+        is_playground = self.level.moves.budget == UNLIMITED_ATTENTION
+        return is_playground or not active.in_vain
 
     def _on_fault_event(self, transition: FaultTransition, active: ActiveFault, text: str) -> None:
         """Record a fault's start, end or rejection in every history, and log it if the player may know."""
@@ -365,35 +399,49 @@ class Session:
                 self._log_fault_end(self._unlogged_ends.popleft())
 
     def _log_fault_end(self, active: ActiveFault) -> None:
-        """Log once that a fault has ended, as far as that is true.
+        """Log that a fault has ended, unless that would announce a recovery that has not happened.
 
-        Machines that are down, and machines or links that another fault of the same kind still affects, are not
-        reported as recovered. If a cut that the player knows of still blocks the links, the event says so.
+        The event names only the machines that have recovered. If a cut that the player knows of still blocks the
+        fault's links, the event says so.
         """
-        kind = active.fault.word
-        now = self.now
+        ongoing = self._ongoing_faults()
+        recovered = self._recovered_machines(active, ongoing)
+        if active.machines and not recovered:
+            return
+        overlapping = [other for other in ongoing if _still_affects_links(other, active)]
+        if any(other.fault.degrades_links for other in overlapping):
+            return
+        still_cut = any(other.fault.cuts_links and self.discovery.was_found(other, self.now) for other in overlapping)
+        if overlapping and not still_cut:
+            return  # the links have not recovered, and no cut that the player knows of explains why
+        if active.fault.degrades_links and not self._is_announced(active):
+            return
+        if not self._is_recovery_logged(active, recovered):
+            self.log.emit(self._fault_end_event(replace(active, machines=recovered), still_cut=still_cut))
+
+    def _ongoing_faults(self) -> list[ActiveFault]:
+        """Return the active faults that will outlast this instant. None outlasts the shift."""
+        if self.now >= self.duration:
+            return []
+        return [active for active in self.nemesis.active if self.now < _scheduled_end(active, self.duration)]
+
+    def _recovered_machines(self, ended: ActiveFault, ongoing: Sequence[ActiveFault]) -> tuple[str, ...]:
+        """Return the machines of an ended fault that are neither down nor under an ongoing fault of the same kind."""
         machines = self.services[0].cluster.machines
-        ongoing = [
-            other for other in self.nemesis.active if now < min(self.duration, _scheduled_end(other, self.duration))
-        ]
-        still_affected = {name for other in ongoing if other.fault.word == kind for name in other.machines}
-        freed = tuple(name for name in active.machines if name not in still_affected)
-        running = tuple(name for name in freed if name not in machines or machines[name].node is not None)
-        overlapping = [
-            other
-            for other in ongoing
-            if (other.fault.word == kind or other.fault.cuts_links) and {*other.pairs} & {*active.pairs}
-        ]
-        known_cuts = [other for other in overlapping if other.fault.cuts_links and self.discovery.was_found(other, now)]
-        if any(other.fault.degrades_links for other in overlapping) or (overlapping and not known_cuts):
-            return
-        if (active.machines and not running) or (active.fault.degrades_links and not self._is_announced(active)):
-            return
+        unrecovered = {name for name, machine in machines.items() if machine.node is None}
+        for other in ongoing:
+            if other.fault.word == ended.fault.word:
+                unrecovered.update(other.machines)
+        return tuple(name for name in ended.machines if name not in unrecovered)
+
+    def _is_recovery_logged(self, active: ActiveFault, machines: tuple[str, ...]) -> bool:
+        """Return whether the end of such a fault, on the same links and machines, was logged at this instant."""
+        now = self.now
         ended = (event for event in self.log.events if event.at == now and isinstance(event, events.FaultEnded))
-        if not any(_is_same_recovery(event.fault, active, running) for event in ended):
-            self.log.emit(self._fault_end_event(replace(active, machines=running), still_cut=bool(known_cuts)))
+        return any(_is_same_recovery(event.fault, active, machines) for event in ended)
 
     def _fault_end_event(self, active: ActiveFault, *, still_cut: bool) -> events.Event:
+        """Return the event to log when a fault ends. A week's session overrides this."""
         return events.FaultEnded(self.now, active, still_cut)
 
     def _is_announced(self, active: ActiveFault) -> bool:
@@ -431,6 +479,12 @@ class Session:
 
 def _scheduled_end(active: ActiveFault, duration: int) -> int:
     return active.fault.at + (active.fault.for_us or duration)
+
+
+def _still_affects_links(ongoing: ActiveFault, ended: ActiveFault) -> bool:
+    """Return whether an ongoing fault shares a link with an ended one, and is a cut or of the same kind."""
+    prevents_recovery = ongoing.fault.word == ended.fault.word or ongoing.fault.cuts_links
+    return prevents_recovery and not set(ongoing.pairs).isdisjoint(ended.pairs)
 
 
 def _is_same_recovery(logged: ActiveFault, active: ActiveFault, machines: tuple[str, ...]) -> bool:

@@ -1,11 +1,22 @@
-"""Closes the ledger: decides the fate of each acknowledged update, and lists the harm to charge for.
+"""Closes the ledger: decides the fate of each acknowledged update, and lists the anomalies to charge for.
 
-1. An update is lost if no judged replica ends with it, and diverged if only some sides do.
-2. A write that a later write replaced is kept, unless only a side of a lasting fork ever had it, and that side
-   was shut out or gave way. An update of unknown outcome has no entry.
-3. A report can add to what the history and the values prove, and can't take from it.
-4. A sale that ends without a seat is lost, if the level charges for that.
-5. A lost update keeps the harm that it had come to before a copy was wiped or discarded (`earlier.py`).
+By now every fault has healed, and `records.py` has worked out which updates each replica holds. It goes by their values
+and, if the strategy gives one, by its *report* of the updates that each has applied. Replicas that agree, or that only
+lag behind one another, are one *side*. There are several sides after a *lasting fork*, which no heal ends. A side is
+*judged* unless the player has shut it out, by fencing all its nodes in favour of another side (`sides.py`).
+
+Suppose that a, b and c were added to a set, and that two primaries end with {a, b} and {a}. Then a is kept, b has
+diverged, and c is lost. If the player has fenced the first primary, only the second is judged, and b is lost too.
+
+Rules:
+1. An update is lost if no judged replica ends with it, and diverged if only some judged sides do.
+2. A write that a later write replaced is kept. The exception is a write that only one side of a lasting fork ever had,
+   if that side was shut out or gave way to the other (`game/forks.py`).
+3. An update whose outcome the client never learned has no fate.
+4. A report can reveal a loss, but can't excuse one that the history and the values prove.
+5. A sale that ends without a seat is lost, if the level charges for that.
+6. Destroying a copy hides nothing: an update that had diverged or been doubled before it was lost is still listed for
+   that (`earlier.py`).
 """
 
 from __future__ import annotations
@@ -21,7 +32,7 @@ from capgame.game.ledger.earlier import as_earlier_divergence, hidden_surplus
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import destroyed_removals
-from capgame.game.ledger.seats import find_bookings, unseated_anomalies
+from capgame.game.ledger.seats import Booking, find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
 from capgame.history.operation import Operation
 from capgame.values.sequential import CONDITIONAL_UPDATES, SequentialSpec, apply_operation
@@ -40,32 +51,44 @@ def close_ledger(
     refunds: Mapping[int, int] = MappingProxyType({}),
     counts_seats: bool = False,
 ) -> Ledger:
-    """`check` is the workload's checker. It gets the `run` with the judged replicas' values."""
+    """Return the ledger of a run: each acknowledged update's fate, the anomalies, and what could have been recovered.
+
+    - `reader` interprets the values of the workload's data type.
+    - `check` is the workload's final checker. It gets `run` with the judged replicas' values.
+    - `report` lists the updates that the strategy discarded, and those that the `reconcile` move has replayed.
+    - `refunds` maps the id of each of the operator's cancellations to that of its sale.
+    - `counts_seats` turns on rule 5.
+    """
     sides = find_sides(records)
     values = records.values_of(sides.judged)
     ending = run._replace(finals=reader.join(values))
+
+    # The updates that some or all judged replicas lack.
     anomalies = _find_harm(reader, ending, records, sides, check)
-    harmed = {
-        op_id: UpdateState.DIVERGED if is_disagreement(anomaly) else UpdateState.LOST
-        for op_id, anomaly in reader.blamed_losses(ending, anomalies).items()
-    }
+    harmed = _harmed_fates(reader, ending, anomalies)
+    lost = {op_id for op_id, state in harmed.items() if state is UpdateState.LOST}
+
+    # The sales that the replicas have, but for which there is no seat.
     bookings = find_bookings(reader.limit, records.updates, values)
-    counted = list(bookings.values()) if counts_seats else []
-    no_seat = {sale.id for booking in counted for sale in booking.unseated if took_effect(sale)} - harmed.keys()
-    states = harmed | dict.fromkeys(no_seat, UpdateState.LOST)
-    waiting = {op_id for op_id in report.discarded if harmed.get(op_id) is UpdateState.LOST}
+    charged_bookings = list(bookings.values()) if counts_seats else []
+    no_seat = _unseated_sales(charged_bookings) - harmed.keys()
+    anomalies += unseated_anomalies(charged_bookings, run.at)
+
+    # The lost updates that still wait for a replay, and those of them that a replay would not save.
+    waiting = {op_id for op_id in report.discarded if op_id in lost}
     replays = [run.operations[op_id - 1] for op_id in report.discarded]
     declined = [op for op in _declined_replays(reader.spec, values, replays) if op.id in waiting]
+    sold_out = {op.id for op in declined if reader.limit and op.f == reader.limit.takes}
+
+    states = harmed | dict.fromkeys(no_seat, UpdateState.LOST)
     fates = enter_updates(reader.updates(run.operations), UpdateState.KEPT, states, report.replayed, refunds)
-    lost = {op_id for op_id, state in harmed.items() if state is UpdateState.LOST}
-    anomalies += unseated_anomalies(counted, run.at)
     return Ledger(
         fates=fates,
         anomalies=tuple(anomalies),
         hidden=tuple(hidden_surplus(reader, ending, records.copies.earlier, anomalies, lost)),
         missing=tuple(harmed),
         replayable=waiting - {op.id for op in declined},
-        refundable=no_seat | {op.id for op in declined if reader.limit and op.f == reader.limit.takes},
+        refundable=no_seat | sold_out,
         exact=_is_exact(reader, records),
         finals=ending.finals,
         bookings=bookings,
@@ -76,23 +99,51 @@ def close_ledger(
 def _find_harm(
     reader: CopyReader, ending: FinalState, records: ClusterRecords, sides: Sides, check: FinalCheck
 ) -> list[Anomaly]:
-    """Return the anomalies, with at most one loss or divergence for each update."""
+    """Return the anomalies in the final state, with at most one loss or divergence for each update."""
+    # The checker's disagreements are left out, because `divergences` finds them update by update.
     proven = [anomaly for anomaly in check(ending) if not is_disagreement(anomaly)]
-    lost = records.missing_from_all(sides.judged)
-    if not records.copies.reports:
-        for key, erased in records.copies.earlier.erased.items():
-            lost.setdefault(key, set()).update(erased)
-    disputed = {
-        key: set[int]().union(*(records.replicas[node].lacks(key) for node in sides.judged)) - lost.get(key, set())
-        for key in records.keys_with_gaps(sides.judged)
-    }
+    lost = _lost_by_key(records, sides)
+    disputed = _disputed_by_key(records, sides, lost)
     anomalies = reader.with_losses(ending, proven, lost, disputed, is_reported=bool(records.copies.reports))
     blamed = set(reader.blamed_losses(ending, anomalies))
     for find in (unreadable_updates, stranded_updates, divergences, destroyed_removals):
         for anomaly in find(reader, ending, records, sides, blamed):
-            blamed.add(anomaly.operations[0])
+            blamed.add(anomaly.operations[0])  # the finders are generators, and skip this update from now on
             anomalies.append(anomaly)
     return [as_earlier_divergence(reader, ending, anomaly, records.copies.earlier) for anomaly in anomalies]
+
+
+def _lost_by_key(records: ClusterRecords, sides: Sides) -> dict[str, set[int]]:
+    """Return the ids of the updates that no judged replica has."""
+    lost = records.missing_from_all(sides.judged)
+    if not records.copies.reports:  # a sum alone may not show what a wipe erased: credits and debits cancel out
+        for key, erased in records.copies.earlier.erased.items():
+            lost.setdefault(key, set()).update(erased)
+    return lost
+
+
+def _disputed_by_key(records: ClusterRecords, sides: Sides, lost: Mapping[str, set[int]]) -> dict[str, set[int]]:
+    """Return the ids of the updates that some judged replica lacks, other than the `lost` ones."""
+    disputed = {}
+    for key in records.keys_with_gaps(sides.judged):
+        lacking: set[int] = set()
+        for node in sides.judged:
+            lacking.update(records.replicas[node].lacks(key))
+        disputed[key] = lacking - lost.get(key, set())
+    return disputed
+
+
+def _harmed_fates(reader: CopyReader, ending: FinalState, anomalies: Sequence[Anomaly]) -> dict[int, UpdateState]:
+    """Return `LOST` or `DIVERGED` for each update that the anomalies show to be missing, by its id."""
+    return {
+        op_id: UpdateState.DIVERGED if is_disagreement(anomaly) else UpdateState.LOST
+        for op_id, anomaly in reader.blamed_losses(ending, anomalies).items()
+    }
+
+
+def _unseated_sales(bookings: Sequence[Booking]) -> set[int]:
+    """Return the ids of the acknowledged sales that have no seat."""
+    return {sale.id for booking in bookings for sale in booking.unseated if took_effect(sale)}
 
 
 def _declined_replays(spec: SequentialSpec, values: FinalValues, replays: Sequence[Operation]) -> Iterator[Operation]:
@@ -103,14 +154,25 @@ def _declined_replays(spec: SequentialSpec, values: FinalValues, replays: Sequen
 
 
 def _is_exact(reader: CopyReader, records: ClusterRecords) -> bool:
+    """Return whether the numbers of lost and diverged updates are certain, rather than estimates."""
     copies = records.copies
     if not records.updates:
         return True
-    if copies.unreadable or not (reader.shows_updates or (reader.is_sum and copies.reports)):
+    can_identify_updates = reader.shows_updates or (reader.is_sum and copies.reports)
+    if copies.unreadable or not can_identify_updates:
         return False
+    if reader.overwrites and _may_hide_replaced_writes(records):
+        return False
+    if copies.reports:
+        return True
+    # Without reports, a replica that lags looks like one that has forked.
+    may_hide_fork = any(reader.differ(copies.values[key].values()) for key in copies.may_lag)
+    return not (records.estimated or may_hide_fork)
+
+
+def _may_hide_replaced_writes(records: ClusterRecords) -> bool:
+    """Return whether a key has several writes, and it is unknown which of them a forked or excluded node had."""
+    copies = records.copies
     has_unknown_side = any(ids is None or not copies.reports for ids in copies.forked.values())
     has_unknown_copy = has_unknown_side or any(node not in records.replicas for node in copies.outside)
-    if has_unknown_copy and reader.overwrites and any(len(updates) > 1 for updates in records.updates.values()):
-        return False
-    may_hide_fork = any(reader.differ(copies.values[key].values()) for key in copies.may_lag)
-    return bool(copies.reports) or not (records.estimated or may_hide_fork)
+    return has_unknown_copy and any(len(updates) > 1 for updates in records.updates.values())

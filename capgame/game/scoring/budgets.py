@@ -1,10 +1,19 @@
-"""The error budgets for uptime and truth, and the score that follows from them.
+"""The two error budgets of a run, and the score that follows from them.
 
-1. Each budget is (1 - SLO) x V, where V is the total weight of the operations that the seed offers. Only a request that
-   is made by hand adds to V during a shift.
-2. With s = spent / budget, each SLO earns 1000 x 2^-s points. The score is their harmonic mean, 2000 / (2^s_uptime +
-   2^s_truth). Both budgets only drain: the final check waives no more than it adds (`waiver.py`).
+A level sets two service level objectives (SLOs). A request that is refused, late or unanswered spends its *weight* from
+the *uptime* budget. An anomaly spends its *price* from the *truth* budget, which players know as correctness. Weights
+and prices are usually 1. A level may also have *contracts*, such as `no-lost-writes`, which allow no violation at all.
+
+Rules:
+1. Each budget is (1 - SLO) x V, where V is the total weight of the operations that clients will request. The seed fixes
+   those before the run, so only a manual request adds to V during a shift.
+2. With s = spent / budget, each SLO earns 1000 x 2^-s points. The score is their harmonic mean,
+   2000 / (2^s_uptime + 2^s_truth).
 3. A run is won if it exceeds neither budget and breaks no contract. A lost run scores at most 499.
+4. Both budgets only drain: the final check waives no more than it adds (`waiver.py`).
+
+For example, 1,000 requests and an uptime SLO of 90% give a budget of 100. A run that misses 50 requests and has no
+anomaly earns 707 points for uptime and 1000 for truth, and scores 828.
 
 Two budgets that are exactly used up give 500, so the cap only affects runs in which one good SLO would hide a bad one.
 Refusing every request is therefore worth nothing (compare Fox and Brewer's yield).
@@ -33,9 +42,11 @@ DECIMAL_CONTEXT = Context(
     traps=[DivisionByZero, InvalidOperation, Overflow],
 )
 LN2 = Decimal("0.69314718055994530941723212145817656807550013436026")
-ZERO, ONE = Decimal(0), Decimal(1)
+ZERO = Decimal(0)
+ONE = Decimal(1)
 MAX_SPENT_SHARE = Decimal(1000)  # already worth zero points; larger shares could overflow
 MAX_LOSING_SCORE = 499
+STALE_READS = "stale reads"
 
 
 class RunOutcome(StrEnum):
@@ -50,8 +61,8 @@ class RunOutcome(StrEnum):
 class ErrorBudget:
     """The budget of one SLO and how much of it is spent, in units of one operation of weight 1."""
 
-    slo_ppm: int
-    offered: Decimal  # V: the total weight of all operations that the seed offers
+    slo_ppm: int  # in parts per million: 900_000 is 90%
+    offered: Decimal  # V: the total weight of all operations that clients request in the run
     spent: Decimal = ZERO
 
     @property
@@ -66,6 +77,7 @@ class ErrorBudget:
 
     @property
     def share(self) -> Decimal:
+        """The share of the budget that is spent; above 1 if it is overspent."""
         return spent_share(self.spent, self.size)
 
     @property
@@ -108,13 +120,14 @@ class Tally:
 
     uptime: ErrorBudget
     truth: ErrorBudget  # correctness
-    stars_at: tuple[int, int]
+    stars_at: tuple[int, int]  # the scores for two and three stars
     contracts: dict[str, bool] = field(default_factory=dict)  # name -> whether it is still kept, in the level's order
 
     @classmethod
     def begin(cls, rules: ScoreRules, offered: Decimal) -> Tally:
         """Return unspent budgets for a run whose operations have the total weight `offered`."""
-        uptime, truth = ErrorBudget(rules.uptime_ppm, offered), ErrorBudget(rules.truth_ppm, offered)
+        uptime = ErrorBudget(rules.uptime_ppm, offered)
+        truth = ErrorBudget(rules.truth_ppm, offered)
         return cls(uptime, truth, rules.stars, dict.fromkeys(rules.contracts, True))
 
     @property
@@ -131,7 +144,9 @@ class Tally:
     @property
     def stars(self) -> int:
         """Zero for a lost run; otherwise one, plus one for each score threshold reached."""
-        return 1 + sum(self.score >= threshold for threshold in self.stars_at) if self.holds else 0
+        if not self.holds:
+            return 0
+        return 1 + sum(self.score >= threshold for threshold in self.stars_at)
 
     def outcome(self, ended: bool) -> RunOutcome:
         if not ended:
@@ -148,9 +163,9 @@ class Tally:
 
 def compute_score(spent_u: Decimal, budget_u: Decimal, spent_c: Decimal, budget_c: Decimal) -> int:
     """Return the score, from 0 to 1000, for the uptime (`_u`) and truth (`_c`) budgets."""
-    denominator = DECIMAL_CONTEXT.add(
-        power_of_two(spent_share(spent_u, budget_u)), power_of_two(spent_share(spent_c, budget_c))
-    )
+    uptime_term = power_of_two(spent_share(spent_u, budget_u))
+    truth_term = power_of_two(spent_share(spent_c, budget_c))
+    denominator = DECIMAL_CONTEXT.add(uptime_term, truth_term)
     return _round_half_even(DECIMAL_CONTEXT.divide(Decimal(2000), denominator))
 
 
@@ -163,7 +178,9 @@ def spent_share(spent: Decimal, budget: Decimal) -> Decimal:
     """Return spent / budget, at most `MAX_SPENT_SHARE`. A shift without traffic has empty budgets and returns 0."""
     if not spent:
         return ZERO
-    return min(MAX_SPENT_SHARE, DECIMAL_CONTEXT.divide(spent, budget)) if budget else MAX_SPENT_SHARE
+    if not budget:
+        return MAX_SPENT_SHARE
+    return min(MAX_SPENT_SHARE, DECIMAL_CONTEXT.divide(spent, budget))
 
 
 @lru_cache(maxsize=64)  # every frame needs the same few values
@@ -185,9 +202,6 @@ def parse_amounts(pairs: Iterable[tuple[str, str]]) -> dict[str, Decimal]:
 def lookup_amount(known: Mapping[str, Decimal], name: str) -> Decimal:
     """Return the price of an anomaly kind or the weight of an operation; 1 if it is not listed."""
     return known.get(name, ONE)
-
-
-STALE_READS = "stale reads"
 
 
 def truth_budget_unit(prices: Mapping[str, Decimal]) -> tuple[str, Decimal]:

@@ -1,13 +1,25 @@
-"""Records a service's history, runs its consistency checker, and charges each anomaly at the level's price.
+"""Turns a service's history into charges against its correctness budget.
 
+An *anomaly* is something that went wrong, such as a stale read or a lost write. It blames one operation, the first in
+its `operations`. One answer can be wrong in several ways, which are the anomaly's *harms*. A *charge* is an anomaly
+with the price that the level sets for it, usually 1. Anomalies come from two places:
+
+- During the shift, clients call `invoke` and `complete`, and an online checker judges each answer by the history alone.
+- After it, `close` makes the *final check*. The *ledger* (`game/ledger`) compares the acknowledged updates with what
+  the replicas hold, and finds those that were lost, applied twice, or left on only some replicas (*diverged*).
+
+Late and missing answers are not anomalies. The judge passes each request to `Meters`, which charges those to uptime.
+
+Rules:
 1. An invocation is added to the history before any checker sees it.
-2. An operation costs the price of its dearest anomaly (1 if the level lists none). An update's loss is always listed,
-   so that every count agrees with the ledger. Its cheaper anomalies are then listed at a price of 0.
-3. During the shift, verdicts depend only on the history. The final charges are those of the ledger (`game/ledger`).
+2. An operation costs the price of its dearest (most expensive) harm. A sale that is oversold at a price of 3 and then
+   lost at 5 costs 5, and is listed twice: at 0 and at 5. A loss is listed even if it is the cheaper harm, so that every
+   count agrees with the ledger.
+3. An operation may have *steps*, as a job under a lock does. A step's anomaly is charged to the whole operation.
 4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end. The price of a
-   lost, doubled or diverged update also covers the reads that showed it (`waiver.py`).
-5. The operator's refunds are checked like other operations, but are not traffic. A refund and a missing seat are no
-   wrong answers, so their prices come on top of any other.
+   lost, doubled or diverged update also covers the reads that showed it, whose charges are *waived* (`waiver.py`).
+5. The operator's refunds of tickets are checked like other operations, but don't count towards uptime. A refund and a
+   sale without a seat are not wrong answers, so their prices come on top of any other.
 """
 
 from __future__ import annotations
@@ -59,12 +71,12 @@ OVERDRAFT_UNIT = 100  # an overdraft is charged once per this amount, rounded up
 
 @dataclass(frozen=True, slots=True)
 class Charge:
-    """A wrong answer and what it cost."""
+    """An anomaly and what it cost."""
 
     anomaly: Anomaly
     price: Decimal
-    refunded: bool = False  # waived: a read that the price of a lost, doubled or diverged update covers; its price is 0
-    replaces: Decimal = ZERO  # what fell away for this one: the operation's earlier charge, and any waived reads
+    refunded: bool = False  # waived in full (rule 4), so its price is 0; unrelated to the refund of a ticket
+    replaces: Decimal = ZERO  # how much of `price` was paid before: by the operation's earlier charge or waived reads
 
 
 @dataclass(slots=True)
@@ -73,7 +85,7 @@ class Judge:
 
     timeline: Timeline
     workload: Workload
-    model: str
+    model: str  # the consistency model, such as "linearizable"
     meters: Meters
     prices: Mapping[str, Decimal]
     explain: Callable[[str, int], str]  # (node, time) -> the likely cause of a wrong answer, or ""
@@ -86,9 +98,9 @@ class Judge:
     ticket_refunds: dict[int, int] = field(default_factory=dict)  # the operator's cancellations -> their sales, by id
     ledger: Ledger = field(default_factory=Ledger)  # empty until the final check
     _checker: OnlineChecker = field(init=False)
-    _prices_declines: bool = field(init=False)
+    _prices_declines: bool = field(init=False)  # whether the level has a price for `false-decline`
     _charges_by_operation: dict[int, list[int]] = field(default_factory=dict, init=False)  # indexes in `charges`
-    # by open operation id: the dearest charge for its steps
+    # By the id of an operation that is still open: the dearest charge for its steps so far.
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
@@ -108,10 +120,11 @@ class Judge:
 
     @property
     def counts_seats(self) -> bool:
+        """Whether the level charges for a sale that ends without a seat."""
         return AnomalyKind.NO_SEAT in self.prices
 
     def expect_refund(self, sale: Operation) -> None:
-        """Take the next operation for the operator's refund of `sale`."""
+        """Mark the next operation to be invoked as the operator's refund of `sale`."""
         self.ticket_refunds[len(self.history.operations) + 1] = sale.id
 
     def replace_checker(self, checker: OnlineChecker) -> None:
@@ -123,20 +136,22 @@ class Judge:
         """Record an operation that is about to be sent."""
         self.history.invoke(op)
         self._checker.invoke(op)
-        if not op.part_of and op.id not in self.ticket_refunds:
+        if not op.part_of and op.id not in self.ticket_refunds:  # steps and refunds don't count towards uptime
             self.meters.invoked(op)
 
     def complete(self, op: Operation, completion: Completion, answer: Ok, why: str) -> None:
         """Record an operation's completion, and charge any anomaly that it reveals."""
         now = self.timeline.now
-        if answer.no and op.f not in CONDITIONAL_UPDATES:
-            completion, why = FAIL, Reason(ReasonCode.CANNOT_DECLINE, f=op.f, no=str(answer.no))
+        if answer.no and op.f not in CONDITIONAL_UPDATES:  # only those may be declined, as "sold-out" for example
+            completion = FAIL
+            why = Reason(ReasonCode.CANNOT_DECLINE, f=op.f, no=str(answer.no))
             answer = Ok(None, answer.node)
         is_read = completion is OK and op.f in READ_OPERATIONS
         value = self._read_result(op, answer.value) if is_read else answer.value
         self.history.complete(op, completion, now, value, answer.node or None, why, answer.no)
         if not op.part_of and op.id not in self.ticket_refunds:
             self._count_completion(op, why, now)
+
         if op.id in self._deferred_charges:
             self._charge(*self._deferred_charges.pop(op.id))
         anomaly = self._checker.complete(op)
@@ -152,19 +167,24 @@ class Judge:
             self._charge_dearest(anomaly)
 
     def _read_result(self, read: Operation, value: object) -> object:
-        """Return the value to record. For one of the wrong type that is None, which the checkers skip."""
+        """Return the value to record for a read, or None if it has the wrong type. The checkers skip None."""
         spec = self.workload.sequential
         if value is None and read.f == READ and spec.is_read_result(spec.initial):
             return spec.initial  # "nothing here", which is right for a register or counter that nobody has updated
         return value if spec.is_read_result(value) else None
 
     def _malformed_read_anomaly(self, read: Operation, value: object) -> Anomaly:
-        who, when, kind = phrases.session_name(read), phrases.from_node(read), self.workload.id
+        who = phrases.session_name(read)
+        when = phrases.from_node(read)
+        kind = self.workload.id
         message = timed_text.tr("judge.malformed-read", who=who, value=repr(value), key=read.key, when=when, kind=kind)
         return make_anomaly(AnomalyKind.PHANTOM_READ, message, read)
 
     def _as_false_decline(self, anomaly: Anomaly | None) -> Anomaly | None:
-        """Give a stale negative answer its own kind, whether the model forbids or allows it."""
+        """Return a `false-decline` if the latest answer declined a customer on stale data, and otherwise `anomaly`.
+
+        A model that forbids such an answer reports a stale read. One that allows it puts it in `free_declines`.
+        """
         if anomaly is None and self.free_declines:
             anomaly = self.free_declines.pop()
         if anomaly and anomaly.kind is AnomalyKind.STALE_READ and self._parent_operation(anomaly.operations[0]).no:
@@ -172,6 +192,7 @@ class Judge:
         return anomaly
 
     def _count_completion(self, op: Operation, why: str, now: int) -> None:
+        """Pass a completed request to the workload and the meters, and log its reason for failing if that is new."""
         if op.completion is OK:
             self._count_answer(op, now)
         if why:
@@ -202,18 +223,24 @@ class Judge:
         self._charge(dearest, self._price(dearest))
 
     def _is_forbidden(self, harm: Anomaly) -> bool:
+        """Return whether the harm's kind breaks one of the level's contracts."""
         return any(harm.kind in CONTRACTS[name] for name in self.meters.tally.contracts)
 
     def _is_priced(self, harm: Anomaly) -> bool:
-        """Return whether a further harm of an answer counts.
+        """Return whether a further harm of an answer counts: the level prices it, or the level's model reports it.
 
-        A weaker model's name needs a listed price: a cheap `stale-read` covers those that also went back.
+        A stale read may also be a `went-back`, which is a weaker model's name for it. If the level lists only a cheap
+        `stale-read`, that read must not cost the default price of a `went-back`.
         """
         return harm.kind in self.prices or harm.kind in self.workload.possible_anomalies(self.model)
 
     def _charge(self, anomaly: Anomaly, price: Decimal) -> None:
+        """Charge an anomaly to the operation that it blames, and mark the contracts that it breaks.
+
+        If that operation is still open, keep only its dearest anomaly, to be charged when it completes.
+        """
         op = self._parent_operation(anomaly.operations[0])
-        if self.meters.is_open(op):  # it is charged when it completes
+        if self.meters.is_open(op):
             if op.id not in self._deferred_charges or price > self._deferred_charges[op.id][1]:
                 self._deferred_charges[op.id] = anomaly, price
             return
@@ -225,29 +252,37 @@ class Judge:
         self.meters.charged(op, price)
 
     def _charge_again(self, op: Operation, anomaly: Anomaly, price: Decimal) -> None:
-        """Add an anomaly if it is the operation's dearest, or its first to be a loss or to break a contract."""
+        """Add an anomaly to an operation that is already charged, so that it pays only the highest price (rule 2).
+
+        A loss is listed once. Another anomaly is listed only if it costs more, or is the first to break a contract.
+        """
+        reader = self.workload.reader
         earlier = {index: self.charges[index] for index in self._charges_by_operation.get(op.id, ())}
-        paid, reader = sum((charge.price for charge in earlier.values()), ZERO), self.workload.reader
+        paid = sum((charge.price for charge in earlier.values()), ZERO)
         if reader.is_missing(anomaly, op):
-            is_new = not any(reader.is_missing(charge.anomaly, op) for charge in earlier.values())
+            should_list = not any(reader.is_missing(charge.anomaly, op) for charge in earlier.values())
         else:
-            is_listed = any(self._is_forbidden(charge.anomaly) for charge in earlier.values())
-            is_new = price > paid or (self._is_forbidden(anomaly) and not is_listed)
-        if not is_new:
+            broke_contract = any(self._is_forbidden(charge.anomaly) for charge in earlier.values())
+            should_list = price > paid or (self._is_forbidden(anomaly) and not broke_contract)
+        if not should_list:
             return
         if price >= paid:
             for index, charge in earlier.items():
                 self.charges[index] = replace(charge, price=ZERO)
-        self._append(op, Charge(anomaly, price, replaces=paid) if price >= paid else Charge(anomaly, ZERO))
+            self._append(op, Charge(anomaly, price, replaces=paid))
+        else:
+            self._append(op, Charge(anomaly, ZERO))
         self.meters.spend(op, max(ZERO, DECIMAL_CONTEXT.subtract(price, paid)))
 
     def _append(self, op: Operation, charge: Charge) -> None:
+        """List a charge under its operation, and log it if it is the first of its kind for that client group."""
         self._charges_by_operation.setdefault(op.id, []).append(len(self.charges))
         self.charges.append(charge)
         if self.log.is_first(f"{op.group} {charge.anomaly.kind}"):
             self.log.emit(AnomalyCharged(self.timeline.now, charge.anomaly))
 
     def _charge_on_top(self, anomaly: Anomaly) -> None:
+        """Charge an anomaly's full price, whatever else its operation costs (rule 5)."""
         price = self._price(anomaly)
         self.charges.append(Charge(anomaly, price))
         self.meters.spend(self._parent_operation(anomaly.operations[0]), price)
@@ -255,16 +290,19 @@ class Judge:
     def contracts_against(self, anomaly: Anomaly) -> list[str]:
         """Return the contracts that an anomaly breaks, whether or not the level has them."""
         loss = self._loss_kind(anomaly)
-        found = {loss, *(harm.kind for harm in anomaly.harms)}
-        return [name for name, kinds in CONTRACTS.items() if found & {*kinds} or (loss and name == NO_LOST_WRITES)]
+        harms = {loss, *(harm.kind for harm in anomaly.harms)}
+        return [name for name, kinds in CONTRACTS.items() if harms & {*kinds} or (loss and name == NO_LOST_WRITES)]
 
     def _loss_kind(self, anomaly: Anomaly) -> AnomalyKind | None:
-        """Return what the loss of the anomaly's update is called, or None unless that is lost or diverged."""
-        op, reader = self._parent_operation(anomaly.operations[0]), self.workload.reader
+        """Return the kind for a loss of the blamed update, such as `lost-add`; None unless it is lost or diverged."""
+        op = self._parent_operation(anomaly.operations[0])
+        reader = self.workload.reader
         return reader.loss_kind(op, anomaly.key) if reader.is_missing(anomaly, op) else None
 
     def _break_contracts(self, anomaly: Anomaly) -> None:
-        for contract in self.contracts_against(anomaly) if self.meters.tally.contracts else ():
+        if not self.meters.tally.contracts:
+            return
+        for contract in self.contracts_against(anomaly):
             self.meters.tally.break_contract(contract)
 
     def _parent_operation(self, op_id: int) -> Operation:
@@ -279,7 +317,8 @@ class Judge:
 
     def audit(self, finals: FinalValues, promotions: Promotions) -> None:
         """Charge for acknowledged data that is missing from `finals`, without ending the run."""
-        reader, operations = self.workload.reader, self.history.operations
+        reader = self.workload.reader
+        operations = self.history.operations
         run = FinalState(operations, finals, promotions, self.timeline.now, self.explain)
         records = build_records(reader, operations, Copies(reader.split(finals)), promotions)
         losses = [anomaly for anomaly in self.workload.finish(run) if anomaly.kind in DATA_LOSS_KINDS]
@@ -309,7 +348,7 @@ class Judge:
         self.close(records, promotions, report)
 
     def close(self, records: ClusterRecords, promotions: Promotions, report: StrategyReport) -> None:
-        """Close the ledger, and charge for what it finds."""
+        """Make the final check: close the ledger on the replicas' `records`, and charge for what it finds."""
         self.meters.close()
         for op_id in list(self._deferred_charges):
             self._charge(*self._deferred_charges.pop(op_id))
@@ -328,7 +367,8 @@ class Judge:
 
     def _charge_ledger(self) -> None:
         """Charge the ledger's anomalies, and waive the reads that those charges cover."""
-        earlier = len(self.charges)
+        first_added = len(self.charges)
+        # Each lasting harm for which a read has paid stands for one of the ledger's, of the same key and kind (rule 4).
         revealed = Counter(
             (charge.anomaly.key, charge.anomaly.kind)
             for charge in self.charges
@@ -345,35 +385,44 @@ class Judge:
                 self._charge_dearest(anomaly)
         for anomaly in self.ledger.hidden:
             self._charge_dearest(anomaly)
-        self._waive_reads(range(earlier, len(self.charges)))
+        self._waive_reads(range(first_added, len(self.charges)))
 
     def _waive_reads(self, added: range) -> None:
-        """Waive reads against the charges at the indexes `added`."""
-        reads = {
+        """Waive the charges for outdated reads that the final check's charges, at the indexes `added`, cover."""
+        index_by_read = {
             charge.anomaly.operations[0]: index
             for index, charge in enumerate(self.charges)
             if charge.price and charge.anomaly.kind in OUTDATED_READ_KINDS
         }
-        harmed = {index: update for index in added if reads and (update := self._harmed_update(self.charges[index]))}
+        if not index_by_read:
+            return
+        harmed = {index: update for index in added if (update := self._harmed_update(self.charges[index]))}
         if not harmed:
             return
-        prices = {op_id: self.charges[index].price for op_id, index in reads.items()}
-        for op_id, index, amount in find_waivers(self.workload.reader, self.history.operations, prices, harmed):
-            read, loss = self.charges[reads[op_id]], self.charges[index]
-            self.charges[index] = replace(loss, replaces=DECIMAL_CONTEXT.add(loss.replaces, amount))
-            rest = DECIMAL_CONTEXT.subtract(read.price, amount)
-            self.charges[reads[op_id]] = replace(read, price=rest or ZERO, refunded=not rest)
-            self.meters.waive(self._parent_operation(op_id), amount, is_whole=not rest)
+        prices = {op_id: self.charges[index].price for op_id, index in index_by_read.items()}
+        for op_id, update_index, amount in find_waivers(self.workload.reader, self.history.operations, prices, harmed):
+            read_index = index_by_read[op_id]
+            read_charge = self.charges[read_index]
+            update_charge = self.charges[update_index]
+            replaces = DECIMAL_CONTEXT.add(update_charge.replaces, amount)
+            still_due = DECIMAL_CONTEXT.subtract(read_charge.price, amount)
+            self.charges[update_index] = replace(update_charge, replaces=replaces)
+            self.charges[read_index] = replace(read_charge, price=still_due or ZERO, refunded=not still_due)
+            self.meters.waive(self._parent_operation(op_id), amount, is_whole=not still_due)
 
     def _harmed_update(self, charge: Charge) -> HarmedUpdate | None:
-        """Return the lost, doubled or diverged update for which a final charge adds something, or else None."""
-        anomaly, reader = charge.anomaly, self.workload.reader
+        """Return the update that a final charge blames, with the amount that may go towards waiving reads.
+
+        Return None if it is not a lost, doubled or diverged update, or if the charge adds nothing to its cost.
+        """
+        anomaly = charge.anomaly
+        reader = self.workload.reader
         update = self._parent_operation(anomaly.operations[0])
         if anomaly.kind not in (*LASTING_KINDS, AnomalyKind.DIVERGED_WRITE) or update.f in READ_OPERATIONS:
             return None
         amount = DECIMAL_CONTEXT.subtract(charge.price, charge.replaces)
         if self.counts_seats and self._loss_kind(anomaly) is AnomalyKind.LOST_SEAT:
-            # Discarding a sale can save that price for another buyer, so it may not really be added.
+            # A lost sale frees a seat, which may save another buyer's `no-seat`. That much may not be an added cost.
             amount = DECIMAL_CONTEXT.subtract(amount, self.prices[AnomalyKind.NO_SEAT])
         keys = reader.spec.keys(update.f, update.key, update.value)
         is_doubled = anomaly.kind not in DATA_LOSS_KINDS and not reader.is_missing(anomaly, update)
@@ -381,6 +430,7 @@ class Judge:
         return HarmedUpdate(update, key, is_doubled, amount) if amount > 0 else None
 
     def _price(self, anomaly: Anomaly) -> Decimal:
+        """Return the level's price for an anomaly. An overdraft costs that for each `OVERDRAFT_UNIT`, rounded up."""
         if anomaly.kind is AnomalyKind.DIVERGED_WRITE:
             return price_of(self.prices, anomaly.kind, self._loss_kind(anomaly))
         price = price_of(self.prices, anomaly.kind)
