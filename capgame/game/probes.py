@@ -34,11 +34,8 @@ def describe_probe(service: ServiceState, name: str, faults: Sequence[ActiveFaul
 
     cut_clauses, degraded = diagnose_links(faults, name, service.cluster.network.links)
     problems = _machine_problems(machine, status, cut_clauses) + _clock_problems(service, name, faults)
-    # A machine has no rate if the level sets no capacity, or while the cluster settles.
-    service_us = machine.queue.service_us if service.cluster.geography.capacity.service_us and machine.queue else 0
-    capacity = SECOND_US / service_us if service_us else 0
-    loads = (active.fault for active in faults if name in active.loaded_nodes)
-    load_rate = sum(load.amount("rate") for load in loads) / 1000
+    capacity = _capacity_per_second(service, machine)
+    load_rate = _background_load_per_second(name, faults)
     partly_loaded = 0 < load_rate < capacity
     if partly_loaded:
         problems.append(tr("console.load-takes", taken=_format_rate(load_rate), rate=_format_rate(capacity)))
@@ -51,16 +48,11 @@ def describe_probe(service: ServiceState, name: str, faults: Sequence[ActiveFaul
     report = _summarize_problems(name, role, problems, known_problems)
     if capacity and not partly_loaded:
         report = tr("console.can-do", found=report, rate=_format_rate(capacity))
-    is_replica = name in service.cluster.copies
-    if (
-        may_have_fault(service.level, FaultKind.LOSE_SYNC)
-        and is_replica
-        and not (machine.disk.lies or machine.disk.full)
-    ):
+    if _rules_out_lying_disk(service, machine):
         report = tr("console.disk-honest", found=report)
     report = _append_lock_status(service, name, report)
-    cut_is_possible = may_have_fault(service.level, FaultKind.CUT) and not any(links.to_customers for links in degraded)
-    if cut_is_possible and is_replica and clients_can_reach(faults, name):
+    has_degraded_client_links = any(links.to_customers for links in degraded)
+    if not has_degraded_client_links and _rules_out_client_cut(service, name, faults):
         report = tr("console.in-reach", found=report)
     return report
 
@@ -71,6 +63,33 @@ def measured_links(service: ServiceState, name: str, faults: Sequence[ActiveFaul
         return []
     _, degraded = diagnose_links(faults, name, service.cluster.network.links)
     return [links.reading for links in degraded if not links.to_customers]
+
+
+def _capacity_per_second(service: ServiceState, machine: Machine) -> float:
+    """Return how many operations a machine can serve; 0 if the level sets no capacity, or while the cluster settles."""
+    if not (service.cluster.geography.capacity.service_us and machine.queue):
+        return 0
+    service_us = machine.queue.service_us
+    return SECOND_US / service_us if service_us else 0
+
+
+def _background_load_per_second(name: str, faults: Sequence[ActiveFault]) -> float:
+    """Return how many operations the active load faults put on a machine."""
+    return sum(active.fault.amount("rate") for active in faults if name in active.loaded_nodes) / 1000
+
+
+def _rules_out_lying_disk(service: ServiceState, machine: Machine) -> bool:
+    """Return whether the level may have a disk that loses synced data, and this is a replica with a sound disk."""
+    if not may_have_fault(service.level, FaultKind.LOSE_SYNC):
+        return False
+    return machine.name in service.cluster.copies and not (machine.disk.lies or machine.disk.full)
+
+
+def _rules_out_client_cut(service: ServiceState, name: str, faults: Sequence[ActiveFault]) -> bool:
+    """Return whether the level may have a cut, and this is a replica that the clients can reach."""
+    if not may_have_fault(service.level, FaultKind.CUT):
+        return False
+    return name in service.cluster.copies and clients_can_reach(faults, name)
 
 
 def _machine_problems(machine: Machine, status: NodeStatus, cut_clauses: Sequence[str]) -> list[str]:

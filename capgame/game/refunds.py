@@ -11,6 +11,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from capgame.checkers.events import had_no_effect, took_effect
@@ -18,6 +19,7 @@ from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.sim.clients import RequestClients
 from capgame.strategies.strategy import Strategy
+from capgame.workloads.copies.reader import Limit
 
 
 class RefundableSale(NamedTuple):
@@ -36,21 +38,23 @@ def refunding_node(service: Service) -> str | None:
 
 def refundable_tickets(service: Service, node: str) -> list[RefundableSale]:
     """Return the reservations that can be refunded at `node`, in the order in which they would be."""
-    limit, operations = service.workload.reader.limit, service.judge.history.operations
+    limit = service.workload.reader.limit
     assert limit is not None, service.workload.id
-    cancelled = {(op.key, op.value) for op in operations if op.f == limit.frees and not had_no_effect(op)}
-    sales = [op for op in operations if op.f == limit.takes and took_effect(op) and (op.key, op.value) not in cancelled]
-    copies = {key: _tickets_at(service, node, key) for key in {op.key: None for op in sales}}
+    sales = _uncancelled_sales(service.judge.history.operations, limit)
+    keys = dict.fromkeys(sale.key for sale in sales)
+    copies = {key: _tickets_at(service, node, key) for key in keys}
     discarded = {service.cluster.evidence.operation_id(item.identity) for item in service.inspector.discarded_updates()}
     held = {sale.id: sale for sale in sales if (copy := copies[sale.key]) is None or sale.value in copy}
     waiting = [sale for sale in sales if sale.id in discarded and sale.id not in held]
-    # Tickets whose buyers never got an answer take seats too.
-    taken = Counter({key: len(copy or ()) for key, copy in copies.items()}) - Counter(op.key for op in held.values())
+    # Start with the seats of the replica's other tickets, such as those whose buyers never got an answer.
+    taken = Counter({key: len(copy or ()) for key, copy in copies.items()})
+    taken -= Counter(sale.key for sale in held.values())
     refundable = []
     for sale in (*held.values(), *waiting):
         taken[sale.key] += 1
-        refundable.append(RefundableSale(sale, taken[sale.key] > limit.size, sale.id not in held))
-    return sorted(refundable, key=lambda item: item.lacks_seat)[::-1]
+        lacks_seat = taken[sale.key] > limit.size
+        refundable.append(RefundableSale(sale, lacks_seat, is_waiting=sale.id not in held))
+    return sorted(refundable, key=lambda item: item.lacks_seat)[::-1]  # unlike `reverse=True`, this reverses ties too
 
 
 def send_refunds(service: Service, node: str, count: int) -> int:
@@ -70,6 +74,12 @@ def send_refunds(service: Service, node: str, count: int) -> int:
         else:
             clients.send(node, limit.frees, sale.key, sale.value)
     return len(refunds)
+
+
+def _uncancelled_sales(operations: Sequence[Operation], limit: Limit) -> list[Operation]:
+    """Return the acknowledged sales, except those for which a cancellation may have taken effect."""
+    cancelled = {(op.key, op.value) for op in operations if op.f == limit.frees and not had_no_effect(op)}
+    return [op for op in operations if op.f == limit.takes and took_effect(op) and (op.key, op.value) not in cancelled]
 
 
 def _tickets_at(service: Service, name: str, key: str) -> frozenset[int] | None:

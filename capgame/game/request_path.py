@@ -114,6 +114,10 @@ class RequestPath:
         )
 
     def observe(self, message: SentMessage) -> None:
+        """Add a message to the path if the operation caused it, it carries the update, or it answers one that did.
+
+        This runs for every traced message, so it is kept in one piece.
+        """
         op = self._operation
         if message.sent_us < op.at or type(message.body) is StreamAck:
             return
@@ -122,18 +126,21 @@ class RequestPath:
         route = message.source, message.target, type(message.payload)
         if message.dropped and self._losses[route] >= MAX_LOSSES:
             return
-        is_own = message.request in self._attempts
-        carries = (is_own or self._may_replicate(message)) and self._carries(message)
-        is_caused = is_own and (self._is_open(message) or names_key(message.body, op.key))
-        if not (carries or is_caused or self._answers_path(message)):
-            if is_own and message.trigger in self.messages:
+
+        from_attempt = message.request in self._attempts
+        carries = (from_attempt or self._may_replicate(message)) and self._carries(message)
+        is_caused = from_attempt and (self._is_open(message) or names_key(message.body, op.key))
+        if not (carries or is_caused or self._answers_path(message)):  # rules 2, 1 and 3
+            if from_attempt and message.trigger in self.messages:
                 self._late_replies.append(message)
             return
-        if is_own and message.call is not None and type(message.call.body) in (Read, Write):
-            self._add_awaited_round(message.trigger)
+
+        if from_attempt and message.call is not None and type(message.call.body) in (Read, Write):
+            self._add_awaited_round(message.trigger)  # it answers the request (rule 4)
         self.messages[message] = carries
         self._inspector = self._inspector or _find_inspector(self._cluster)
-        if is_own and self._inspector and message_kind(self._inspector, message.payload) in REPAIR_KINDS:
+        if from_attempt and self._inspector and message_kind(self._inspector, message.payload) in REPAIR_KINDS:
+            # The target's late replies led to this repair, so they join the path with it.
             stale = [reply for reply in self._late_replies if reply.source == message.target]
             self.messages |= dict.fromkeys(stale, False)
             self._repairs.update((message, *stale))
@@ -148,6 +155,7 @@ class RequestPath:
         return op is not None and self._operation_id in (op.id, op.part_of)
 
     def _is_open(self, message: SentMessage) -> bool:
+        """Return whether the client was still waiting when the message was sent."""
         return self._operation.ended is None or message.sent_us <= self._operation.ended
 
     def _has_update(self, node: str, at_us: int) -> bool:
@@ -163,6 +171,7 @@ class RequestPath:
         return not self._has_update(message.target, sent_us) and self._has_update(message.source, sent_us)
 
     def _carries(self, message: SentMessage) -> bool:
+        """Return whether a message contains the operation's request or its update."""
         op, parts = self._operation, [message.body]
         requests: list[Any] = []
         for part in parts:  # not `walk_message`: a generator is slow for the hundreds of parts in gossip
@@ -181,7 +190,10 @@ class RequestPath:
         return message.request is None or message.request in self._attempts
 
     def _answers_path(self, message: SentMessage) -> bool:
-        """An acknowledgement need not be the reply to a call: Raft's is a message of its own."""
+        """Return whether a message answers one on the path.
+
+        An acknowledgement need not be the reply to a call: Raft's is a message of its own.
+        """
         if message.call is not None:
             return message.call in self.messages
         trigger = message.trigger
@@ -206,12 +218,21 @@ class RequestPath:
         return message.arrives_us < self._cluster.timeline.now
 
     def _hop(self, message: SentMessage) -> RequestHop:
+        """Return a message of the path as plain data, for display."""
         cls = type(message.payload)
         kind = message_kind(self._inspector or ReplicaInspector(self._cluster), message.payload)
-        ends, times = (hop_end(message.source), hop_end(message.target)), (message.sent_us, message.arrives_us)
-        is_lost, carries = self._is_lost(message), self.messages[message]
         return RequestHop(
-            *ends, *times, wire_name(cls), is_lost, carries, cls.__name__, kind, message.is_held, message.rejection
+            hop_end(message.source),
+            hop_end(message.target),
+            message.sent_us,
+            message.arrives_us,
+            wire_name(cls),
+            lost=self._is_lost(message),
+            carries_request=self.messages[message],
+            class_name=cls.__name__,
+            kind=kind,
+            held=message.is_held,
+            rejection=message.rejection,
         )
 
 
@@ -232,7 +253,7 @@ def find_operation(attempt: SentMessage, operations: Sequence[Operation]) -> Ope
 
 
 def names_key(body: Any, key: str) -> bool:
-    """A feed stores a user's data under keys like `posts.u3`."""
+    """Return whether a message mentions the key, alone or as a suffix: a feed stores `u3` under `posts.u3`."""
     return any(isinstance(part, str) and key in (part, part.rpartition(".")[2]) for part in walk_message(body))
 
 
@@ -245,7 +266,10 @@ def hop_end(endpoint: str) -> str | None:
 
 
 def _is_retransmission(hop: RequestHop, earlier: RequestHop) -> bool:
-    """Client messages never count as retransmissions: a job under a lock has several steps of one type."""
+    """Return whether a hop between nodes only repeats an earlier one, with the same link, type and fate.
+
+    Client messages never count as retransmissions: a job under a lock has several steps of one type.
+    """
     if hop.source is None or hop.target is None or (hop.carries_request and not earlier.carries_request):
         return False
     same_link = (hop.source, hop.target) == (earlier.source, earlier.target)

@@ -5,7 +5,7 @@ Each function yields anomalies for the updates that are not yet `blamed`, to whi
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import had_no_effect, took_effect
@@ -37,14 +37,18 @@ def stranded_updates(
     """Yield the updates that only a side which was shut out or gave way ever had. Later writes would hide them."""
     shut_out = {node: record.held for node, record in records.replicas.items() if node not in sides.judged}
     forked = records.copies.forked if records.copies.reports else {}
-    for key in records.keys_with_gaps(sides.judged) if shut_out or forked else ():
+    if not (shut_out or forked):
+        return
+    for key in records.keys_with_gaps(sides.judged):
         showing = [node for node in sides.judged if node in records.copies.values[key]]
         absent = set.intersection(*(set(records.replicas[node].lacks(key)) for node in showing))
-        for op in (op for op in records.updates[key] if op.id in absent and op.id not in blamed):
-            if holder := next((node for node, held in shut_out.items() if op.id in held), ""):
+        for op in records.updates[key]:
+            if op.id not in absent or op.id in blamed:
+                continue
+            if holder := _first_holder(op, shut_out):
                 message_id = "ledger.fenced" if holder in records.copies.fenced else "ledger.no-answer"
                 yield _out_of_reach(message_id, reader, op, (holder, *showing), ending)
-            elif holder := next((node for node, held in forked.items() if op.id in (held or ())), ""):
+            elif holder := _first_holder(op, forked):
                 yield _out_of_reach("ledger.gave-way", reader, op, (holder,), ending)
 
 
@@ -65,6 +69,14 @@ def divergences(
             on_key = [op for op in ending.operations if key in reader.spec.keys(op.f, op.key, op.value)]
             if suspects := _suspects(reader, [op for op in on_key if op.id not in blamed]):
                 yield divergence_anomaly(key, values, suspects, ending.at)
+
+
+def _first_holder(update: Operation, held_by_node: Mapping[str, Container[int] | None]) -> str:
+    """Return the first node that is known to have held the update, or an empty string."""
+    for node, held in held_by_node.items():
+        if held is not None and update.id in held:
+            return node
+    return ""
 
 
 def _out_of_reach(

@@ -100,17 +100,34 @@ class _KeyHistory:
 
     def _dirty_values(self) -> Iterator[tuple[int, Operation]]:
         """Yield the id of each dirty read of a register or a set, with the latest update that it shows."""
-        confirmed = {(self._removes(op), _element(op)): op for op in self._updates if took_effect(op)}
-        updates = [op for op in self._suspects if (self._removes(op), _element(op)) not in confirmed]
-        writers = {_element(op): op for op in updates if not self._removes(op)}
-        removals = [(op, add) for op in updates if self._removes(op) and (add := confirmed.get((False, op.value)))]
-        for read in (op for op in self._operations if op.f in READ_OPERATIONS and op.completion is OK):
+        writers, removals = self._recognisable_suspects()
+        for read in self._operations:
+            if read.f not in READ_OPERATIONS or read.completion is not OK:
+                continue
             elements = _elements(read.value)
             shown = [writers[element] for element in elements if element in writers]
             # The absence of an element shows a removal only if the element had been there.
             shown += [op for op, add in removals if (add.returned or NEVER) < read.called and op.value not in elements]
             if uncommitted := [update for update in shown if self._is_uncommitted(update, read)]:
                 yield read.id, max(uncommitted, key=lambda update: update.id)
+
+    def _recognisable_suspects(self) -> tuple[dict[State, Operation], list[tuple[Operation, Operation]]]:
+        """Return the suspect updates that a read can reveal, because no confirmed update has the same effect.
+
+        These are the writes and adds, by their element, and the removals, each with the confirmed add that it undoes.
+        """
+        confirmed = {(self._removes(op), _element(op)): op for op in self._updates if took_effect(op)}
+        writers = {}
+        removals = []
+        for op in self._suspects:
+            is_removal = self._removes(op)
+            if (is_removal, _element(op)) in confirmed:
+                continue
+            if not is_removal:
+                writers[_element(op)] = op
+            elif add := confirmed.get((False, op.value)):
+                removals.append((op, add))
+        return writers, removals
 
     def _dirty_sums(self) -> Iterator[tuple[int, Operation]]:
         """Yield the id of each read of a counter that only uncommitted adds explain, with the likeliest of those."""
@@ -183,5 +200,5 @@ def _elements(value: State) -> tuple[State, ...]:
 
 
 def _most_added(add: Operation) -> int:
-    """A retry that is not marked as one may be applied too."""
+    """Return the most that an add can have contributed. Each retry that is not marked as one may be applied too."""
     return 0 if had_no_effect(add) else int(add.value) * (1 + add.anew)

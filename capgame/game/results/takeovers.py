@@ -14,28 +14,32 @@ ELECTION_US = 3 * SECOND_US  # how long after a move's effect a change of leader
 
 
 def list_takeovers(session: Session, service: Service, until_us: int) -> tuple[Takeover, ...]:
-    """Return the changes of leader up to a time, from a settled session. A re-election is none."""
+    """Return the changes of leader up to a time, from a settled session. A re-election is not a change."""
     changes = [
         (old, new) for old, new in pairwise(service.cluster.takeovers) if old.node != new.node and new.at <= until_us
     ]
     if not changes:
         return ()
-    moves = (record for record in session.operator.records if record.accepted and record.move.row.appoints)
-    scripted = (
-        active for active in session.nemesis.begun if active.fault.word in VERBS and VERBS[active.fault.word].appoints
-    )
-    requests = [(record.due, record.move.args) for record in moves] + [
-        (active.began, (active.target,)) for active in scripted
+    appointments = _appointments(session)
+    final_leaders = {name for name, status in service.statuses().items() if status.leads}
+    takeovers = []
+    for old, new in changes:
+        was_asked_for = any(0 <= new.at - at <= ELECTION_US and new.node in nodes for at, nodes in appointments)
+        both_lead = {old.node, new.node} <= final_leaders
+        stayed = both_lead and not any(later.node == old.node and later.at > new.at for _, later in changes)
+        takeovers.append(Takeover(new.at, new.node, old.node, automatic=not was_asked_for, previous_stayed=stayed))
+    return tuple(takeovers)
+
+
+def _appointments(session: Session) -> list[tuple[int, tuple[str, ...]]]:
+    """Return the time and the named nodes of each move or scripted fault that appoints a leader."""
+    appointments = [
+        (record.due, record.move.args)
+        for record in session.operator.records
+        if record.accepted and record.move.row.appoints
     ]
-    leaders = {name for name, status in service.statuses().items() if status.leads}
-    return tuple(
-        Takeover(
-            new.at,
-            new.node,
-            old.node,
-            automatic=not any(0 <= new.at - at <= ELECTION_US and new.node in nodes for at, nodes in requests),
-            previous_stayed={old.node, new.node} <= leaders
-            and not any(later.node == old.node and later.at > new.at for _, later in changes),
-        )
-        for old, new in changes
-    )
+    for active in session.nemesis.begun:
+        word = active.fault.word
+        if word in VERBS and VERBS[word].appoints:
+            appointments.append((active.began, (active.target,)))
+    return appointments
