@@ -54,9 +54,8 @@ def describe_circumstances(
     service: Service, nemesis: Nemesis, node: str, at: int, is_undone: Callable[[ActiveFault], bool]
 ) -> Circumstances:
     """Return a clause on the node's faults at time `at`, and on a disk loss before or after; empty if it had none."""
-    by_effect = {
-        entry.effect: entry for entry in reversed([*_attributions(service, node, nemesis.holding(at), is_undone)])
-    }
+    entries = list(_attributions(service, node, nemesis.holding(at), is_undone))
+    by_effect = {entry.effect: entry for entry in reversed(entries)}  # keeps the first entry for each effect
     losses = [loss for loss in disk_losses(nemesis) if loss.node == node and loss.since <= at]
     # A later loss is known only to the final reads.
     loss = next((loss for loss in losses if loss.at >= at), losses[-1] if losses else None)
@@ -68,6 +67,7 @@ def describe_circumstances(
 
 
 def _is_from_crash(nemesis: Nemesis, loss: DiskLoss) -> bool:
+    """Return whether a crash fault caused the disk loss, rather than the replacement of the node."""
     return any(active.began == loss.at and loss.node in active.crashed_nodes for active in nemesis.begun)
 
 
@@ -75,6 +75,7 @@ def _is_from_crash(nemesis: Nemesis, loss: DiskLoss) -> bool:
 def _describe(
     attributions: tuple[Attribution, ...], loss: DiskLoss | None, loss_message_id: str, _language: str
 ) -> str:
+    """Join the faults' clauses, oldest first, and any disk loss into one clause. `_language` only keys the cache."""
     clauses = [entry.clause for entry in sorted(attributions, key=lambda entry: entry.since)]
     if loss:
         clauses.append(timed_text.tr(loss_message_id, node=loss.node, at=timed_text.format_seconds(loss.at)))

@@ -27,7 +27,11 @@ class KeyCopies(NamedTuple):
 
 
 def check_final_state(service: ServiceState, forked: HeldUpdates, earlier: EarlierHarms) -> None:
-    """Close the ledger, after the settle phase and while the fences are still lifted."""
+    """Collect the replicas' final values, and have the judge close the ledger on them.
+
+    Call this after the settle phase, while the fences are still lifted. Print a notice if a key is unreadable or the
+    strategy's report is contradicted. Raise SimulationError if a value has the wrong type.
+    """
     promotions = [(takeover.at, takeover.node) for takeover in service.cluster.takeovers]
     offer, probe = service.config.offer.name, ReplicaProbe(service)
     try:
@@ -66,6 +70,7 @@ class FinalCopies:
         self._outside = dispensable - answering if answering else set()
 
     def collect(self, forked: HeldUpdates, earlier: EarlierHarms) -> Copies:
+        """Return the replicas' final values, with the strategy's reports if the values alone leave any doubt."""
         reader = self._service.workload.reader
         completed = {
             key: self._complete(key, answers)

@@ -50,6 +50,8 @@ class Concerns(NamedTuple):
 
 
 class HarmLog:
+    """Collects in `harms` what a wipe, a takeover or a move would otherwise hide from the final check."""
+
     def __init__(self, service: ServiceState) -> None:
         self.harms = EarlierHarms()
         self._service = service
@@ -97,6 +99,7 @@ class HarmLog:
 
     @property
     def _may_have_rivals(self) -> bool:
+        """Whether a leader has been replaced, and so may still take writes, in a level where divergence matters."""
         return self._concerns.divergence and len(self._service.cluster.takeovers) > 1
 
     @property
@@ -107,6 +110,7 @@ class HarmLog:
         return {name for name, at in self._wiped_at_us.items() if at > since_us or machines[name].node is None}
 
     def _check_for_fork(self) -> None:
+        """Set `_has_forked` once the strategy says that a lasting fork may exist, if that matters in this level."""
         if (self._concerns.divergence or self._concerns.surplus) and not self._has_forked:
             self._has_forked = self._service.inspector.may_be_forked
 
@@ -122,7 +126,10 @@ class HarmLog:
             self._has_forked = True
 
     def _note_harm(self) -> ClusterRecords | None:
-        """Note every harm that matters. Return what was read, or None if there was no need to read."""
+        """Read the replicas, and add to `harms` each harm that can change this level's verdict.
+
+        Return the replicas' records, or None if no such harm is possible and nothing was read.
+        """
         self._check_for_fork()
         if not (self._has_forked or self._may_have_rivals or self._concerns.surplus or self._concerns.removals):
             return None
@@ -140,6 +147,7 @@ class HarmLog:
         return records
 
     def _note_divergence(self, records: ClusterRecords) -> None:
+        """Note as diverged the updates that one side of a fork holds and another lacks."""
         machines = self._service.cluster.machines
         # A node that was fenced in time never became a side. One that was fenced later was read before that move.
         heads = [node for node in find_sides(records).heads if not machines[node].fenced]
@@ -163,6 +171,7 @@ class HarmLog:
                 self.harms.rivalled |= replica.all_lacking & {op.id for op in recent}
 
     def _note_surplus(self, records: ClusterRecords) -> None:
+        """Note the doubled updates and the excess sales that the ledger would find if it closed on these records."""
         service = self._service
         run = FinalState(service.judge.history.operations, {}, at=service.timeline.now)
         counts_seats = service.judge.counts_seats
@@ -176,6 +185,7 @@ class HarmLog:
             self.harms.surplus.setdefault((key, kind), []).append(Surplus(anomalies, tickets))
 
     def _note_wiped_removals(self, doomed: str, records: ClusterRecords) -> None:
+        """Mark the open removals that neither another replica nor a hint may preserve once `doomed` is wiped."""
         if not self.harms.removals:
             return
         statuses = self._service.statuses()
@@ -188,7 +198,10 @@ class HarmLog:
                 removal.is_wiped = True
 
     def _note_erased_sums(self, doomed: str) -> None:
-        """Note every update if the last disk with any data goes. Lost credits and debits would cancel out."""
+        """Note all acknowledged updates of sums as erased, if `doomed` has the last disk with any data.
+
+        The final sums might not show the loss, because lost credits and debits cancel out.
+        """
         others = [name for name in self._service.cluster.copies if name != doomed]
         if not self._reader.is_sum or not self._just_wiped.issuperset(others):
             return
@@ -206,6 +219,7 @@ class HarmLog:
 
 
 def _minds_divergence(service: ServiceState) -> bool:
+    """Return whether the level treats a diverged update differently from a lost one, by a contract or a price."""
     if NO_SPLIT_BRAIN in service.judge.meters.tally.contracts:
         return True
     prices = service.judge.prices
@@ -215,6 +229,7 @@ def _minds_divergence(service: ServiceState) -> bool:
 
 
 def _minds_surplus(service: ServiceState) -> bool:
+    """Return whether losing a doubled update or an excess sale could lower its price, or hide a broken contract."""
     kinds = [kind for kind, loss in SURPLUS_KINDS.items() if loss in service.workload.reader.losses.values()]
     if AnomalyKind.OVERSOLD in kinds and not service.config.strategy.leaderless:
         kinds.remove(AnomalyKind.OVERSOLD)  # only merged copies end with more tickets than the history shows
@@ -225,6 +240,7 @@ def _minds_surplus(service: ServiceState) -> bool:
 
 
 def _has_removals(service: ServiceState) -> bool:
+    """Return whether items can be removed in this level, by customers or by the operator's refunds."""
     removals = [f for f, loss in service.workload.reader.losses.items() if loss is AnomalyKind.RESURRECTED_ITEM]
     may_refund = bool(removals) and MoveKind.REFUND in service.level.moves.allow
     return may_refund or any(map(service.workload.expects, removals))

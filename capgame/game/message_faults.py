@@ -74,8 +74,9 @@ class MessageFaults:
         return True
 
     def _arrive(self, link: Link, endpoint: Endpoint, envelope: Envelope) -> None:
-        due = (own for own in self._expected[link] if own.message.arrives_us == self._timeline.now)
-        taken = next((own for own in due if own.message.body is envelope[2]), None)
+        """Deliver an arriving message or, if a fault has picked it, start that fault: lose, hold or duplicate it."""
+        due = (entry for entry in self._expected[link] if entry.message.arrives_us == self._timeline.now)
+        taken = next((entry for entry in due if entry.message.body is envelope[2]), None)
         if taken is None or self._nemesis.has_stopped:
             endpoint.arrive(envelope)
             return

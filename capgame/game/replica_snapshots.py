@@ -31,7 +31,7 @@ class ReplicaSnapshots:
         self._stopped: dict[str, Snapshot] = {}
 
     def save(self, name: str) -> None:
-        """Remember what a node has that is about to crash."""
+        """Take a snapshot of a node that is about to crash, to stand in for it while it is down."""
         self._stopped |= self._read_running(name)
 
     def clear(self, name: str) -> None:
@@ -62,6 +62,7 @@ class ReplicaSnapshots:
         return build_records(self._reader, operations, Copies(values, reports if is_reported else {}, followers))
 
     def _read_running(self, *names: str) -> dict[str, Snapshot]:
+        """Return a snapshot of the values and reports of each of these nodes that is running."""
         probe = ReplicaProbe(self._service)
         keys = self._reader.updates_by_key(self._service.judge.history.operations)
         has_leaders = bool(self._service.cluster.reigns)

@@ -140,6 +140,7 @@ class RequestSender:
             budget.offered += lookup_amount(self._weights, operation)
 
     def _send(self, scheduled: tuple[int, ManualRequest]) -> None:
+        """Send a scheduled manual request, start tracing its messages, and record it with its sender's name."""
         index, request = scheduled
         if self._group_for(request).gone:  # the session was settled early
             return
@@ -188,7 +189,10 @@ class RequestSender:
         return request.client or self.residents[self._group_for(request).group]
 
     def listen(self, listener: MessageListener) -> None:
-        """Pass on the messages of the requests that are still traced, those in flight, and all from now on."""
+        """Set the listener for all messages from now on.
+
+        First pass it the messages so far of the requests that are still traced, and any others that are in flight.
+        """
         self._listener = listener
         self._trace(self._cluster.timeline.now + 1)
         passed_on = set()

@@ -209,9 +209,11 @@ class Service:
         """Check the final state, after the settle phase has read every replica. Then put the fences back."""
         self.harm_log.before_final_check()
         check_final_state(self, self.forks.held_updates(), self.harm_log.harms)
+        if not self.lifted_fences:
+            return
         for name in self.lifted_fences:
             self.cluster.machines[name].fenced = True
-        for key, answers in self.final_values.items() if self.lifted_fences else ():
+        for key, answers in self.final_values.items():
             unfenced = {node: value for node, value in answers.items() if node not in self.lifted_fences}
             self.final_values[key] = unfenced or answers
 

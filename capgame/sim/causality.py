@@ -75,6 +75,7 @@ class CausalContext:
         self._event, self._cause = self._timeline.events, Cause(request, trigger)
 
     def note_rejection(self, rejected: RejectedMessage) -> None:
+        """Add a rejection to the current event's cause, so that the reply can be labelled with it."""
         self._cause = self.cause._replace(rejected=rejected)
         self._event = self._timeline.events
 
@@ -149,6 +150,7 @@ class MessageTracer:
                 link.watcher = _Tap(self._on_carry, link.watcher)
 
     def on_receive(self, node: str, source: str, body: Any, *, is_late: bool) -> None:
+        """Mark a traced message as received, and as the cause of what the node does next. Record any rejection."""
         now = self._timeline.now
         copies = (sent for sent in reversed(self._sent.get((type(body), source, node), ())) if sent.body is body)
         arrived = (copy for copy in copies if copy.arrives_us <= now)
@@ -163,6 +165,7 @@ class MessageTracer:
             self._context.note_rejection(rejected)
 
     def on_local_call(self, node: str, body: Any, reply: Any) -> None:
+        """Trace a node's call to itself, as a message that arrives at once."""
         now, cause = self._timeline.now, self._context.cause
         self._on_message(
             SentMessage(
@@ -178,6 +181,7 @@ class MessageTracer:
         return self._held.setdefault((source, machine.boots if machine else 0, target), [])
 
     def _on_carry(self, flight: MessageInFlight) -> None:
+        """Trace a message that enters a link, with the request, the trigger and the call that led to it."""
         source, target, sent_us, arrives_us, dropped, call_id, body = flight
         machines, held = self._cluster.machines, self._held_between(source, target)
         index = next((index for index, (waiting, _) in enumerate(held) if waiting is body), None)

@@ -284,6 +284,7 @@ class LockWorkers(ClientGroup):
         self._idle.append(worker)
 
     def _new_operation(self, worker: LockWorker, f: str, key: str, value: Any, deadline_us: int) -> Operation:
+        """Create a worker's next operation. During a job, it is a step of that job."""
         self.counters.operations += 1
         number, now = self.counters.operations, self.timeline.now
         operation = Operation(number, worker.process, self.group, f, key, value, now, -1, deadline_us)

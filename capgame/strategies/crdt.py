@@ -157,6 +157,7 @@ class Crdt(GossipStrategy):
 
     @on(Read)
     def read(self, source: str, read: Read) -> Reply:
+        """Answer a read from the local state. In a traced run, also record a state that may have siblings."""
         keys = self.sequential.keys(read.f, read.key, None)
         if self.cluster.observer is not None and self.states.may_split:
             self.cluster.evidence.read_states[read.identity] = self.states.get(read.key)

@@ -46,7 +46,7 @@ class Surplus:
 
 @dataclass(slots=True)
 class EarlierHarms:
-    """Updates are given by id."""
+    """The harms that were seen before copies were wiped or discarded. Updates are given by id."""
 
     diverged: set[int] = field(default_factory=set)  # only some sides of a lasting fork had them
     rivalled: set[int] = field(default_factory=set)  # the writes of either side of a split brain
@@ -75,9 +75,10 @@ def as_earlier_divergence(reader: CopyReader, ending: FinalState, anomaly: Anoma
 def hidden_surplus(
     reader: CopyReader, ending: FinalState, earlier: EarlierHarms, final: Sequence[Anomaly], lost: Set[int]
 ) -> Iterator[Anomaly]:
-    """Yield the earlier repeats and missing seats of the `lost` updates.
+    """Yield an anomaly for each `lost` update that had earlier been applied twice, or been sold without a seat.
 
-    Which update is blamed for such a harm may change, so each of the `final` anomalies stands for an earlier one.
+    Leave out as many as the `final` anomalies still show. They are matched by number, for each key and kind, because
+    the update that is blamed for such a harm may change.
     """
     remaining = Counter((anomaly.key, anomaly.kind) for anomaly in final if anomaly.operations[0] not in lost)
     blamed = {(anomaly.operations[0], anomaly.kind) for anomaly in final}
@@ -95,6 +96,7 @@ def hidden_surplus(
 
 
 def _cancelled_tickets(reader: CopyReader, ending: FinalState, key: str, lost: Set[int]) -> set[int]:
+    """Return the key's tickets whose cancellation was acknowledged and is not `lost`."""
     if reader.limit is None:
         return set()
     cancellations = (op for op in ending.operations if op.f == reader.limit.frees and op.key == key)

@@ -98,6 +98,7 @@ class MoveEffects(MoveContext):
         return self._apply(move)
 
     def _apply(self, move: Move) -> str | None:
+        """Carry out a move through its handler, after recording any state of the replicas that it may destroy."""
         resets = move.row.wipes or (move.row.sets_members and move.row.irreversible)
         for service in self.services:
             service.forks.before_move(move.args if resets else ())

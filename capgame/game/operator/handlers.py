@@ -108,6 +108,7 @@ class RepairHandler(ProtocolHandler):
 
 class RouteHandler(MoveHandler):
     def noop_reason(self, context: MoveContext, move: Move) -> str | None:
+        """Return why the move would change nothing, such as that the group already uses that node, or None."""
         group, node = move.args
         if not all(_uses_only(clients, _route_target(node)) for clients in context.client_groups(group)):
             return super().noop_reason(context, move)
@@ -126,6 +127,7 @@ class RouteHandler(MoveHandler):
 
 class ShedHandler(MoveHandler):
     def noop_reason(self, context: MoveContext, move: Move) -> str | None:
+        """Return a message if the group already sheds this share of its requests, or else None."""
         group, percent = move.args
         unchanged = all(clients.shed_ppm == int(percent) * PERCENT_PPM for clients in context.client_groups(group))
         return tr("console.shed-already", percent=int(percent), group=group.upper()) if unchanged else None

@@ -46,7 +46,10 @@ class LastingHarm:
 
 
 def find_lasting_harm(session: Session, service: Service) -> LastingHarm:
-    """Read a session that has not been settled yet."""
+    """Return the lost updates that no later request can make up for, and whether a replay or refund is affordable.
+
+    The result is empty while that is uncertain. Call this before the session is settled.
+    """
     if _requests_can_heal(service) or any(record.pending for record in session.operator.records):
         return LastingHarm()
     verbs = {verb for choice in affordable_recoveries(session) for verb in choice}
@@ -71,6 +74,7 @@ def _waiting_everywhere(service: Service) -> set[int]:
 
 
 def _requests_can_heal(service: Service) -> bool:
+    """Return whether a later request might make up for a lost update, as a cancellation or a newer write can."""
     workload = service.workload
     if service.level.requests:
         return True

@@ -128,6 +128,10 @@ def _project_product(
     recoveries: Sequence[RecoveryVerbs],
     lasting: LastingHarm,
 ) -> ProductProjection:
+    """Return what settling has added to one product's costs, with the best recovery if any would reduce them.
+
+    `before` and `charge_count` are the judge's tally and its number of charges before settling.
+    """
     tally = judge.meters.tally
     new_charges = judge.charges[charge_count:]
     blamed = {charge.anomaly.operations for charge in new_charges}

@@ -18,6 +18,10 @@ from capgame.workloads.base import Workload
 def create_checker(
     workload: Workload, model: str, prices: Mapping[str, Decimal], contracts: Container[str], context: NodeContext
 ) -> OnlineChecker:
+    """Return the online checker for a consistency model.
+
+    It also checks the weaker models whose anomalies have higher prices, and leaks if a contract forbids them.
+    """
     dearer = [workload.referee(weaker, context) for weaker in workload.dearer_models(model, prices)]
     unchecked = workload.anomalies - workload.possible_anomalies(model)
     needs_causal = "no-leaks" in contracts and AnomalyKind.LEAK in unchecked

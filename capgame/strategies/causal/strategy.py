@@ -56,6 +56,7 @@ class CausalInspector(GossipInspector):
     message_kinds: ClassVar[MessageKinds] = {**GossipInspector.message_kinds, **MESSAGE_KINDS}
 
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Yield a running node's updates that wait for a dependency, and then its versions of these keys."""
         if (node := self.component(name, Causal)) is None:
             return
         for key, update in node.gossip.pending:
@@ -64,18 +65,21 @@ class CausalInspector(GossipInspector):
         yield from self._stamps(name, keys)
 
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Yield the waiting updates on the node's disk, and then its versions of these keys."""
         for key, update in self.cluster.machines[name].disk.get("pending", ()):
             cause, _ = update.needs[0]  # a restart checks them all again
             yield Waiting(key, update.value, cause)
         yield from self._stamps(name, keys)
 
     def _stamps(self, name: str, keys: Sequence[str]) -> Iterable[Stamped]:
+        """Yield the value, author and timestamp on the node's disk for each of these keys that has been written."""
         for key in keys:
             version, value, _ = stored_state(self.cluster.machines[name].disk, key, UNWRITTEN)
             if version.node:
                 yield Stamped(key, value, version.node, version.at, version.tie)
 
     def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        """Return why the node will turn down a message, such as its own wrong clock or a future timestamp, or None."""
         if (clocks := self.component(name, ClockSkewGuard)) is None:
             return None
         if isinstance(body, OwnerPut):

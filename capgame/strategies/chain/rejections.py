@@ -37,6 +37,7 @@ def check_message(propagation: UpdatePropagation, source: str, body: object) -> 
 
 
 def _check_ballot(register: ConfigurationRegister, source: str, ask: Prepare | Accept) -> Rejection | None:
+    """Return why the replica will turn down a Paxos prepare or accept, or None if it won't."""
     if not register.votes:
         return wiped_disk()
     if source not in register.voters:
@@ -48,6 +49,7 @@ def _check_ballot(register: ConfigurationRegister, source: str, ask: Prepare | A
 
 
 def _check_tail(propagation: UpdatePropagation) -> Rejection | None:
+    """Return why the replica can't answer a commit query as the chain's tail, or None if it can."""
     if not propagation.register.votes:
         return wiped_disk()
     if not propagation.is_member or propagation.successor is not None:
@@ -62,6 +64,7 @@ def _check_tail(propagation: UpdatePropagation) -> Rejection | None:
 
 
 def _check_update(propagation: UpdatePropagation, source: str, update: ChainUpdate) -> Rejection | None:
+    """Return why the replica can't append an update that comes down the chain, or None if it can."""
     log = propagation.log.entries
     if not propagation.register.votes:
         return wiped_disk()

@@ -98,6 +98,7 @@ class ChainInspector(LogInspector):
             yield stored_log(node.log.entries, node.log.commit, tr("stores.the-tail"))
 
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Yield the log on the node's disk, with its stored epoch and commit index."""
         disk = self.cluster.machines[name].disk
         epoch = disk["decided"].configuration.epoch if "decided" in disk else None
         yield log_on_disk(disk, term=epoch, committed=disk.get("commit", 0))

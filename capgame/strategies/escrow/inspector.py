@@ -35,6 +35,7 @@ class EscrowInspector(GossipInspector):
         return None if holder is None else holder.stocks.stock(key).rights.totals()
 
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Yield every node's share of each key's stock, as this node's disk records it."""
         disk = self.cluster.machines[name].disk
         actor = stored_actor(disk)
         if actor is None or not self.cluster.stocks:
@@ -44,12 +45,14 @@ class EscrowInspector(GossipInspector):
             rights = stored_state(disk, key, Stock()).rights
             shares = {}
             for node, initial in initial_shares.items():
-                actors = (to for (_, to), _ in rights.granted if actor_node(to) == node)
-                shares[node] = initial + sum(rights.held(own, 0) for own in dict.fromkeys((first_actor(node), *actors)))
+                grantees = (to for (_, to), _ in rights.granted if actor_node(to) == node)
+                node_actors = dict.fromkeys((first_actor(node), *grantees))
+                shares[node] = initial + sum(rights.held(node_actor, 0) for node_actor in node_actors)
             shares[name] = rights.held(actor, initial_shares[name] if actor == first_actor(name) else 0)
             yield Amounts(tr("stores.shares", key=key), shares)
 
     def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        """Return why the node will turn down a message, or None. Granting rights takes a share and space on disk."""
         holder = self.component(name, RightsHolder)
         if holder is None or not isinstance(body, RightsRequest):
             return super().rejection(name, source, body)
@@ -60,7 +63,10 @@ class EscrowInspector(GossipInspector):
         return None
 
     def change_since_refusal(self, op: Operation) -> str:
-        """Say so if the share would now be enough. A grant whose reply was lost still arrives by gossip."""
+        """Return a sentence if `op` was refused for lack of a share and its node now has enough, else "".
+
+        That can happen because a grant whose reply was lost still arrives by gossip.
+        """
         if op.node is None or reason_code(op.why) is not ReasonCode.NO_SHARE:
             return ""
         if (holder := self.component(op.node, RightsHolder)) is None:

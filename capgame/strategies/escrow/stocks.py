@@ -148,7 +148,10 @@ def initial_shares(node: Strategy) -> dict[str, int]:
 
 
 def divide_stock(cluster: Cluster) -> dict[str, int]:
-    """Like `initial_shares`, without the need for a running node."""
+    """Return each replica's initial share of a key's stock: by the weights in the `shares` knob, or else equal.
+
+    A region's share is divided equally among its replicas.
+    """
     spec = cluster.sequential
     weights = SHARES.of(cluster.knobs)
     stock = spec.seats if isinstance(spec, Tickets) else spec.initial

@@ -38,12 +38,14 @@ class GossipInspector(ReplicaInspector):
             yield from _crdt_contents(key, stored_state(disk, key), self.cluster)
 
     def read_versions(self, op: Operation, messages: Sequence[SentMessage]) -> ReadVersions | None:
+        """Return the siblings that the serving replica had at the time of a read, or None if none were recorded."""
         register = self.cluster.evidence.read_states.get(Exchange(op, messages).served_identity)
         if register is None:
             return None
         return ReadVersions(_siblings(op.key, register, self.cluster), are_siblings=True)
 
     def rejection(self, name: str, source: str, body: object) -> Rejection | None:
+        """Return why the node will turn down a batch of deltas (a wiped disk, or a gap before it), or None."""
         gossiper = self.component(name, Gossiper)
         if gossiper is None or not isinstance(body, DeltaBatch) or not body.deltas:
             return None
@@ -76,6 +78,7 @@ class GossipInspector(ReplicaInspector):
 
 
 def _crdt_contents(key: str, state: object, cluster: Cluster) -> Iterable[Stored]:
+    """Yield what to draw for a key's CRDT: a register's versions, or a set's or a counter's amounts by node."""
     match state:
         case LWWRegister(at_us, actor, value) if actor:
             yield Stamped(key, value, actor_node(actor), at_us)
@@ -88,6 +91,7 @@ def _crdt_contents(key: str, state: object, cluster: Cluster) -> Iterable[Stored
 
 
 def _siblings(key: str, register: MVRegister, cluster: Cluster) -> list[Stamped]:
+    """Return a register's concurrent values for display, each with its author and what that author had seen."""
     return [
         Stamped(key, value, actor_node(dot.actor), dot=dot, seen=cluster.evidence.write_contexts.get((key, dot)))
         for dot, value in register.store.entries

@@ -52,6 +52,7 @@ class PrimaryBackupInspector(LogInspector):
             yield stored_log(replica.log.entries, replica.log.applied if waits else None, tr("stores.backups"))
 
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Yield the log that the node will restart with. With snapshot persistence, that is only the saved part."""
         disk = self.cluster.machines[name].disk
         log = log_on_disk(disk, term=disk.get("epoch"))
         if PERSISTENCE.of(self.cluster.knobs) == "snapshot":  # see `LogPersistence`

@@ -48,6 +48,7 @@ def check_at_witness(witness: WitnessNode, source: str, body: object) -> Rejecti
 
 
 def _check_promotion(replica: ReplicaState, order: Promote) -> Rejection | None:
+    """Return why the replica will refuse an order to become primary, or None if it won't."""
     node = replica.node
     if order.epoch == replica.epoch and replica.primary is not None:
         return None if replica.primary == node.name else _epoch_taken(order.epoch)
@@ -59,6 +60,7 @@ def _check_promotion(replica: ReplicaState, order: Promote) -> Rejection | None:
 
 
 def _check_failover(witness: WitnessNode, ask: FailoverRequest) -> Rejection | None:
+    """Return why the witness will vote against a failover, or None if it won't."""
     if ask.epoch == witness.epoch:
         return _epoch_taken(ask.epoch)
     if witness.alone is not None:

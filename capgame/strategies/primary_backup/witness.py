@@ -72,6 +72,7 @@ class WitnessNode(Node):
 
     @on(FailoverRequest)
     def elect(self, source: str, ask: FailoverRequest) -> WitnessVote:
+        """Vote on a failover. Agree, durably, if the epoch is new and the primary is silent and not acting alone."""
         if ask.epoch <= self.epoch:
             return WitnessVote(False, f"it has promised epoch {self.epoch}")
         if self.alone is not None:
@@ -85,6 +86,7 @@ class WitnessNode(Node):
 
     @on(FallbackRequest)
     def let_alone(self, source: str, ask: FallbackRequest) -> WitnessVote:
+        """Vote on the primary's request to acknowledge writes alone. Agree, durably, unless the request is outdated."""
         if ask.epoch < self.epoch:
             return WitnessVote(False, f"it has promised epoch {self.epoch}")
         if self.has_ended(ask):

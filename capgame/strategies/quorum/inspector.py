@@ -81,6 +81,7 @@ class QuorumInspector(ReplicaInspector):
         return self._contents(stored_hints(disk), {key: disk[key] for key in keys if key in disk})
 
     def _contents(self, hints: Mapping[HintKey, VersionSet], cells: Mapping[str, VersionSet]) -> Iterable[Stored]:
+        """Yield what to draw for a replica: its hints for other nodes, and then each version of each key."""
         for (home, key), cell in hints.items():
             yield Hint(key, visible_state(cell, self.cluster.sequential), home)
         for key, cell in cells.items():
@@ -88,6 +89,7 @@ class QuorumInspector(ReplicaInspector):
                 yield self._stamped(key, version)
 
     def _stamped(self, key: str, version: Sibling) -> Stamped:
+        """Return a version for display: with its timestamp under last-writer-wins, else with its dot and context."""
         at_us, dot, value = version
         if CONFLICT.of(self.cluster.knobs) == LWW:
             return Stamped(key, value, actor_node(dot.actor), at_us)
@@ -95,6 +97,7 @@ class QuorumInspector(ReplicaInspector):
         return Stamped(key, value, actor_node(dot.actor), dot=dot, seen=seen)
 
     def read_versions(self, op: Operation, messages: Sequence[SentMessage]) -> ReadVersions | None:
+        """Return the siblings that a read found, or else the distinct versions in its replies; None if unrecorded."""
         state = self.cluster.evidence.read_states.get(Exchange(op, messages).served_identity)
         if state is None:
             return None

@@ -28,6 +28,7 @@ def check_message(server: RaftServer, source: str, body: object) -> Rejection | 
 
 
 def _check_pre_vote(server: RaftServer, source: str, ask: RequestVote) -> Rejection | None:
+    """Return why the server will deny a pre-vote, or None if it will grant it."""
     if ask.term == server.term:
         return Rejection(tr("rejections.label-old-term"), tr("rejections.term-begun", term=ask.term))
     if not server.is_up_to_date(ask):
@@ -36,6 +37,7 @@ def _check_pre_vote(server: RaftServer, source: str, ask: RequestVote) -> Reject
 
 
 def _check_vote(server: RaftServer, source: str, ask: RequestVote) -> Rejection | None:
+    """Return why the server will deny its vote, or None if it will grant it."""
     if server.keeps_its_leader() and not ask.handed:
         return _recent_leader(server)
     if ask.term == server.term and server.voted not in (None, source):
@@ -45,6 +47,7 @@ def _check_vote(server: RaftServer, source: str, ask: RequestVote) -> Rejection 
 
 
 def _log_behind(server: RaftServer, source: str, ask: RequestVote) -> Rejection:
+    """Return the rejection for a candidate whose log ends in an older term than the voter's, or is shorter."""
     log = server.log.entries
     if ask.last_term < log.last_term:
         why = tr("rejections.older-log", node=source, theirs=ask.last_term, own=log.last_term)
@@ -54,6 +57,7 @@ def _log_behind(server: RaftServer, source: str, ask: RequestVote) -> Rejection:
 
 
 def _recent_leader(server: RaftServer) -> Rejection:
+    """Return the rejection from a voter that assumes a live leader: it leads, has just restarted, or has heard one."""
     if isinstance(server.node.role, server.roles.leader):
         return Rejection(tr("rejections.label-has-leader"), tr("rejections.still-leads", node=server.node.name))
     if server.leader_heard_at == server.started_at:

@@ -112,13 +112,17 @@ class RaftInspector(LogInspector):
         return None if server is None else check_message(server, source, body)
 
     def voted_for(self, name: str) -> str | None:
+        """Return whom a running node voted for in its term, or None. A preset first leader was never elected."""
         server = self.component(name, RaftServer)
         if server is None or (server.term == 1 and LEADER.of(self.cluster.knobs)):
             return None
         return server.voted
 
     def why_uncommitted(self) -> str:
-        """Explain an entry of an earlier term that is on a majority, as in figure 8 (c) of the paper."""
+        """Return a sentence on why an entry that is on a majority is not committed, or "" if there is none.
+
+        Such an entry is from an earlier term than the leader's, as in figure 8 (c) of the paper.
+        """
         leaders = [node for node in self.components(Raft).values() if isinstance(node.role, Leader)]
         if not leaders:
             return ""
