@@ -104,7 +104,10 @@ def _skip_blanks(text: str, position: int) -> int:
 
 
 def _json_passages(value: object, context: Passage, depth: int) -> Iterator[Passage]:
-    """`context` has the author and the fields of the enclosing record."""
+    """Yield each string in a JSON value that may hold a run.
+
+    `context` has the author and the fields of the enclosing record.
+    """
     if depth > JSON_DEPTH_MAX:
         raise RecursionError
     if isinstance(value, str):
@@ -118,24 +121,33 @@ def _json_passages(value: object, context: Passage, depth: int) -> Iterator[Pass
 
 
 def _record_passages(record: _JsonObject, context: Passage, depth: int) -> Iterator[Passage]:
-    """Telegram and Slack store a message's text a second time, with its formatting. That copy is marked."""
+    """Yield the passages in a JSON object's keys and values, with the author that it names or inherits."""
     strings = [(key, item) for key, item in record.pairs if isinstance(item, str)]
-    named = _json_author(record)
+    author = _json_author(record)
     fields = tuple(item for key, item in strings if _IDENTIFYING_KEY.search(key))
-    if named or fields:
-        context = Passage("", named or context.author, fields)
+    if author or fields:
+        context = Passage("", author or context.author, fields)
     text_key = next((key for key, _ in record.pairs if key in _TEXT_KEYS), None)
     # {"Ada": CODE, "Ben": CODE}
-    is_keyed_by_name = not (named or text_key) and sum(contains_code(item) for _, item in strings) > 1
-    passages = [
-        (key, passage)
-        for key, item in record.pairs
-        for passage in (
-            *_json_passages(key, Passage(""), depth),
-            *_json_passages(item, Passage("", key) if is_keyed_by_name else context, depth + 1),
-        )
-    ]
-    in_text = {(passage.author, run) for key, passage in passages if key == text_key for run in _runs(passage.text)}
+    is_keyed_by_name = not (author or text_key) and sum(contains_code(item) for _, item in strings) > 1
+    passages: list[tuple[str, Passage]] = []
+    for key, item in record.pairs:
+        item_context = Passage("", key) if is_keyed_by_name else context
+        in_key = _json_passages(key, Passage(""), depth)
+        in_item = _json_passages(item, item_context, depth + 1)
+        passages += [(key, passage) for passage in (*in_key, *in_item)]
+    yield from _mark_repeats(passages, text_key)
+
+
+def _mark_repeats(passages: Sequence[tuple[str, Passage]], text_key: str | None) -> Iterator[Passage]:
+    """Yield a message's passages, given with their keys, and mark those that only repeat the runs under `text_key`.
+
+    Telegram and Slack store a message's text a second time, with its formatting.
+    """
+    in_text: set[tuple[str, object]] = set()
+    for key, passage in passages:
+        if key == text_key:
+            in_text.update((passage.author, run) for run in _runs(passage.text))
     for key, passage in passages:
         if in_text and key != text_key and all((passage.author, run) in in_text for run in _runs(passage.text)):
             yield passage._replace(is_repeat=True)

@@ -131,13 +131,14 @@ class _Reader:
         return [Submission(name, tuple(recordings), is_report=is_report(text))] if recordings else []
 
     def _read_raw_mailbox(self, data: bytes, name: str) -> list[Submission]:
+        """Read undecoded bytes as mail, guessing their encoding only if needed. Return [] if they are not mail."""
         from capgame.submissions.mail import RAW_BYTES
 
         guess_encoding = cache(partial(self.decoder.choose_encoding, data, name, TEXT_ENCODINGS))
         return self._read_mailbox(_with_line_feeds(data.decode(RAW_BYTES)), name, guess_encoding)
 
     def _read_mailbox(self, text: str, name: str, guess_encoding: Callable[[], str] | None = None) -> list[Submission]:
-        """Return [] if the text is not mail."""
+        """Return a submission for each mail in the text, or [] if the text is not mail."""
         from capgame.submissions.mail import read_mails, split_mailbox
 
         sources = split_mailbox(text)
@@ -178,33 +179,50 @@ class _Reader:
 
     def _read_mail(self, mail: Mail, name: str, lines: Sequence[int] = ()) -> list[Submission]:
         """Return the mail, after any mails among its files. Its text, HTML and files may all repeat one run."""
+        files = self._read_attachments(mail, name)
+        attached_mails = [file for file in files if file.author]
+        other_files = [file for file in files if not file.author]
+        attached = merge_copies((without_suffix(file.name), [*_attached_runs(file, mail)]) for file in other_files).kept
+        texts = [_without_link_targets(self._search(text, name, lines)) for text in mail.texts]
+        distinct = merge_copies((name, recordings) for recordings in (*texts, attached)).kept
+        return [*attached_mails, _mail_submission(mail, name, distinct)]
+
+    def _read_attachments(self, mail: Mail, name: str) -> list[Submission]:
         reader = replace(self, depth=self.depth + 1)
         files = []
         for file_name, content in mail.attachments:
             path = f"{name}/{file_name or '-'}"
             files += _contain_failure(path, partial(reader.read_file, content, path))
-        own_files = [file for file in files if not file.author]
-        attached = merge_copies((without_suffix(file.name), [*_attached_runs(file, mail)]) for file in own_files).kept
-        texts = [_without_link_targets(self._search(text, name, lines)) for text in mail.texts]
-        found = merge_copies((name, recordings) for recordings in (*texts, attached)).kept
-        runs = [run for run in found if not isinstance(run.found, NothingSubmitted | Unreadable)]
-        notices = [
-            Recording(run.name, NothingSubmitted(*run.found.problems))
-            for run in found
-            if isinstance(run.found, NothingSubmitted | Unreadable)
-        ]
-        if not found:
-            reason = tr("records.mail-without-run", sender=mail.sender)
-            notices.append(Recording(name, NothingSubmitted.because(name, reason)))
-        is_alone = len(runs) == 1
-        named = [replace(run, sender=_name_in_mail(run, mail, is_alone=is_alone), address=mail.address) for run in runs]
-        if not all(run.is_in_quotation for run in named):  # the sender doesn't answer for a run that they only quote
-            quoted = [replace(run, is_optional=True, is_quoted=True) for run in named if run.is_in_quotation]
-            named = [*(run for run in named if not run.is_in_quotation), *quoted]
-        if len(named) == 1:
-            named[0] = replace(named[0], name=name)
-        author = (mail.address, mail.sender) if mail.address else None
-        return [*(file for file in files if file.author), Submission(name, (*named, *notices), author)]
+        return files
+
+
+def _mail_submission(mail: Mail, name: str, recordings: Sequence[Recording]) -> Submission:
+    """Return a mail's runs under its sender's name, followed by notices about the parts that have none."""
+    runs = []
+    notices = []
+    for recording in recordings:
+        if isinstance(recording.found, NothingSubmitted | Unreadable):
+            notices.append(Recording(recording.name, NothingSubmitted(*recording.found.problems)))
+        else:
+            runs.append(recording)
+    if not recordings:
+        reason = tr("records.mail-without-run", sender=mail.sender)
+        notices.append(Recording(name, NothingSubmitted.because(name, reason)))
+    is_alone = len(runs) == 1
+    named = [replace(run, sender=_name_in_mail(run, mail, is_alone=is_alone), address=mail.address) for run in runs]
+    if is_alone:
+        named[0] = replace(named[0], name=name)
+    author = (mail.address, mail.sender) if mail.address else None
+    return Submission(name, (*_set_quoted_aside(named), *notices), author)
+
+
+def _set_quoted_aside(runs: list[Recording]) -> list[Recording]:
+    """Put the runs that a mail only quotes last, and make them optional, unless the mail has no others."""
+    unquoted = [run for run in runs if not run.is_in_quotation]
+    if not unquoted:
+        return runs
+    quoted = [replace(run, is_optional=True, is_quoted=True) for run in runs if run.is_in_quotation]
+    return unquoted + quoted
 
 
 def _with_line_feeds(text: str) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -38,8 +37,7 @@ def find_path_owners(
     files: Iterable[PurePath], arguments: Sequence[str], students: Mapping[Tokens, Collection[int]]
 ) -> dict[PurePath, set[int]]:
     """Return the students that each file names. The folder that all command-line `arguments` share is the teacher's."""
-    paths = [PurePath(argument) for argument in arguments]
-    root = len(os.path.commonprefix([path.parts for path in paths]))  # noqa: RUF071 (of parts, not characters)
+    root = _count_common_parts(map(PurePath, arguments))
     keys = {
         file: {key for part in _parts_below(file, root) for key in _find_keys(part, students)} for file in set(files)
     }
@@ -47,12 +45,25 @@ def find_path_owners(
     return {file: {index for key in found - shared for index in students[key]} for file, found in keys.items()}
 
 
+def _count_common_parts(paths: Iterable[PurePath]) -> int:
+    """Return how many leading parts all the paths share; 0 if there are no paths."""
+    count = 0
+    for names in zip(*(path.parts for path in paths), strict=False):
+        if len(set(names)) > 1:
+            break
+        count += 1
+    return count
+
+
 def _parts_below(file: PurePath, root: int) -> list[str]:
     return [*file.parts[root:-1], without_suffix(file.name)]
 
 
 def _find_keys(part: str, known: Collection[Tokens]) -> Iterator[Tokens]:
-    """Leave out a name that lies inside a longer one, as Ann Lee does in Mary Ann Lee."""
+    """Yield the known names and IDs in one part of a path.
+
+    Leave out a name that lies inside a longer one, as Ann Lee does in Mary Ann Lee.
+    """
     tokens, covered = tokenize(_TIME_AFTER_DATE.sub(r"\1", part)), 0
     for start, token in enumerate(tokens):
         ends = range(min(len(tokens), start + _TOKENS_MAX), max(start, covered), -1)

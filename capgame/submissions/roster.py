@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import NamedTuple
@@ -121,36 +121,34 @@ class Roster:
                 doubtful[index].append(recording.name)
         malformed = [*dict.fromkeys(str(run.recording.file) for run in picked.others if run.recording.doubt)]
         for index, student in enumerate(self._students):
-            own = [runs[position] for position in owned[index]]
-            first = own[0] if own else _nothing_received(student, doubtful[index] or malformed)
-            named = replace(
-                first.recording,
-                sender=student.name,
-                label="",
-                ids=student.ids,
-                address=next(iter(student.addresses), ""),
-                run_count=len({run_identity(run.recording) for run in own}),
-            )
+            sent = [runs[position] for position in owned[index]]
+            first = sent[0] if sent else _nothing_received(student, doubtful[index] or malformed)
+            named = _credit_to(student, first.recording, sent)
             if first.problem:
                 picked.unranked.append(NotedRun(named, first.problem))
             else:
                 picked.best[owned[index][0]] = named
-            picked.others.extend(
-                NotedRun(run.recording, f"{student.name}: {run.problem}") for run in own[1:] if run.problem
-            )
-        counts = [len(positions) for positions in owned.values() if positions]
-        summary = tr(
-            "roster.matched", matched=sum(counts), runs=len(runs), found=len(counts), students=len(self._students)
+            for recording, problem in sent[1:]:
+                if problem:
+                    picked.others.append(NotedRun(recording, f"{student.name}: {problem}"))
+        summary = self._summarize_matches(owned, len(runs))
+        return picked._replace(notices=(*self._path_notices(runs, picked.best), summary))
+
+    def _summarize_matches(self, positions_by_student: Mapping[int, Sequence[int]], run_count: int) -> str:
+        """Say how many of the runs were matched, and to how many of the students."""
+        counts = [len(positions) for positions in positions_by_student.values() if positions]
+        return tr(
+            "roster.matched", matched=sum(counts), runs=run_count, found=len(counts), students=len(self._students)
         )
-        best = (
-            (runs[position].recording, named.who) for position, named in picked.best.items() if not self._matches_seeds
-        )
-        by_path = [
-            tr("roster.by-path", student=who, path=run.name)
-            for run, who in best
-            if self._find_in_path(run) and not self._find_in_record(run)
-        ]
-        return picked._replace(notices=(*by_path, summary))
+
+    def _path_notices(self, runs: Sequence[NotedRun], best: Mapping[int, Recording]) -> Iterator[str]:
+        """Yield a notice for each best run that only its file's path matched to a student."""
+        if self._matches_seeds:
+            return
+        for position, named in best.items():
+            recording = runs[position].recording
+            if self._find_in_path(recording) and not self._find_in_record(recording):
+                yield tr("roster.by-path", student=named.who, path=recording.name)
 
     def _find_owners(self, recording: Recording) -> set[int]:
         senders = self._find_senders(recording)
@@ -254,6 +252,18 @@ def _nothing_received(student: Student, doubtful_sources: Sequence[str]) -> Note
     if doubtful_sources:
         note = tr("roster.nothing-matched", sources=join_names(doubtful_sources, ""))
     return NotedRun(Recording("", NothingSubmitted.because(student.name, note)), note)
+
+
+def _credit_to(student: Student, recording: Recording, sent: Sequence[NotedRun]) -> Recording:
+    """Return the recording with the student's name, IDs and address, and the number of distinct runs `sent`."""
+    return replace(
+        recording,
+        sender=student.name,
+        label="",
+        ids=student.ids,
+        address=next(iter(student.addresses), ""),
+        run_count=len({run_identity(run.recording) for run in sent}),
+    )
 
 
 def _identifying_fields(recording: Recording) -> Iterator[str]:

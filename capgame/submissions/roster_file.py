@@ -102,7 +102,10 @@ def _find_columns(row: Row) -> dict[_Column, int]:
 
 
 def _find_header(rows: Sequence[Row]) -> Row | None:
-    """Tell a header from a title such as `Students`, and from a row with the role `Student` or the surname `Last`."""
+    """Return the row that has the column headings, or None.
+
+    Tell a header from a title such as `Students`, and from a row with the role `Student` or the surname `Last`.
+    """
     top = rows[:TITLE_ROWS_MAX]
     for index, row in enumerate(top):
         columns, width = _find_columns(row), _count_filled(row)
@@ -124,29 +127,50 @@ def _count_filled(row: Row) -> int:
 
 
 def _read_student(row: Row, layout: _Layout, where: str) -> Student | None:
-    """Return None for a row with no name, ID or address. A student without a name goes by their first ID."""
-    padded = tuple(map(without_number_format, row.cells)) + ("",) * (len(layout.headings) - len(row.cells))
-    split = [split_address(cell) if "@" in cell else (cell, "") for cell in padded]
-    addresses = tuple(dict.fromkeys(address for _, address in split if address))
-    cells, ids = [text for text, _ in split], tuple(padded[index] for index in layout.ids)
-    if sum(map(bool, layout.headings)) <= 1:
+    """Return the row's student, or None for a row with no name, ID or address. Raises BadInput."""
+    width = len(layout.headings)
+    padded = tuple(map(without_number_format, row.cells)) + ("",) * (width - len(row.cells))
+    cells, addresses = _split_off_addresses(padded)
+    ids = tuple(padded[index] for index in layout.ids)
+    is_table = sum(map(bool, layout.headings)) > 1
+    if not is_table:
         parts = _name_without_columns(cells)
-    elif any(row.cells[len(layout.headings) :]):
-        parts = []
+    elif any(row.cells[width:]):
+        parts = []  # the row is wider than the header, and is rejected below
     else:
-        parts = (
-            _name_in_table(cells, layout) or [text for text in ids if text and ":" not in text][:1]
-        )  # not `Total: 30`
+        parts = _name_in_table(cells, layout) or _name_from_ids(ids)
         if not (parts or addresses):
             return None
     parts = [part for part in parts if normalize_name(part)]
-    if not 1 <= len(parts) <= 2 or any("\n" in part or "\r" in part for part in parts):
+    has_line_break = any("\n" in part or "\r" in part for part in parts)
+    if has_line_break or not 1 <= len(parts) <= 2:
         raise BadInput(Problem("--roster", ", ".join(row.cells), tr("roster.a-student"), tr("roster.advice"), where))
     return Student(tuple(" ".join(part.split()) for part in parts), addresses, ids)
 
 
+def _split_off_addresses(cells: Sequence[str]) -> tuple[list[str], tuple[str, ...]]:
+    """Return the cells without their mail addresses, and the distinct addresses."""
+    texts = []
+    addresses = []
+    for cell in cells:
+        text, address = split_address(cell) if "@" in cell else (cell, "")
+        texts.append(text)
+        if address:
+            addresses.append(address)
+    return texts, tuple(dict.fromkeys(addresses))
+
+
+def _name_from_ids(ids: Sequence[str]) -> list[str]:
+    """Return the first ID as the name of a student who has none, or [] if there is no ID."""
+    usable = [text for text in ids if text and ":" not in text]  # not `Total: 30`
+    return usable[:1]
+
+
 def _name_in_table(cells: Sequence[str], layout: _Layout) -> list[str]:
-    """The chosen column gives the name, unless it has only an ID or an address, or is one of the usual ones."""
+    """Return the parts of the name in a table's row.
+
+    The chosen column gives the name, unless it has only an ID or an address, or is one of the usual ones.
+    """
     usual = [*filter(None, _name_by_columns(cells, layout.names))]
     chosen = "" if layout.chosen is None or layout.chosen in layout.names.values() else cells[layout.chosen]
     is_id = layout.chosen in layout.ids and " " not in chosen
@@ -166,13 +190,19 @@ def _name_by_columns(cells: Sequence[str], columns: dict[_Column, int]) -> list[
 
 
 def _is_part_of(part: str, whole: str) -> bool:
-    """`Li` is no part of `Liam`, but 王 is one of 王芳: a script without case has no spaces between names either."""
+    """Return whether a given or family name occurs in a whole name.
+
+    `Li` is no part of `Liam`, but 王 is one of 王芳: a script without case has no spaces between names either.
+    """
     boundary = r"\b" if part.lower() != part.upper() else ""
     return bool(re.search(boundary + re.escape(part.rstrip(".")) + boundary, whole))
 
 
 def _name_without_columns(cells: Sequence[str]) -> list[str]:
-    """Leave out student numbers. Two cells are `Wang, Anna` or `Anna, Wang`, so they stay as they were written."""
+    """Return the parts of the name in a row of a plain list.
+
+    Leave out student numbers. Two cells are `Wang, Anna` or `Anna, Wang`, so they stay as they were written.
+    """
     parts = [_LIST_MARK.sub("", cell) for cell in cells if cell]
     parts = [part for part in parts if not any(map(str.isdigit, part))] or parts
     return [", ".join(parts)] if len(parts) == 2 else parts

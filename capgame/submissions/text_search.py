@@ -17,7 +17,7 @@ from capgame.records.links import strip_trailing_url
 from capgame.records.replay_file import REPLAY_SUFFIX, Replay, find_replays, is_replay, parse_replay
 from capgame.records.share_code import clean_code, decode_run, find_codes
 from capgame.records.share_text import add_header_claims
-from capgame.submissions.documents import Passage, is_markup, read_json, read_markup
+from capgame.submissions.documents import is_markup, read_json, read_markup
 from capgame.submissions.recording import Recording
 from capgame.submissions.senders import (
     SEARCHED_LINE_MAX,
@@ -59,6 +59,13 @@ class _Context(NamedTuple):
     doubt: str = ""
 
 
+class _Sender(NamedTuple):
+    """A recording's `sender` and `label`."""
+
+    name: str
+    label: str
+
+
 def search_text(text: str, name: str, allowance: Allowance, *, lines: Sequence[int] = ()) -> list[Recording]:
     """Return the recordings in a text. Several get their line numbers; `lines` are those in an enclosing file."""
     text = _REPORT_DATA.sub(r"\1", text)  # base64 has thousands of words that start like a code
@@ -66,48 +73,28 @@ def search_text(text: str, name: str, allowance: Allowance, *, lines: Sequence[i
     is_page = passages is None and is_markup(text, name)
     if is_page:
         passages = read_markup(text)
-    matches = [list(_find_matches(passage.text)) for passage in passages or [Passage(text)]]
-    count = sum(map(len, matches))
-    if passages is None and is_replay(text) and all(match.is_code for match in matches[0]):  # a damaged one
-        return [read_replay(text, name)]
-    if passages and count > 1 and len(lines) != count:
-        lines = find_lines(text)
+    if passages is None:
+        return _search_plain_text(text, name, allowance, lines)
+
+    matches_by_passage = [list(_find_matches(passage.text)) for passage in passages]
+    count = sum(map(len, matches_by_passage))
     if len(lines) != count:
-        lines = range(1, count + 1) if passages else [match.line for match in matches[0]]
-    names = _name_places(name, lines) if count > 1 else iter([name])
-    is_named_by_file = count == 1 and (is_page or name.endswith(REPLAY_SUFFIX) or is_report(text))
-    rows = _table_rows(text, name) if count and not passages else []
+        lines = _lines_in_source(text, count)
+    places = _name_places(name, lines)
+    is_named_by_file = count == 1 and (is_page or _is_written_by_game(text, name))
     recordings = []
-    for passage, found in zip(passages or [Passage(text)], matches, strict=True):
+    for passage, matches in zip(passages, matches_by_passage, strict=True):
         author = tidy_name(passage.author)
-        contexts = _row_contexts(found, rows, name) if rows else _text_contexts(found)
-        for match, (guess, cells, top_rows, doubt) in zip(found, contexts, strict=True):
-            label = guess if looks_like_name(guess) and not is_named_by_file else ""
-            if author:
-                sender = credit(label, author) if len(found) > 1 else author
-            else:
-                sender = guess if count > 1 else label  # a file's name says more than `Here is my run`
-            place = next(names)
+        for match, context in zip(matches, _text_contexts(matches), strict=True):
+            place = next(places)
             if passage.is_repeat:
                 continue
-            replay = _read_match(match, place if match.is_code or passages else name, allowance)
-            code = match.content if match.is_code else ""
-            fields = passage.fields or cells or (sender or guess,)
-            label = sender if author else label
-            recordings.append(
-                Recording(
-                    place,
-                    replay,
-                    sender,
-                    code,
-                    match.before,
-                    label=label,
-                    fields=fields,
-                    top_rows=top_rows,
-                    doubt=doubt,
-                    replay_text="" if match.is_code else match.content,
-                )
-            )
+            sender = _sender_from_guess(context.guess, count, is_named_by_file=is_named_by_file)
+            if author:
+                credited = credit(sender.label, author) if len(matches) > 1 else author
+                sender = _Sender(credited, label=credited)
+            record = context._replace(fields=passage.fields or context.fields)
+            recordings.append(_make_recording(place, _read_match(match, place, allowance), match, record, sender))
     return recordings
 
 
@@ -125,13 +112,78 @@ def read_replay(text: str, name: str) -> Recording:
     return Recording(name, _read_match(_Match(1, text, False, ""), name, Allowance()))
 
 
+def _search_plain_text(text: str, name: str, allowance: Allowance, lines: Sequence[int]) -> list[Recording]:
+    """Return the recordings in a text that is neither JSON nor markup, such as a replay file, a chat log or a table."""
+    matches = list(_find_matches(text))
+    is_damaged_replay = is_replay(text) and all(match.is_code for match in matches)
+    if is_damaged_replay:
+        return [read_replay(text, name)]
+    if not matches:
+        return []
+    if len(lines) != len(matches):
+        lines = [match.line for match in matches]
+    is_named_by_file = len(matches) == 1 and _is_written_by_game(text, name)
+    rows = _table_rows(text, name)
+    contexts = _row_contexts(matches, rows, name) if rows else _text_contexts(matches)
+    recordings = []
+    for match, context, place in zip(matches, contexts, _name_places(name, lines), strict=True):
+        sender = _sender_from_guess(context.guess, len(matches), is_named_by_file=is_named_by_file)
+        replay = _read_match(match, place if match.is_code else name, allowance)  # a replay's errors have their lines
+        recordings.append(_make_recording(place, replay, match, context, sender))
+    return recordings
+
+
+def _lines_in_source(source: str, count: int) -> Sequence[int]:
+    """Return the lines of the `count` runs in JSON or markup, or 1, 2, 3... if the source shows another number."""
+    if count > 1:  # a single run is named without its line
+        lines = find_lines(source)
+        if len(lines) == count:
+            return lines
+    return range(1, count + 1)
+
+
+def _is_written_by_game(text: str, name: str) -> bool:
+    return name.endswith(REPLAY_SUFFIX) or is_report(text)
+
+
+def _sender_from_guess(guess: str, run_count: int, *, is_named_by_file: bool) -> _Sender:
+    """Decide whether the words before a run, `guess`, serve as its sender's name and as its label."""
+    if is_named_by_file:
+        return _Sender("", label="")
+    if looks_like_name(guess):
+        return _Sender(guess, label=guess)
+    if run_count > 1:
+        return _Sender(guess, label="")
+    return _Sender("", label="")  # a file's name says more than `Here is my run`
+
+
+def _make_recording(
+    place: str, replay: Replay | CapgameError, match: _Match, context: _Context, sender: _Sender
+) -> Recording:
+    return Recording(
+        place,
+        replay,
+        sender.name,
+        match.content if match.is_code else "",
+        match.before,
+        label=sender.label,
+        fields=context.fields or (sender.name or context.guess,),
+        top_rows=context.top_rows,
+        doubt=context.doubt,
+        replay_text="" if match.is_code else match.content,
+    )
+
+
 def _table_rows(text: str, name: str) -> list[Row]:
     is_table = name.lower().endswith(TABLE_SUFFIXES) and max(map(text.count, "\r\n")) <= _TABLE_LINES_MAX
     return read_rows(text) if is_table else []
 
 
 def _text_contexts(matches: Sequence[_Match]) -> Iterator[_Context]:
-    """Outside a CSV file, as in a web page's table, cells are separated by tabs."""
+    """Yield the guessed sender of each run, with the cells before it on its line.
+
+    Outside a CSV file, as in a web page's table, cells are separated by tabs.
+    """
     for match, guess in zip(matches, _guess_senders(matches), strict=True):
         yield _Context(guess, _short_cells(match.before.rpartition("\n")[2].split("\t")[:-1]))
 
@@ -157,8 +209,15 @@ def _short_cells(cells: Sequence[str]) -> tuple[str, ...]:
 
 
 def _name_places(name: str, lines: Sequence[int]) -> Iterator[str]:
-    """Yield `name:line` for each run, or `name:line:1`, `name:line:2` and so on for those that share a line."""
-    totals, seen = Counter(lines), Counter[int]()
+    """Yield `name:line` for each run, or `name:line:1`, `name:line:2` and so on for those that share a line.
+
+    A text's only run gets the bare name.
+    """
+    if len(lines) == 1:
+        yield name
+        return
+    totals = Counter(lines)
+    seen = Counter[int]()
     for line in lines:
         seen[line] += 1
         yield f"{name}:{line}:{seen[line]}" if totals[line] > 1 else f"{name}:{line}"
