@@ -189,33 +189,20 @@ class EntryPairer:
 
     def recorded(self, dialect: HistoryDialect, keyed: bool | None, *, by_lines: bool) -> RecordedHistory:
         """Finish pairing and return the history."""
-        uninvoked, self._early_completions = self._early_completions, []
-        for entry in uninvoked:
-            self.invoke(entry)
-            self.complete(entry)
-        notes = [] if by_lines else self._reorder()
-        in_line_order = not notes and not uninvoked
-        if uninvoked:
-            self._make_all_concurrent()
-            notes.append(tr("formats.overlap"))
+        notes = self._settle_order(by_lines=by_lines)
+        in_line_order = not notes
         interpreted = interpret_values(self._operations, self._lines, self._shapes, keyed, self._source)
         operations = interpreted.operations
         if interpreted.keyed and not (dialect.sure or self.about.workload):
             dialect = replace(dialect, initial=None)
         if not self._timed:
-            for op in operations:
-                op.at, op.ended, op.timed = op.called, op.returned, False
+            _use_indexes_as_times(operations)
         for op in operations:
             if op.f in NORMALIZED_OPERATIONS:
                 _normalize_update(op, dialect)
         if not dialect.sure and _initial_value_is_nil(operations):
             dialect = replace(dialect, initial=None)
-        empty_reads = (
-            op
-            for op in operations
-            if op.f in READ_OPERATIONS and (op.value is None or op.completion is not Completion.OK)
-        )
-        silent = sum(_discard_uninformative_read(op, dialect) for op in empty_reads)
+        silent = _discard_uninformative_reads(operations, dialect)
         self._skip_orphans()
         source = self._source
         return RecordedHistory(
@@ -236,6 +223,22 @@ class EntryPairer:
             keys_apart=interpreted.keys_apart,
             quiet_from=source.quiet_from if in_line_order else 0,
         )
+
+    def _settle_order(self, *, by_lines: bool) -> list[str]:
+        """Put the events in their final order, and return notes on how it departs from that of the lines.
+
+        Completions that had no invocation become whole operations, and then all operations count as concurrent.
+        """
+        uninvoked = self._early_completions
+        self._early_completions = []
+        for entry in uninvoked:
+            self.invoke(entry)
+            self.complete(entry)
+        notes = [] if by_lines else self._reorder()
+        if uninvoked:
+            self._make_all_concurrent()
+            notes.append(tr("formats.overlap"))
+        return notes
 
     def _nil_reads(self, interpreted: InterpretedOperations, dialect: HistoryDialect) -> Iterator[SkippedInput]:
         """Report the reads of nil that were left out, with a doubt unless the source defines them as meaningless."""
@@ -304,6 +307,22 @@ def _normalize_update(op: Operation, dialect: HistoryDialect) -> None:
             op.no = DIFFERS
     elif is_pair(op.value) and type(op.value[0]) in (int, EdnLiteral):
         op.value = to_edn(op.value[0]), op.value[1]  # an account is a key, and keys are strings
+
+
+def _use_indexes_as_times(operations: Iterable[Operation]) -> None:
+    for op in operations:
+        op.at = op.called
+        op.ended = op.returned
+        op.timed = False
+
+
+def _discard_uninformative_reads(operations: Iterable[Operation], dialect: HistoryDialect) -> int:
+    """Discard the results of the reads that show nothing, and return how many were meaningless reads of nil."""
+    silent = 0
+    for op in operations:
+        if op.f in READ_OPERATIONS and (op.value is None or op.completion is not Completion.OK):
+            silent += _discard_uninformative_read(op, dialect)
+    return silent
 
 
 def _discard_uninformative_read(op: Operation, dialect: HistoryDialect) -> bool:

@@ -227,13 +227,8 @@ class _WitnessSearch:
         if not self._anomaly_operations:
             return None
         blamed = self._anomaly_operations[0]
-        adds = [op for op in self._recorded.operations if op.key == blamed.key and op.f not in READ_OPERATIONS]
-        if (
-            blamed.f not in READ_OPERATIONS
-            or not is_number(blamed.value)
-            or not adds
-            or not all(op.f == ADDS[0] and is_number(op.value) for op in adds)
-        ):
+        adds = _adds_to_sum(blamed, self._recorded.operations)
+        if not adds:
             return None
         anomaly_ids = [op.id for op in self._anomaly_operations]
         counted = [
@@ -246,7 +241,8 @@ class _WitnessSearch:
             unfolded.append(last.id)
             base -= last.value
         self._folded = {op.id: op.value for op in counted}
-        self._stopped, self._work = False, max(self._work, MAX_ATTEMPTS * len(unfolded))
+        self._stopped = False
+        self._work = max(self._work, MAX_ATTEMPTS * len(unfolded))
         if self.is_witness([*anomaly_ids, *unfolded]):
             return self._ordered([*anomaly_ids, *unfolded])
         self._folded = {}
@@ -320,25 +316,52 @@ class _WitnessSearch:
         return not adds or any(op.id in kept for op in adds)
 
 
+def _adds_to_sum(read: Operation, operations: Sequence[Operation]) -> list[Operation]:
+    """Return the updates of the sum that `read` returned; [] unless it read a number and they all add numbers."""
+    if read.f not in READ_OPERATIONS or not is_number(read.value):
+        return []
+    updates = [op for op in operations if op.key == read.key and op.f not in READ_OPERATIONS]
+    is_sum = all(op.f == ADDS[0] and is_number(op.value) for op in updates)
+    return updates if is_sum else []
+
+
 def _favourable_amounts(anomaly: Anomaly, operations: Sequence[Operation], initial: Any) -> dict[int, Any]:
     """Return, by id, the amounts that may have moved the anomaly's sum towards the answer; none if it is no sum."""
-    amounts = [
-        (op, amount) for op in operations if (amount := _amount_added(op, anomaly.key)) and not had_no_effect(op)
-    ]
+    amounts = _possible_amounts(operations, anomaly.key)
     blamed = next((op for op in operations if op.id in anomaly.operations[:1]), None)
     if blamed is None or not (initial is None or is_number(initial)):
         return {}
-    if blamed.f in (WITHDRAW, TRANSFER) and (blamed.no or anomaly.kind is AnomalyKind.OVERDRAFT):
+    is_wrong_debit = blamed.f in (WITHDRAW, TRANSFER) and (blamed.no or anomaly.kind is AnomalyKind.OVERDRAFT)
+    if is_wrong_debit:
         needs_more = not blamed.no
-    else:  # a final-state anomaly blames an update, and the last read shows it
-        reads = [op for op in operations if op.f in READ_OPERATIONS and op.key == anomaly.key and took_effect(op)]
-        read = blamed if blamed.f in READ_OPERATIONS else next(reversed(reads), None)
+    else:
+        read = _read_that_shows(blamed, anomaly.key, operations)
         if read is None or not is_number(read.value):
             return {}
         certain = (amount for op, amount in amounts if took_effect(op) and (op.returned or 0) < read.called)
         needs_more = read.value > initial_sum(initial) + sum(certain)
         amounts = [(op, amount) for op, amount in amounts if op.called < (read.returned or sys.maxsize)]
     return {op.id: amount for op, amount in amounts if (amount > 0) == needs_more}
+
+
+def _possible_amounts(operations: Sequence[Operation], key: str) -> list[tuple[Operation, Any]]:
+    """Return each update that may have changed the sum at `key`, with what it adds."""
+    amounts = []
+    for op in operations:
+        amount = _amount_added(op, key)
+        if amount and not had_no_effect(op):
+            amounts.append((op, amount))
+    return amounts
+
+
+def _read_that_shows(blamed: Operation, key: str, operations: Sequence[Operation]) -> Operation | None:
+    """Return the read that shows an anomaly: the blamed one, or else the last answered read of `key`, if any."""
+    if blamed.f in READ_OPERATIONS:
+        return blamed
+    for op in reversed(operations):  # a final-state anomaly blames an update
+        if op.f in READ_OPERATIONS and op.key == key and took_effect(op):
+            return op
+    return None
 
 
 def _amount_added(op: Operation, key: str) -> Any:

@@ -109,21 +109,37 @@ def hidden_repeats(
     blamed = {anomaly.operations[0] for anomaly in found if anomaly.operations}  # membership tests only
     for proof in run_online_checker(strict, RecordedHistory(list(ending.operations)), unlimited_budget()).anomalies:
         while proof.kind in WRONG_SUM_KINDS and explained[proof.key, proof.kind] < proof.amount:
-            suspects = [
-                (abs(amount), op)
-                for op in updates
-                for key, amount in postings(op)
-                if (key, kinds.credit_twice if amount > 0 else kinds.debit_twice) == (proof.key, proof.kind)
-                and op.at <= proof.at
-                and op.id not in blamed
-            ]
+            suspects = _suspects(proof, updates, postings, kinds, blamed)
             if not suspects:
                 break
-            suspects = [suspect for suspect in suspects if suspect[1].attempts > 1] or suspects
             amount, op = max(suspects, key=lambda suspect: suspect[0])
             explained[proof.key, proof.kind] += amount * max(1, op.attempts - 1)
             blamed.add(op.id)
             update = phrases.describe_update(op)
-            update = tr("judge.or-others", update=update) if suspects[1:] else update
+            if len(suspects) > 1:
+                update = tr("judge.or-others", update=update)
             message = tr("judge.applied-twice", update=update, copies=proof.sentence)
             yield make_anomaly(proof.kind, message, op, at=ending.at, amount=amount)
+
+
+def _suspects(
+    proof: Anomaly,
+    updates: Sequence[Operation],
+    postings: PostingsFunction,
+    kinds: ImbalanceKinds,
+    blamed: Collection[int],
+) -> list[tuple[int, Operation]]:
+    """Return (amount, update) for each update not yet `blamed` whose repeat could explain the wrong read in `proof`.
+
+    If some of them were retried, return only those.
+    """
+    suspects = []
+    for op in updates:
+        if op.at > proof.at or op.id in blamed:
+            continue
+        for key, amount in postings(op):
+            kind = kinds.credit_twice if amount > 0 else kinds.debit_twice
+            if key == proof.key and kind == proof.kind:
+                suspects.append((abs(amount), op))
+    retried = [(amount, op) for amount, op in suspects if op.attempts > 1]
+    return retried or suspects

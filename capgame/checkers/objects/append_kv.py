@@ -126,34 +126,42 @@ def _make_anomaly(op: Operation, history: Sequence[Operation], context: NodeCont
 
 
 def _diagnose(op: Operation, before: list[Operation]) -> tuple[AnomalyKind, list[Operation], str]:
+    """Return the kind of an impossible operation's anomaly, the operations that prove it, and the reason in words."""
     if op.f != GET:
         return AnomalyKind.PHANTOM_READ, [], tr("checkers.text-read-refused")
-    completed = [other for other in before if other.completion is Completion.OK and other.returned is not None]
-    completed = [other for other in completed if other.returned is not None and other.returned < op.called]
-    puts = [other for other in before if other.f == PUT]
-    missed = [other for other in completed if other.f == APPEND and other.value not in op.value]
-    if missed and not puts:
-        other = missed[-1]
-        return (
-            AnomalyKind.STALE_READ,
-            [other],
-            tr("checkers.text-appended", value=_quote(other.value), when=by_node(other)),
-        )
-    if op.value and not any(op.value.endswith(other.value) for other in before if other.f != GET and other.value):
+    only_grows = not any(other.f == PUT for other in before)
+    completed = _completed_before(op, before)
+    if only_grows and (append := _last_missed_append(op.value, completed)):
+        reason = tr("checkers.text-appended", value=_quote(append.value), when=by_node(append))
+        return AnomalyKind.STALE_READ, [append], reason
+    written = tuple(other.value for other in before if other.f != GET and other.value)
+    if op.value and not op.value.endswith(written):
         return AnomalyKind.PHANTOM_READ, [], tr("checkers.text-unwritten")
-    contradicting_gets = [
-        other
-        for other in completed
-        if other.f == GET and other.value is not None and not op.value.startswith(other.value)
-    ]
-    if contradicting_gets and not puts:
-        other = contradicting_gets[-1]
-        return (
-            AnomalyKind.NEW_OLD_INVERSION,
-            [other],
-            tr("checkers.text-had-got", who=session_name(other), value=_quote(other.value), when=from_node(other)),
-        )
+    if only_grows and (get := _last_contradicting_get(op.value, completed)):
+        reason = tr("checkers.text-had-got", who=session_name(get), value=_quote(get.value), when=from_node(get))
+        return AnomalyKind.NEW_OLD_INVERSION, [get], reason
     return AnomalyKind.NEW_OLD_INVERSION, [], tr("judge.no-order")
+
+
+def _completed_before(op: Operation, others: Sequence[Operation]) -> list[Operation]:
+    acknowledged = (other for other in others if other.completion is Completion.OK)
+    return [other for other in acknowledged if other.returned is not None and other.returned < op.called]
+
+
+def _last_missed_append(text: str, completed: Sequence[Operation]) -> Operation | None:
+    """Return the last append whose piece is not in `text`, or None."""
+    for op in reversed(completed):
+        if op.f == APPEND and op.value not in text:
+            return op
+    return None
+
+
+def _last_contradicting_get(text: str, completed: Sequence[Operation]) -> Operation | None:
+    """Return the last get whose result is not a prefix of `text`, or None."""
+    for op in reversed(completed):
+        if op.f == GET and op.value is not None and not text.startswith(op.value):
+            return op
+    return None
 
 
 def _quote(text: str) -> str:

@@ -113,6 +113,7 @@ def _blame_unwritten_value(op: Operation, writers: Sequence[Operation]) -> Opera
 def _diagnose_observed_value(
     op: Operation, observed: Any, before: list[Operation], initial: Any, context: NodeContext
 ) -> Anomaly:
+    """Build the anomaly for a value that `op` cannot have observed, from the first explanation that applies."""
     sources = [other for other in before if other.f != READ and written_value(other) == observed]
     possible_sources = [other for other in sources if _may_have_taken_effect(other)]
     if not possible_sources and observed != initial:
@@ -125,29 +126,32 @@ def _diagnose_observed_value(
             _describe_its_failed_write if op.f == READ else _describe_failed_write,
             message,
         )
-    last_source_end = max((_end_index(other) for other in possible_sources), default=-1)
-    rivals = [
-        other
-        for other in before
-        if _value_after(other) != (observed,) and last_source_end < other.called and _end_index(other) < op.called
-    ]
-    written = [other for other in rivals if other.f != READ and took_effect(other)]
-    if written:
-        return _anomaly_with_evidence(AnomalyKind.STALE_READ, op, written[-1:], context, _describe_acknowledgement)
-    read = [other for other in rivals if other.f == READ and took_effect(other)]
-    swaps = [
-        other
-        for other in before
-        if other.f == CAS and took_effect(other) and other.value[0] == observed != other.value[1]
-    ]
-    if (
-        op.f == CAS
-        and op.value[1] != observed
-        and not read
-        and len(swaps) >= len(possible_sources) + (observed == initial)
-    ):
-        return _anomaly_with_evidence(AnomalyKind.STALE_READ, op, swaps[-1:], context, _describe_rival_cas)
-    return _anomaly_with_evidence(AnomalyKind.NEW_OLD_INVERSION, op, read[-1:], context, had_read)
+    rivals = _rivals_since(possible_sources, op, observed, before)
+    rival_updates = [other for other in rivals if other.f != READ]
+    if rival_updates:
+        return _anomaly_with_evidence(
+            AnomalyKind.STALE_READ, op, rival_updates[-1:], context, _describe_acknowledgement
+        )
+    if not rivals and op.f == CAS and op.value[1] != observed:
+        swaps = _swaps_away_from(observed, before)
+        times_written = len(possible_sources) + (observed == initial)
+        if len(swaps) >= times_written:
+            return _anomaly_with_evidence(AnomalyKind.STALE_READ, op, swaps[-1:], context, _describe_rival_cas)
+    return _anomaly_with_evidence(AnomalyKind.NEW_OLD_INVERSION, op, rivals[-1:], context, had_read)
+
+
+def _rivals_since(
+    sources: Iterable[Operation], op: Operation, observed: Any, before: Iterable[Operation]
+) -> list[Operation]:
+    """Return the operations that wrote or read another value than `observed`, after all `sources` and before `op`."""
+    last_source_end = max(map(_end_index, sources), default=-1)
+    between = [other for other in before if last_source_end < other.called and _end_index(other) < op.called]
+    return [other for other in between if took_effect(other) and _value_after(other) != (observed,)]
+
+
+def _swaps_away_from(value: Any, operations: Iterable[Operation]) -> list[Operation]:
+    """Return each successful cas that replaced `value` with another."""
+    return [op for op in operations if op.f == CAS and took_effect(op) and op.value[0] == value != op.value[1]]
 
 
 def _diagnose_failed_update(op: Operation, before: Iterable[Operation], context: NodeContext) -> Anomaly:

@@ -34,17 +34,7 @@ def prune_key(operations: Sequence[Operation], busy: Container[int] = ()) -> lis
     ]
     if not uncertain:
         return list(operations)
-    certain = len([op for op in operations if op.completion is Completion.OK or op.no])
-    differed = any(op.no for op in operations)
-    observed = {op.value if op.f == READ else op.value[0] for op in operations if op.f in (READ, CAS)}
-    prunable: set[int] = set()
-    group_sizes: dict[Hashable, int] = {}
-    for op in uncertain:
-        written: Any = op.value[1] if op.f == CAS else op.value
-        group = (op.f, op.value) if written in observed else (op.f, op.value[0] if op.f == CAS else None, UNOBSERVED)
-        count = group_sizes[group] = group_sizes.get(group, 0) + 1
-        if count > certain or op.f == READ or not (differed or written in observed):
-            prunable.add(op.id)
+    prunable = _prunable_ids(uncertain, operations)
     return [op for op in operations if op.id not in prunable]
 
 
@@ -55,3 +45,25 @@ def prune_history(operations: Sequence[Operation], keep: Container[int] = ()) ->
     busy |= {op.process for op in operations if op.id in keep}
     kept = [op for ops in group_by_key(operations).values() for op in prune_key(ops, busy)]
     return sorted(kept, key=lambda op: op.called)
+
+
+def _prunable_ids(uncertain: Sequence[Operation], operations: Sequence[Operation]) -> set[int]:
+    """Return the ids of the `uncertain` operations that nobody can have observed, or that earlier ones stand in for."""
+    definite_count = len([op for op in operations if op.completion is Completion.OK or op.no])
+    differed = any(op.no for op in operations)
+    observed = {op.value if op.f == READ else op.value[0] for op in operations if op.f in (READ, CAS)}
+    prunable: set[int] = set()
+    group_sizes: dict[Hashable, int] = {}
+    for op in uncertain:
+        written: Any = op.value[1] if op.f == CAS else op.value
+        is_observed = written in observed
+        if op.f == READ or not (is_observed or differed):  # rule 1
+            prunable.add(op.id)
+            continue
+        expected = op.value[0] if op.f == CAS else None
+        group = (op.f, op.value) if is_observed else (op.f, expected, UNOBSERVED)
+        size = group_sizes.get(group, 0) + 1
+        group_sizes[group] = size
+        if size > definite_count:  # rule 2
+            prunable.add(op.id)
+    return prunable

@@ -6,9 +6,9 @@ All anomalies are found, whatever the level. Only those that violate the request
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
-from capgame.checkers.anomaly import make_anomaly
+from capgame.checkers.anomaly import IsolationAnomalyKind, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import BOOLEAN, ObjectType, ValueSpec
@@ -50,6 +50,14 @@ WORST_FIRST = list(WEAKEST_LEVELS_RULED_OUT)
 EvidenceT = TypeVar("EvidenceT", bound=TransactionEvidence)
 
 
+class _Finding(NamedTuple):
+    """A cycle or another anomaly, whether or not the requested level forbids it."""
+
+    kind: IsolationAnomalyKind
+    message: str
+    operations: Sequence[Operation]
+
+
 def check_transactions(
     recorded: RecordedHistory,
     budget: CheckBudget,
@@ -71,25 +79,16 @@ def check_transactions(
         ExplainedCycle(cycle, evidence, recorded) for cycle in find_cycles(evidence.graph, recorded.operations, budget)
     ]
     invisible, unfinished = _check_visibility(evidence, budget) if requested in ATOMIC_LEVELS else ([], "")
-    findings = [*find(evidence), *invisible]
-    anomalies = [
-        (item.kind, item.message, [recorded.operations[index] for index in item.transactions]) for item in findings
-    ]
-    anomalies += [(item.cycle.kind, item.sentence(), item.operations) for item in explained]
-    anomalies.sort(key=lambda item: WORST_FIRST.index(item[0]))
+    findings = _worst_first([*find(evidence), *invisible], explained, recorded)
     unclear = tuple(format_edn(key) for key in evidence.unclear)
-    ruled_out = levels_ruled_out({kind for kind, _, _ in anomalies}, hierarchy)
+    ruled_out = levels_ruled_out({finding.kind for finding in findings}, hierarchy)
     violations = tuple(
         make_anomaly(kind, message, *operations, at=_first_completion_time((*operations, *recorded.operations)))
-        for kind, message, operations in anomalies
+        for kind, message, operations in findings
         if requested in levels_ruled_out([kind], hierarchy)
     )
-    why = tr("txn.keys-left-out", count=len(unclear)) if unclear else unfinished
     tested = evidence.tested()
-    if not any(op.completion is Completion.OK for op in recorded.operations):
-        why = tr("txn.none-ok")
-    elif not tested and not unclear:
-        why = tr("txn.untested")
+    why = _why_undecided(recorded, unclear, is_tested=tested) or unfinished
     if violations:
         verdict = Verdict.INVALID
     elif why:
@@ -110,6 +109,29 @@ def check_transactions(
     }
     lines = _summary_lines(smallest, requested, ruled_out, untested, hierarchy, complete=not (ruled_out or unclear))
     return CheckResult(verdict, violations, why, undecided=unclear, lines=tuple(lines), facts=facts)
+
+
+def _worst_first(
+    anomalies: Iterable[NonCycleAnomaly], cycles: Iterable[ExplainedCycle], recorded: RecordedHistory
+) -> list[_Finding]:
+    """Merge the cycles and the other anomalies into one list, the most severe kind first."""
+    findings = []
+    for anomaly in anomalies:
+        operations = [recorded.operations[index] for index in anomaly.transactions]
+        findings.append(_Finding(anomaly.kind, anomaly.message, operations))
+    findings += [_Finding(explained.cycle.kind, explained.sentence(), explained.operations) for explained in cycles]
+    return sorted(findings, key=lambda finding: WORST_FIRST.index(finding.kind))
+
+
+def _why_undecided(recorded: RecordedHistory, unclear_keys: Sequence[str], *, is_tested: bool) -> str:
+    """Return why the history shows too little to be called valid, or "" if it shows enough."""
+    if not any(op.completion is Completion.OK for op in recorded.operations):
+        return tr("txn.none-ok")
+    if unclear_keys:
+        return tr("txn.keys-left-out", count=len(unclear_keys))
+    if not is_tested:
+        return tr("txn.untested")
+    return ""
 
 
 def _check_visibility(evidence: TransactionEvidence, budget: CheckBudget) -> tuple[list[NonCycleAnomaly], str]:

@@ -146,26 +146,33 @@ def interpret_values(
 ) -> InterpretedOperations:
     """Extract keys and strip versions. `keyed` overrides the detection of keys, unless it is None. Raises BadInput."""
     result = InterpretedOperations(operations, lines, keyed=False, notes=[])
-    versions = keyed is not True and shapes.versioned > shapes.bare
-    apart = any(op.key or op.f == TXN for op in operations)  # keys have their own field
-    result.keys_apart = apart
-    if not (versions or apart):
+    has_versions = keyed is not True and shapes.versioned > shapes.bare
+    result.keys_apart = any(op.key or op.f == TXN for op in operations)  # keys have their own field
+    may_hold_keys = not (has_versions or result.keys_apart)
+    if may_hold_keys:
         result.keyed = shapes.mean_keys(operations) if keyed is None else keyed
-    if apart and not shapes.blank:
+    if result.keys_apart and not shapes.blank:
         _KeyExtractor(result, shapes, source).fill_missing_keys(shapes.keyless)
     if result.keyed:
         _KeyExtractor(result, shapes, source).extract()
-        versions = shapes.keyed_versioned > shapes.keyed_bare
+        has_versions = shapes.keyed_versioned > shapes.keyed_bare
     else:
-        if shapes.named and not shapes.pairs and not (versions or apart) and keyed is None:
+        is_guess = may_hold_keys and keyed is None
+        if is_guess and shapes.named and not shapes.pairs:
             _refuse_mixed(result, source)
-        for answer in shapes.apart:
-            if answer.op.f in READ_OPERATIONS or not versions:
-                answer.op.value = answer.value
-        versions = versions or (keyed is None and not apart and shapes.mean_versions())
-    if _strip_versions(result.operations, pairs=versions, maps=not shapes.dated):
+        _accept_answers(shapes.apart, only_reads=has_versions)
+        if is_guess:
+            has_versions = shapes.mean_versions()
+    if _strip_versions(result.operations, pairs=has_versions, maps=not shapes.dated):
         result.notes.append(tr("formats.versions"))
     return result
+
+
+def _accept_answers(answers: Iterable[KeylessAnswer], *, only_reads: bool) -> None:
+    """Give each operation the value of its completion, which was held back while it seemed to lack a key."""
+    for answer in answers:
+        if answer.op.f in READ_OPERATIONS or not only_reads:
+            answer.op.value = answer.value
 
 
 def _refuse_mixed(result: InterpretedOperations, source: HistorySource) -> None:

@@ -257,15 +257,12 @@ def _argument_count(input_: GoStruct) -> int:
 
 
 def _infer_conventions(parsed: Sequence[ParsedOperation]) -> FieldConventions:
+    """Work out from all of a file's operations how its author reports success, failure and versions."""
     seen = frozenset((op.key, op.answer) for op in parsed if op.f in RETURNS_VALUE)
-    versioned = (
-        all(op.f in (*PUT_OPERATIONS, READ, "get") for op in parsed)
-        and any(op.input.name(VERSION_FIELDS) for op in parsed if op.f in PUT_OPERATIONS)
-        and any(op.output.name(ERROR_FIELDS) for op in parsed)
-        and any(_version(op) or op.output.get(ERROR_FIELDS) == WRONG_VERSION for op in parsed)
-    )
+    versioned = _has_versioned_puts(parsed)
     sets_ok = frozenset(op.f for op in parsed if _success_flag(op))
-    updates_fail, first_update_ns = False, dict[str | None, int]()
+    updates_fail = False
+    first_update_ns: dict[str | None, int] = {}
     for op in parsed:
         return_ns = op.times[2]
         if op.f in RETURNS_VALUE or return_ns is None or op.output.peek(UNKNOWN_FIELDS) or _error_text(op):
@@ -275,13 +272,23 @@ def _infer_conventions(parsed: Sequence[ParsedOperation]) -> FieldConventions:
         else:
             first_update_ns[op.key] = min(return_ns, first_update_ns.get(op.key, return_ns))
     return FieldConventions(
-        sets_ok - {CAS},
-        seen,
-        frozenset(op.f for op in parsed if op.f not in RETURNS_VALUE and (op.key, op.argument) in seen),
-        CAS in sets_ok,
-        updates_fail,
-        first_update_ns,
-        versioned,
+        sets_ok=sets_ok - {CAS},
+        seen=seen,
+        seen_kinds=frozenset(op.f for op in parsed if op.f not in RETURNS_VALUE and (op.key, op.argument) in seen),
+        cas_sets_ok=CAS in sets_ok,
+        updates_fail=updates_fail,
+        first_update_ns=first_update_ns,
+        versioned=versioned,
+    )
+
+
+def _has_versioned_puts(parsed: Sequence[ParsedOperation]) -> bool:
+    """Return whether the history has only reads and puts, and the puts are conditional on a version."""
+    return (
+        all(op.f in (*PUT_OPERATIONS, READ, "get") for op in parsed)
+        and any(op.input.name(VERSION_FIELDS) for op in parsed if op.f in PUT_OPERATIONS)
+        and any(op.output.name(ERROR_FIELDS) for op in parsed)
+        and any(_version(op) or op.output.get(ERROR_FIELDS) == WRONG_VERSION for op in parsed)
     )
 
 
