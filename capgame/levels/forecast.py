@@ -196,25 +196,37 @@ def _announced_faults(
     level: Level, covered: Sequence[_CoveredFault], causes: Sequence[str]
 ) -> Iterator[tuple[range, AnnouncedFault]]:
     """Yield each fault as a range until its start is known, and as it is drawn from then until it is over."""
-
-    def noticed(at: int) -> int:
-        return _NEVER if level.cluster.fog else at  # in fog, a fault's start and end go unnoticed
-
-    for group in _group_alternatives([fault for fault in covered if any(map(fault.occurs_with, causes))]):
-        own = next((fault for fault in group if fault.occurs_with(level.cause)), None)
+    possible = [fault for fault in covered if any(map(fault.occurs_with, causes))]
+    for group in _group_alternatives(possible):
+        actual = next((fault for fault in group if fault.occurs_with(level.cause)), None)
         ends = _hull([fault.any_night.ends for fault in group if fault.any_night.ends])
         known_from = _NEVER
-        if own is not None:
-            known_from, announced = BEFORE_SHIFT if own.is_tonights else noticed(own.drawn.at), _as_drawn(level, own)
-            if len(group) > 1 and announced.ends and Precision.EXACT not in own.precisions:
+        if actual is not None:
+            announced = _as_drawn(level, actual)
+            if len(group) > 1 and announced.ends and Precision.EXACT not in actual.precisions:
                 announced = replace(announced, ends=ends)
-            over = _NEVER if own.drawn.is_permanent else noticed(own.drawn.at + (own.drawn.for_us or 0))
-            yield range(known_from, min(over, announced.ends.high if announced.ends else _NEVER)), announced
+            times = _times_shown_as_drawn(level, actual, announced.ends)
+            known_from = times.start
+            yield times, announced
         if not group[0].is_tonights:
             begins = _hull([fault.any_night.begins for fault in group])
             certain = all(any(fault.occurs_with(cause) for fault in group) for cause in causes)
-            times = range(BEFORE_SHIFT, min(known_from, noticed(begins.high), ends.high))
+            times = range(BEFORE_SHIFT, min(known_from, _noticed_at(level, begins.high), ends.high))
             yield times, AnnouncedFault(group[0].any_night.variants, begins, ends, certain)
+
+
+def _times_shown_as_drawn(level: Level, fault: _CoveredFault, announced_ends: TimeRange | None) -> range:
+    """Return the times from when the player knows the fault's start until they know that it is over."""
+    drawn = fault.drawn
+    known_from = BEFORE_SHIFT if fault.is_tonights else _noticed_at(level, drawn.at)
+    seen_to_end = _NEVER if drawn.is_permanent else _noticed_at(level, drawn.at + (drawn.for_us or 0))
+    latest_end = announced_ends.high if announced_ends else _NEVER
+    return range(known_from, min(seen_to_end, latest_end))
+
+
+def _noticed_at(level: Level, at: int) -> int:
+    """Return when the player notices that a fault starts or ends at `at`: at once, or in fog never."""
+    return _NEVER if level.cluster.fog else at
 
 
 def _group_alternatives(covered: Sequence[_CoveredFault]) -> list[list[_CoveredFault]]:

@@ -45,41 +45,55 @@ def player_knowledge(level: Level, now: int, seen_us: int = 0) -> Knowledge:
 
 @cached_by_identity
 def _knowledge_after(level: Level, rung: int, seen_us: int) -> Knowledge:
+    """Return what the player knows once `rung` pages have rung, having seen the night up to `seen_us` before."""
     forecast, _ = standing_forecast(level, rung)
     return Knowledge(level, forecast, _known_faults(level, rung, seen_us))
 
 
 def _known_faults(level: Level, rung: int, seen_us: int) -> FaultSchedule[AnnouncedFault]:
     """Add the told and seen faults to the forecast after page `rung`."""
-    entries, pages = list(standing_forecast(level, rung)[1].entries), (BEFORE_SHIFT, *page_times(level))
+    _, announced = standing_forecast(level, rung)
+    entries = list(announced.entries)
+    pages = (BEFORE_SHIFT, *page_times(level))
     for fault in level.faults:
         for times, told in _tellings(level, fault, pages, seen_us):
             if told.ends and told.variants[0].target:  # it replaces what was less precise
-                entries = [
-                    (range(shown.start, min(shown.stop, times.start)) if other.may_be(fault) else shown, other)
-                    for shown, other in entries
-                ]
-            if not any(times.start in shown and (other == told or other.may_be(fault)) for shown, other in entries):
+                _stop_showing(entries, fault, times.start)
+            shown_then = (other for shown, other in entries if times.start in shown)
+            if not any(other == told or other.may_be(fault) for other in shown_then):
                 entries.append((times, told))
-    return FaultSchedule(tuple(sorted((entry for entry in entries if entry[0]), key=lambda entry: entry[1].begins.low)))
+    ever_shown = [(times, told) for times, told in entries if times]
+    return FaultSchedule(tuple(sorted(ever_shown, key=lambda entry: entry[1].begins.low)))
+
+
+def _stop_showing(entries: list[tuple[range, AnnouncedFault]], fault: Fault, at: int) -> None:
+    """Shorten the entries that may stand for the fault, in place, so that none is shown from `at` on."""
+    for index, (shown, announced) in enumerate(entries):
+        if announced.may_be(fault):
+            entries[index] = range(shown.start, min(shown.stop, at)), announced
 
 
 def _tellings(
     level: Level, fault: Fault, pages: tuple[int, ...], seen_us: int
 ) -> Iterator[tuple[range, AnnouncedFault]]:
-    """Yield the fault while only its start is known, and then with its end."""
+    """Yield (when it is shown, the fault as known): first while only its start is known, and then with its end."""
     whole = outline_fault(level, fault, TimeRange(fault.at, fault.at), FaultVariation())
     assert whole.ends is not None
-    ends_at, never = whole.ends.high, level.duration_us + 1
-    start_from, end_from = (
-        never if page is None or page >= len(pages) else pages[page] for page in (fault.told_start, fault.told)
-    )
+    ends_at = whole.ends.high
+    never = level.duration_us + 1
+    start_from = _time_of_page(fault.told_start, pages, never)
+    end_from = _time_of_page(fault.told, pages, never)
     is_visible = not (fault.unseen_us or level.cluster.fog)
-    if is_visible and fault.warn_us is None and format_clock(ends_at, tenths=False) in _CLOCK_TIME.findall(fault.say):
-        end_from = min(end_from, fault_page_time(fault) or never)  # levels from before `told` say it only in words
-    if is_visible and seen_us:
-        start_from, end_from = min(start_from, fault.at), min(end_from, ends_at)
-    start_from, end_from = (BEFORE_SHIFT if at <= seen_us and seen_us else at for at in (start_from, end_from))
+    if is_visible and _page_mentions(fault, ends_at):  # levels from before `told` say it only in words
+        end_from = min(end_from, fault_page_time(fault) or never)
+    if seen_us:
+        if is_visible:
+            start_from = min(start_from, fault.at)
+            end_from = min(end_from, ends_at)
+        if start_from <= seen_us:
+            start_from = BEFORE_SHIFT
+        if end_from <= seen_us:
+            end_from = BEFORE_SHIFT
 
     varies = fault.causes or (fault.chance and fault.chance.targets)
     was_on_map = is_visible and fault.at <= max(seen_us, min(start_from, end_from))
@@ -89,3 +103,14 @@ def _tellings(
         yield times, replace(whole, ends=None)
     if times := range(end_from, ends_at):
         yield times, whole
+
+
+def _time_of_page(page: int | None, pages: tuple[int, ...], default: int) -> int:
+    if page is None or page >= len(pages):
+        return default
+    return pages[page]
+
+
+def _page_mentions(fault: Fault, at: int) -> bool:
+    """Return whether the fault has no advance warning, and its page's text has the clock time `at`."""
+    return fault.warn_us is None and format_clock(at, tenths=False) in _CLOCK_TIME.findall(fault.say)

@@ -38,29 +38,12 @@ def diagnose_links(
 
     A peer that is cut off completely is not mentioned again for any lesser problem.
     """
-    peers_by_kind: dict[str, dict[str, None]] = {kind: {} for kind in (*CUT_KINDS_BY_SEVERITY, "link")}
-    began: dict[str, int] = {}
-    for active in faults:
-        blocked_from = [source for source, target in active.pairs if target == node]
-        blocked_to = [target for source, target in active.pairs if source == node]
-        for peer in filter(_is_reported, blocked_from + blocked_to):
-            if active.fault.degrades_links:
-                kind = "link"
-                began[peer] = max(active.began, began.get(peer, 0))
-            elif peer in blocked_from and peer in blocked_to:
-                kind = "flapping" if active.fault.flap else "cut-off"
-            else:
-                kind = "unheard" if peer in blocked_from else "deaf"
-            peers_by_kind[kind][peer] = None
-    peers = {
-        kind: [peer for target, peer in links if target == node and peer in affected]  # in the cluster's order
-        for kind, affected in peers_by_kind.items()
-    }
-    peers |= {
-        kind: [peer for peer in peers[kind] if peer not in peers_by_kind["cut-off"]]
-        for kind in peers
-        if kind != "cut-off"
-    }
+    peers_by_kind, began = _classify_peers(faults, node)
+    in_cluster_order = [target for source, target in links if source == node]
+    peers = {}
+    for kind, members in peers_by_kind.items():
+        mentioned = members if kind == "cut-off" else members - peers_by_kind["cut-off"]
+        peers[kind] = [peer for peer in in_cluster_order if peer in mentioned]
     degraded = _group_degraded_links(
         {peer: (links[node, peer], links[peer, node]) for peer in peers.pop("link")}, began
     )
@@ -74,6 +57,25 @@ def diagnose_links(
             "faults.found-so-are", found=clauses["cut-off"], others=join_names(others), count=len(others)
         )
     return [*clauses.values()], degraded
+
+
+def _classify_peers(faults: Sequence[ActiveFault], node: str) -> tuple[dict[str, set[str]], dict[str, int]]:
+    """Return the node's peers by the kind of problem on their link, and when each degraded link's last fault began."""
+    peers_by_kind: dict[str, set[str]] = {kind: set() for kind in (*CUT_KINDS_BY_SEVERITY, "link")}
+    began: dict[str, int] = {}
+    for active in faults:
+        blocked_from = [source for source, target in active.pairs if target == node]
+        blocked_to = [target for source, target in active.pairs if source == node]
+        for peer in filter(_is_reported, blocked_from + blocked_to):
+            if active.fault.degrades_links:
+                kind = "link"
+                began[peer] = max(active.began, began.get(peer, 0))
+            elif peer in blocked_from and peer in blocked_to:
+                kind = "flapping" if active.fault.flap else "cut-off"
+            else:
+                kind = "unheard" if peer in blocked_from else "deaf"
+            peers_by_kind[kind].add(peer)
+    return peers_by_kind, began
 
 
 def _others_cut_off(faults: Sequence[ActiveFault], node: str, peers: Sequence[str]) -> list[str]:

@@ -13,7 +13,7 @@ from functools import partial
 
 from capgame.errors import BadInput
 from capgame.levels.level import Level, has_traffic
-from capgame.levels.sections.cluster import RateStep, RegionSpec
+from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.requests import ManualRequest, RequestValue
 from capgame.levels.validation.requests import workload_for
 from capgame.nemesis.faults import Fault
@@ -176,10 +176,21 @@ def _without_node(node: str, case: Level) -> Level:
     remaining = [replace(region, nodes=_without(region.nodes, node)) for region in cluster.regions]
     if len(cluster.nodes) < 3 or any(region.clients and not _has_server(case, region) for region in remaining):
         return case
+    smaller = _cluster_without(cluster, node, remaining)
+    moves = [move for move in case_moves(case) if node not in move.args]
+    reduced_faults = (_remove_node_from_fault(fault, node) for fault in case.faults)
+    faults = tuple(fault for fault in reduced_faults if fault is not None)
+    heir = next(name for name in reversed(smaller.nodes) if name not in smaller.resource)
+    requests = tuple(replace(request, node=heir) if request.node == node else request for request in case.requests)
+    return with_moves(replace(case, cluster=smaller, faults=faults, requests=requests), moves)
+
+
+def _cluster_without(cluster: ClusterSpec, node: str, remaining: list[RegionSpec]) -> ClusterSpec:
+    """Return the cluster without the node's settings, and with those `remaining` regions that still have nodes."""
     regions = tuple(region for region in remaining if region.nodes)
     names = {region.name for region in regions}
-    distances = {pair: us for pair, us in cluster.rtt_us.items() if {*pair} <= names}
-    smaller = replace(
+    distances = {pair: us for pair, us in cluster.rtt_us.items() if names.issuperset(pair)}
+    return replace(
         cluster,
         regions=regions,
         rtt_us=distances,
@@ -187,13 +198,6 @@ def _without_node(node: str, case: Level) -> Level:
         lag_us={name: us for name, us in cluster.lag_us.items() if name != node},
         witnesses=_without(cluster.witnesses, node),
     )
-    moves = [move for move in case_moves(case) if node not in move.args]
-    faults = tuple(
-        fault for fault in (_remove_node_from_fault(fault, node) for fault in case.faults) if fault is not None
-    )
-    heir = next(name for name in reversed(smaller.nodes) if name not in smaller.resource)
-    requests = tuple(replace(request, node=heir) if request.node == node else request for request in case.requests)
-    return with_moves(replace(case, cluster=smaller, faults=faults, requests=requests), moves)
 
 
 def _has_server(case: Level, region: RegionSpec) -> bool:

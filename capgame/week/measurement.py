@@ -183,11 +183,28 @@ def is_fit_for_date(row: JsonObject) -> bool:
 
 
 def summarize_measurements(rows: Sequence[JsonObject]) -> JsonObject:
-    checks, played, weighed = ([row for row in rows if row["part"] == part] for part in ("check", "policies", "worth"))
-    nights = [night for row in checks for night in row["nights"]]
-    tried = Counter(name for night in nights for name in night["tried"])
-    won = Counter(name for night in nights for name, wins in night["tried"].items() if wins)
-    by_chance, by_merit = (_improvements_in_best_quarter(played, names) for names in (SIMPLE_POLICIES, ("search",)))
+    """Combine the results of `run_measurement` into figures on the nights, the policies and the improvements."""
+    checks = [row for row in rows if row["part"] == "check"]
+    played = [row for row in rows if row["part"] == "policies"]
+    weighed = [row for row in rows if row["part"] == "worth"]
+    return {
+        **_summarize_nights([night for row in checks for night in row["nights"]]),
+        "fit": [row["seed"] for row in checks if is_fit_for_date(row)],
+        "weeks": len(played),
+        "policies": {name: _summarize_policy(name, played) for name in SHIPPED_POLICIES if played},
+        "improvements": _summarize_improvements(played, weighed),
+    }
+
+
+def _summarize_nights(nights: Sequence[JsonObject]) -> JsonObject:
+    """Count the nights that the runbook's plays win, and those that each other script wins."""
+    tried = Counter[str]()
+    won = Counter[str]()
+    for night in nights:
+        for name, wins in night["tried"].items():
+            tried[name] += 1
+            if wins:
+                won[name] += 1
     return {
         "nights": len(nights),
         "can_be_won": sum(any(night["ways"]) for night in nights),
@@ -197,18 +214,22 @@ def summarize_measurements(rows: Sequence[JsonObject]) -> JsonObject:
             _strip_braces(name): {"won": won[name], "of": tried[name]}
             for name in (NO_MOVES, LAST_NIGHTS_MOVES, *BLIND_SCRIPTS)
         },
-        "fit": [row["seed"] for row in checks if is_fit_for_date(row)],
-        "weeks": len(played),
-        "policies": {name: _summarize_policy(name, played) for name in SHIPPED_POLICIES if played},
-        "improvements": {
-            name: {
-                "percent_of_the_best_quarter": by_chance[name],
-                "percent_when_picked_by_merit": by_merit[name],
-                "saves": _mean_damage_saved(name, weighed),
-            }
-            for name in MEASURED_EDITION.improvements
-            if played
-        },
+    }
+
+
+def _summarize_improvements(played: Sequence[JsonObject], weighed: Sequence[JsonObject]) -> JsonObject:
+    """Return, for each improvement, how often the best weeks own it and how much damage it saves."""
+    if not played:
+        return {}
+    by_chance = _improvements_in_best_quarter(played, SIMPLE_POLICIES)
+    by_merit = _improvements_in_best_quarter(played, ("search",))
+    return {
+        name: {
+            "percent_of_the_best_quarter": by_chance[name],
+            "percent_when_picked_by_merit": by_merit[name],
+            "saves": _mean_damage_saved(name, weighed),
+        }
+        for name in MEASURED_EDITION.improvements
     }
 
 

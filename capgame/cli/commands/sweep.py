@@ -70,13 +70,13 @@ SWEEP_EXAMPLES = (
 
 
 def run_sweep(options: argparse.Namespace) -> int:
-    """Return 3 if any run has no result. Ctrl-C reports and writes the runs that are done."""
+    """Play every point of the sweep, print the results and write them to `--out`.
+
+    Return 3 if any run has no result. Ctrl-C reports and writes the runs that are done.
+    """
     levels = _resolve_levels(options)
     points = [point for level in levels for point in level.value]
-    for notice in filter(None, (level.notice for level in levels)):
-        print_error(notice)
-    for level_points in filter(None, (level.value for level in levels)):
-        warn_about_capped_knobs(level_points[0].level, (point.choices for point in level_points))
+    _print_warnings(levels)
     names = parse_knobs(options.knob)
     policy = _read_policy(options.policy)
     player = partial(play, policy=policy)
@@ -85,17 +85,10 @@ def run_sweep(options: argparse.Namespace) -> int:
         lines = _csv_lines(sweep.run_sweep(points, pool, player), len(points), results, list(names))
         write_error = _run_and_write(options.out, lines, results)
     if options.json:
-        head = sweep_columns(names)
-        runs = [dict(zip(head, sweep_row(run), strict=True)) for run in results]
-        editions = [edition for level in levels if (edition := level.edition_document())]
-        print_json({"format": FORMAT, "runs": runs, **({"editions": editions} if editions else {})})
+        print_json(_sweep_json(levels, results, list(names)))
     elif results:
         _print_summary(results, list(names))
-    for run in results:
-        if run.result is None:
-            print_error(tr("cli.sweep-no-result", point=_describe_point(run.point), why=run.why))
-        if run.crashed:
-            print_error(tr("crashes.repeat", command=_repeat_command(run.point, options)))
+    _print_failures(results, options)
     if write_error is not None:
         raise write_error
     if len(results) < len(points):
@@ -109,6 +102,37 @@ def run_sweep(options: argparse.Namespace) -> int:
         )
         return EXIT_INTERRUPTED
     return 0 if all(run.result for run in results) else Undecided.exit_code
+
+
+def _print_warnings(levels: Sequence[EditionChoice[list[SweepPoint]]]) -> None:
+    """Warn about levels that run in an earlier edition, and then about capped knobs."""
+    for level in levels:
+        if level.notice:
+            print_error(level.notice)
+    for level in levels:
+        if points := level.value:
+            warn_about_capped_knobs(points[0].level, (point.choices for point in points))
+
+
+def _sweep_json(
+    levels: Sequence[EditionChoice[list[SweepPoint]]], results: Sequence[SweepResult], knobs: Sequence[str]
+) -> dict[str, object]:
+    columns = sweep_columns(knobs)
+    runs = [dict(zip(columns, sweep_row(run), strict=True)) for run in results]
+    document: dict[str, object] = {"format": FORMAT, "runs": runs}
+    editions = [edition for level in levels if (edition := level.edition_document())]
+    if editions:
+        document["editions"] = editions
+    return document
+
+
+def _print_failures(results: Sequence[SweepResult], options: argparse.Namespace) -> None:
+    """Say why each run without a result has none, and how to repeat those that crashed."""
+    for run in results:
+        if run.result is None:
+            print_error(tr("cli.sweep-no-result", point=_describe_point(run.point), why=run.why))
+        if run.crashed:
+            print_error(tr("crashes.repeat", command=_repeat_command(run.point, options)))
 
 
 def _read_policy(path: str | None) -> PolicyFile | None:

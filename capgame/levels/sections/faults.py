@@ -21,7 +21,7 @@ from capgame.levels.schema.vocabulary import DISPLAY_KEYS, NEVER_PAGE, TOLD_KEYS
 from capgame.levels.sections.causes import IF_KEY, read_cause_condition
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence, double_quote, scalar_items
 from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, TargetKind
+from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultSpec, TargetKind
 from capgame.nemesis.parser import EXPECTED_TEXT, parse_variable_fault
 from capgame.nemesis.partitions.parser import NAME_PATTERN
 from capgame.values.units import MINUTE_US, format_duration, parse_instant
@@ -125,7 +125,7 @@ def _plain_value(node: YamlNode) -> str | dict[str, str]:
 
 
 def _target_advice(problem: Problem, fault: YamlMapping, names: DeclaredNames) -> str:
-    """Return the cut that the level's places stand for if they lack a `|`, as in `eu` or `us-eu`, or else ""."""
+    """Advise how to write a cut whose places lack a `|`, as in `eu` or `us-eu`. Return "" for any other problem."""
     spec = FAULTS.get(problem.thing)
     if spec is None or spec.target is not TargetKind.CUT or not problem.value:
         return ""
@@ -149,29 +149,53 @@ def _with_better_advice(problem: Problem, fault: YamlMapping, names: DeclaredNam
     """Improve a problem of the fault parser with what only a level has: `never`, `if` and other tools' words."""
     key = problem.thing
     if key == PAGE_KEY:
-        written = str(fault[key])
-        if written.isalpha() and written != NEVER_PAGE:
-            advice = tr("spelling.either", first="2s", second=NEVER_PAGE)
-            return replace(problem, expected=tr("spelling.a-page-delay"), advice=advice)
-        return replace(problem, value=problem.value and written)
+        return _page_delay_problem(problem, str(fault[key]))
     kinds = [FAULTS[kind] for kind in fault if kind in FAULTS]
-    options = [option.name for spec in kinds or FAULTS.values() for option in spec.options]
-    options += [FLAP_KEY] if any(spec.may_flap for spec in kinds or FAULTS.values()) else []
-    known = [*([spec.word for spec in kinds] or FAULTS), *COMMON_KEYS, IF_KEY, *DISPLAY_KEYS, *options]
+    known = _allowed_keys(kinds or list(FAULTS.values()))
     if key not in fault or key in known:
         return problem
+    return replace(problem, advice=_unknown_key_advice(key, fault, kinds, known, names))
+
+
+def _page_delay_problem(problem: Problem, written: str) -> Problem:
+    """Restate a problem with a page's delay in terms of what was `written`. A word may be meant as `never`."""
+    if written.isalpha() and written != NEVER_PAGE:
+        advice = tr("spelling.either", first="2s", second=NEVER_PAGE)
+        return replace(problem, expected=tr("spelling.a-page-delay"), advice=advice)
+    if problem.value:
+        return replace(problem, value=written)
+    return problem
+
+
+def _allowed_keys(kinds: list[FaultSpec]) -> list[str]:
+    """Return the keys that a level may give a fault of any of these kinds."""
+    keys: list[str] = [spec.word for spec in kinds]
+    keys += [*COMMON_KEYS, IF_KEY, *DISPLAY_KEYS]
+    for spec in kinds:
+        keys += [option.name for option in spec.options]
+    if any(spec.may_flap for spec in kinds):
+        keys.append(FLAP_KEY)
+    return keys
+
+
+def _unknown_key_advice(
+    key: str, fault: YamlMapping, kinds: list[FaultSpec], known: list[str], names: DeclaredNames
+) -> str:
+    """Return what to do about a fault's key that is not `known`. `kinds` are those that its other keys name."""
     takes_names = [spec.word for spec in kinds if spec.target is TargetKind.MACHINES]
     if advice := split_value_advice(key, fault, takes_names):
-        return replace(problem, advice=advice)
+        return advice
     if advice := _ending_advice(key, fault, has_kind=bool(kinds)):
-        return replace(problem, advice=advice)
+        return advice
     if key in _KIND_KEYS and not kinds:
-        return replace(problem, advice=_kind_advice(str(fault[key]), names))
-    if not kinds and not suggest_known_key(key, [name for name in known if name not in fault]):
-        # The fault needs a type, so removing the key is a fix only if another key gives one.
-        has_type = any(name in fault for name in _KIND_KEYS)
-        return replace(problem, advice=tr("loader.target-after-type") if has_type else list_choices(FAULTS))
-    return replace(problem, advice=suggest_key(key, known, fault))
+        return _kind_advice(str(fault[key]), names)
+    unused = [name for name in known if name not in fault]
+    if kinds or suggest_known_key(key, unused):
+        return suggest_key(key, known, fault)
+    # The fault needs a type, so removing the key is a fix only if another key gives one.
+    if any(name in fault for name in _KIND_KEYS):
+        return tr("loader.target-after-type")
+    return list_choices(FAULTS)
 
 
 def _kind_advice(kind: str, names: DeclaredNames) -> str:

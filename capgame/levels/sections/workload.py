@@ -141,9 +141,11 @@ def _parameters_of(workload: type[Workload]) -> tuple[WorkloadParameter, ...]:
 
 
 def _report_missing_kind(node: YamlMapping, notes: DiagnosticCollector) -> None:
-    """Point at the key that was meant as `kind`, if there is one. Adding `kind` would leave that key behind."""
+    """Report a workload without `kind`: at the key that misspells it, or else with the likeliest kind to add."""
     if misspelled := next((key for key in node if suggest_known_key(key, ("kind",))), None):
-        expected, advice = tr("loader.a-key-of", home="workload"), tr("errors.did-you-mean", names="kind")
+        # Adding `kind` would leave that key behind.
+        expected = tr("loader.a-key-of", home="workload")
+        advice = tr("errors.did-you-mean", names="kind")
         notes.note(node.key_marks[misspelled], Problem("", str(misspelled), expected, advice))
         return
     likeliest = max(WORKLOADS.values(), key=lambda workload: sum(key in node for key in workload_keys(workload)))
@@ -210,12 +212,20 @@ def _read_shares(
     if not written and "write" in workload.operations:
         return ("read", DEFAULT_READS_PPM), ("write", WHOLE_PPM - DEFAULT_READS_PPM)
     total = sum(ppm for _, ppm in shares)
-    if total == WHOLE_PPM or None in written.values() or any(name in workload.operations for name in misnamed):
+    if total == WHOLE_PPM:
         return shares
-    complaint = tr("loader.shares-total", total=format_share(total)) if written else tr("loader.no-shares")
-    advice = shares_advice({name: ppm for name, ppm in shares if name in written}, workload)
-    notes.note(node.mark, Problem("", format_share(total), complaint, advice, missing=True))
+    is_reported = None in written.values() or any(name in workload.operations for name in misnamed)
+    if not is_reported:
+        given = {name: ppm for name, ppm in shares if name in written}
+        notes.note(node.mark, _wrong_total_problem(given, workload))
     return shares
+
+
+def _wrong_total_problem(shares: dict[str, int], workload: type[Workload]) -> Problem:
+    """Return the problem for shares, in ppm, that are missing or don't add up to 100%."""
+    total = format_share(sum(shares.values()))
+    complaint = tr("loader.shares-total", total=total) if shares else tr("loader.no-shares")
+    return Problem("", total, complaint, shares_advice(shares, workload), missing=True)
 
 
 def _read_parameter(parameter: WorkloadParameter, node: YamlMapping, notes: DiagnosticCollector) -> Any:

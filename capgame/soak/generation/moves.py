@@ -19,16 +19,14 @@ def generate_moves(
     rng: CaseRng, level: Level, voiding: Sequence[str], until_us: int, scenario: FuzzScenario
 ) -> list[Move]:
     """Return random moves before `until_us`, followed by the moves that undo them at that time."""
-    strategy = STRATEGIES[level.offers[0].strategy]
-    verbs = [verb for verb in VERBS.values() if not (verb.undoes or verb.in_fog or verb.name in voiding)]
-    supported = [verb for verb in verbs if not verb.protocol or verb.name in strategy.verbs]
-    fitting = [verb for verb in supported if not verb.workload]  # a refund is charged, and would count as a violation
-    chosen = rng.sample(fitting, rng.choice((0, 0, 1, 2, 4)))
-    chosen = [verb for verb in fitting if verb.name in scenario.moves] or chosen
-    drawn = [
-        generate_move(rng, level, rng.choice(chosen).name, until_us) for _ in range(rng.between(0, 6) if chosen else 0)
-    ]
-    moves = [move for move in drawn if move is not None]
+    verbs = _choose_verbs(rng, level, voiding, scenario)
+    if not verbs:
+        return []
+    moves = []
+    for _ in range(rng.between(0, 6)):
+        move = generate_move(rng, level, rng.choice(verbs), until_us)
+        if move is not None:
+            moves.append(move)
     excess_wipes = [move for move in moves if move.row.wipes][max_wipes(level) :]
     moves = [move for move in moves if move not in excess_wipes]
     return moves + _undo_moves(moves, until_us)
@@ -48,6 +46,18 @@ def generate_move(rng: CaseRng, level: Level, verb: str, until_us: int) -> Move 
         else:
             arguments.append(_generate_argument(rng, level, argument, arguments))
     return Move(verb, tuple(arguments), at)
+
+
+def _choose_verbs(rng: CaseRng, level: Level, voiding: Sequence[str], scenario: FuzzScenario) -> list[str]:
+    """Return the usable verbs that the scenario asks for, or else a few random ones, possibly none."""
+    strategy = STRATEGIES[level.offers[0].strategy]
+    verbs = [verb for verb in VERBS.values() if not (verb.undoes or verb.in_fog or verb.name in voiding)]
+    supported = [verb for verb in verbs if not verb.protocol or verb.name in strategy.verbs]
+    # A refund is charged, and would count as a violation.
+    usable: list[str] = [verb.name for verb in supported if not verb.workload]
+    drawn = rng.sample(usable, rng.choice((0, 0, 1, 2, 4)))  # even if unused: later draws depend on it
+    wanted = [name for name in usable if name in scenario.moves]
+    return wanted or drawn
 
 
 def _generate_argument(rng: CaseRng, level: Level, argument: MoveArgument, chosen: Sequence[str]) -> str:

@@ -50,23 +50,43 @@ def plays(desk: Desk, *, careful: bool = True) -> list[list[str]]:
         return _of_silence(desk, careful=careful)
     if desk.alert in ("some", "slow") and {"tracing", "pager"} & {*desk.owned}:  # it is too early to tell
         desk.wait(1)
-    aim, view = desk.aim, desk.look()
-    stuck = [node.name for node in view.nodes if node.name in desk.page]
-    backups = [node for node in view.nodes if node.name != aim.primary and "drained" not in node.flags]
     if desk.alert == "some":
-        return _of_some(desk, stuck)
+        return _of_some(desk, _paged_nodes(desk))
     if desk.alert == "writes":
-        return desk.plays("deploy", *stuck[:1])
+        return desk.plays("deploy", *_paged_nodes(desk)[:1])
     if desk.alert == "slow":
-        backups.sort(key=lambda node: (node.state != "slow", node.lag))
-        sick = [node.name for node in backups if f" {node.region} " in desk.page][:1]
-        if "balancer" in desk.owned:  # the balancer has already drained that node
-            return [[SLOPPY] if desk.now > 14 else []]
-        return desk.plays("rollout" if desk.now < 14 else "spread", *sick * 2)
-    for pair in (backups[:2], backups[2:]) if view.fog else ():  # try each clock; a wrong guess is refunded
+        return _of_slowness(desk)
+    return _of_clocks(desk)
+
+
+def _paged_nodes(desk: Desk) -> list[str]:
+    """Return the nodes that the page names."""
+    return [node.name for node in desk.look().nodes if node.name in desk.page]
+
+
+def _of_slowness(desk: Desk) -> list[list[str]]:
+    """Return the plays for slow answers, aimed at the likeliest backup in the region that the page names."""
+    view = desk.look()
+    if "balancer" in desk.owned:  # the balancer has already drained that node
+        return [[SLOPPY] if desk.now > 14 else []]
+    primary = desk.aim.primary
+    backups = [node for node in view.nodes if node.name != primary and "drained" not in node.flags]
+    backups.sort(key=lambda node: (node.state != "slow", node.lag))
+    sick = [node.name for node in backups if f" {node.region} " in desk.page][:1]
+    return desk.plays("rollout" if desk.now < 14 else "spread", *sick * 2)
+
+
+def _of_clocks(desk: Desk) -> list[list[str]]:
+    """Return the play that resets the wrong clocks. In fog, reset every backup's now and return an empty play."""
+    view = desk.look()
+    if not view.fog:
+        return [[f"clock {node.name}" for node in view.nodes if node.clock_us]]
+    primary = desk.aim.primary
+    backups = [node for node in view.nodes if node.name != primary and "drained" not in node.flags]
+    for pair in (backups[:2], backups[2:]):  # a wrong guess is refunded
         desk.move(*(f"clock {node.name}" for node in pair))
         desk.wait(0.5)
-    return [[f"clock {node.name}" for node in view.nodes if node.clock_us and not view.fog]]
+    return [[]]
 
 
 def _of_some(desk: Desk, stuck: list[str]) -> list[list[str]]:

@@ -45,8 +45,7 @@ class SetReader(CopyReader):
         return len(set(map(frozenset, set(values)))) > 1
 
     def gaps(self, key: str, updates: Sequence[Operation], value: State, report: UpdateReport | None) -> Gaps:
-        from capgame.checkers.sets import final_state  # imported late: a run needs only its own checker
-
+        """Return the acknowledged updates that a replica's set doesn't show, as either missing or superseded."""
         elements = set(value)
         last = {op.value: op for op in updates if op.completion is OK and not op.no}
         unshown = {element: op.id for element, op in last.items() if (element in elements) != (op.f == self.add)}
@@ -56,14 +55,22 @@ class SetReader(CopyReader):
         contested = unshown.keys() & [op.value for op in updates if op.f != self.add]
         on_unshown = [op for op in updates if op.value in unshown]
         missing = {op.id for op in on_unshown if op.value not in contested and op.completion is OK and not op.no}
-        copy = FinalState([op for op in on_unshown if op.value in contested], {key: {"": value}})
-        checks = (final_state.lost_adds, final_state.undone_removes)
-        missing.update(op.id for check in checks if contested for op in check(copy, self.add, self.remove))
+        if contested:
+            missing.update(self._certainly_missing(key, [op for op in on_unshown if op.value in contested], value))
         # An update of unknown outcome, or a concurrent one, may have undone the others.
         superseded = {*unshown.values()} - missing
         if report is None:
             return Gaps(missing, superseded)
         return Gaps(missing - report.pending, superseded - report.applied - report.pending)
+
+    def _certainly_missing(self, key: str, updates: Sequence[Operation], value: State) -> list[int]:
+        """Return the ids of the lost adds and undone removes that the checker finds in `value`."""
+        from capgame.checkers.sets import final_state  # imported late: a run needs only its own checker
+
+        copy = FinalState(updates, {key: {"": value}})
+        lost = final_state.lost_adds(copy, self.add, self.remove)
+        undone = final_state.undone_removes(copy, self.add, self.remove)
+        return [op.id for op in (*lost, *undone)]
 
     def estimate_gaps(self, state: FinalState, updates: UpdatesByKey) -> dict[str, dict[str, Gaps]]:
         """Only a report tells an element that never arrived from one that an unanswered request removed."""
