@@ -46,6 +46,7 @@ class AccountItem:
 
 
 def public_items(level: Level, result: RunResult, account: Account) -> tuple[AccountItem, ...]:
+    """Return the items of a run's account, with their wording, as the API's plain data."""
     return tuple(map(_public_item, result_items(level, result, account)))
 
 

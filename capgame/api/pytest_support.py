@@ -51,9 +51,11 @@ class GameRecorder:
         self._games: deque[Game | Result] = deque(maxlen=MAX_REPORTED_GAMES)
 
     def starter(self, default_seed: str) -> Callable[..., Game]:
+        """Return `start` as a fixture, which remembers each game for the report of a failed test."""
         return _Fixture(self._record, runs.start, default_seed)
 
     def runner(self, default_seed: str) -> Callable[..., Result]:
+        """Return `run` as a fixture, which remembers each result for the report of a failed test."""
         return _Fixture(self._record, runs.run, default_seed)
 
     def _record(self, play: Callable[..., Played], default_seed: str, level: Any, **options: Any) -> Played:
@@ -75,6 +77,7 @@ class GameRecorder:
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
+        """If the test failed, save the replays of its games and add an explanation to its report."""
         report = (yield).get_result()
         if report.failed and self._games:
             # Hypothesis runs the smallest failing example last.

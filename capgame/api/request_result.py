@@ -26,7 +26,7 @@ class RequestResult(Operation):
         return self.completion is Completion.OK
 
     def __repr__(self) -> str:
-        """Say what came of it and why, because pytest prints this in a failed assertion."""
+        """Return the request and its outcome on one line, which pytest prints in a failed assertion."""
         request = f"{self.f} {self.key}"
         if self.f not in READ_OPERATIONS and self.value is not None:
             request += f"={self.value}"

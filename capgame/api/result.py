@@ -48,7 +48,7 @@ class Result(RunResult):
         return cls(**values, _level=session.level, _histories=product_histories(session), _went_back=went_back)
 
     def __repr__(self) -> str:
-        """Stay on one line and name what broke, because pytest prints this in a failed assertion."""
+        """Return the run, its outcome and any broken limits on one line, which pytest prints in a failed assertion."""
         from capgame.views.debrief.ending import describe_broken_limits
 
         run = f"{self.level.id}, {self.offer}, seed {self.seed}"

@@ -52,6 +52,7 @@ class CombinedChecker:
         self._extra.invoke(op)
 
     def complete(self, op: Operation) -> Anomaly | None:
+        """Pass a completion to both checkers, and combine the extra one's anomalies of one kind with the main one's."""
         anomaly, extra = self._main.complete(op), self._extra.complete(op)
         if extra is None:
             return anomaly

@@ -71,6 +71,7 @@ class ObjectModelChecker:
             self._sessions.invoke(op)
 
     def complete(self, op: Operation) -> Anomaly | None:
+        """Return a completion's anomaly, if any. Where stale reads are allowed, they must keep session guarantees."""
         anomaly = self._strict.complete(op)
         if op.no:
             self._declined.add(op.id)
@@ -86,7 +87,7 @@ class ObjectModelChecker:
         return anomaly
 
     def _session_violations(self, op: Operation, anomaly: Anomaly | None) -> Violations:
-        """Pass a completion on to `sessions`. `anomaly` is what `strict` has found."""
+        """Record a completion, and return the session guarantees that it violates. `strict` has found `anomaly`."""
         if self._sessions is None or op.value is None:
             return {}
         if not took_effect(op):
@@ -149,6 +150,7 @@ class SumSessionChecker:
                 (self._invoked_credits if amount > 0 else self._invoked_debits)[key] += abs(amount)
 
     def complete(self, op: Operation) -> Violations:
+        """Return the guarantees that a read violates, or add an update to what its session must see."""
         if op.f in READ_OPERATIONS:
             return self._check(op)
         for key, amount in self._postings(op):
@@ -164,10 +166,12 @@ class SumSessionChecker:
         return {}
 
     def withdraw(self, update: Operation) -> None:
+        """Take an update that had no effect out of the invoked totals, so that it explains no later read."""
         for key, amount in self._postings(update):
             (self._invoked_credits if amount > 0 else self._invoked_debits)[key] -= abs(amount)
 
     def _check(self, read: Operation) -> Violations:
+        """Return the session guarantees that a read of a sum violates. If it violates none, remember what it showed."""
         known = self._sessions[read.process, read.key]
         violations: Violations = {}
         if update := self._missed_update(read, known):
@@ -232,6 +236,7 @@ class SetSessionChecker:
             self._removals[update.key, update.value] -= 1
 
     def complete(self, op: Operation) -> Violations:
+        """Return the guarantees that a read violates, or add an update to what its session must see."""
         known = self._sessions[op.process, op.key]
         if op.f == self._add:
             known.present[op.value] = op
@@ -242,6 +247,7 @@ class SetSessionChecker:
         return {}
 
     def _check(self, read: Operation, known: _SetKnowledge) -> Violations:
+        """Return the session guarantees that a read of a set violates. If it violates none, remember what it showed."""
         shown = dict.fromkeys(read.value, read)
         missing = known.present.keys() - shown.keys()
         vanished = {element for element in missing if not self._removals.get((read.key, element))}

@@ -51,6 +51,7 @@ def format_diff(left: ComparedRun, right: ComparedRun) -> str:
 
 
 def _divergence_lines(diff: RunDiff, names: tuple[str, str]) -> Iterator[str]:
+    """Yield how two runs' setups differ, until when they were alike, and the moves that only one of them made."""
     if diff.second is None:
         yield tr("pages.diff-same")
         return
@@ -68,15 +69,16 @@ def _divergence_lines(diff: RunDiff, names: tuple[str, str]) -> Iterator[str]:
 
 
 def _table_lines(left: ComparedRun, right: ComparedRun) -> Iterator[str]:
-    one = left.result
-    other = right.result
+    """Yield the two runs side by side: their setup, the knobs that differ, and their results."""
+    first = left.result
+    second = right.result
     yield from _table_row("", left.name, right.name)
-    yield from _table_row(tr("cli.head-level"), one.level.id, other.level.id)
-    yield from _table_row(tr("cli.head-night"), one.seed, other.seed)
-    yield from _table_row(tr("cli.head-strategy"), one.offer, other.offer)
-    for knob, value in one.knobs.items():
-        if other.knobs.get(knob, value) != value:
-            yield from _table_row(knob, value, other.knobs[knob])
+    yield from _table_row(tr("cli.head-level"), first.level.id, second.level.id)
+    yield from _table_row(tr("cli.head-night"), first.seed, second.seed)
+    yield from _table_row(tr("cli.head-strategy"), first.offer, second.offer)
+    for knob, value in first.knobs.items():
+        if second.knobs.get(knob, value) != value:
+            yield from _table_row(knob, value, second.knobs[knob])
     left_cells = _result_cells(left)
     right_cells = _result_cells(right)
     for label in left_cells | right_cells:

@@ -56,8 +56,9 @@ SEEDS_MAX = 100
 
 
 def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = False) -> int:
-    """Return 70 if a run crashed; the others are still reported. Return 1 if `--write` gives no clean level.
+    """Search for a level's best plays and targets, print them, and with `--write` put them into its file.
 
+    Return 70 if a run crashed; the others are still reported. Return 1 if `--write` gives no clean level.
     `is_copy` says that the level has offers which its file lacks.
     """
     budget = arguments.parse_count("--runs", options.runs, DEFAULT_RUNS, RUNS_MAX, tr("cli.in-digits"))
@@ -124,6 +125,7 @@ class _Progress:
 
 
 def _warn_of_faultless_losses(level: Level, seed: str, pool: Pool) -> None:
+    """Warn before the search if every offer of a user's level, left alone, loses even without faults."""
     if level.shipped or not (level.moves.allow or level.plan_knobs):  # with nothing to try, the result comes at once
         return
     if diagnoses := diagnose_faultless_losses(level, seed, pool):
@@ -131,6 +133,7 @@ def _warn_of_faultless_losses(level: Level, seed: str, pool: Pool) -> None:
 
 
 def _advise_more_runs(level: Level, result: SearchResult, options: argparse.Namespace) -> None:
+    """Print the command for a longer search, if this one found no win and there is more to try."""
     has_win = isinstance(result.targets, Targets) or any(play.wins == len(play.nights) for play in result.plays)
     if has_win or result.exhausted or result.budget >= RUNS_MAX or not (level.moves.allow or level.plan_knobs):
         return
@@ -140,6 +143,7 @@ def _advise_more_runs(level: Level, result: SearchResult, options: argparse.Name
 
 
 def _print_next_step(level: Level, result: SearchResult, options: argparse.Namespace, *, is_preview: bool) -> None:
+    """Print how to get the result into the level's file: the `--write` command, or the YAML to paste."""
     if is_preview and result.text:
         print(format_paragraph(tr("search.write-it")))
         print(f"  {_search_command(level.path, options, runs=options.runs, writes=True)}")
@@ -189,7 +193,7 @@ def _read_for_writing(level: Level) -> bytes:
 
 
 def _write(level: Level, original: bytes, text: str) -> bool:
-    """Return whether the file has the text. If the author has changed it meanwhile, the result goes beside it."""
+    """Write `text` to the level's file, or beside it if that has changed meanwhile. Return whether the file has it."""
     path = Path(level.path)
     if not text:
         print_error(tr("search.unchanged", file=sanitize(level.path)))
@@ -205,6 +209,7 @@ def _write(level: Level, original: bytes, text: str) -> bool:
 
 
 def _keep_best(level: Level, best: SearchedPlay | None, original: bytes | None, *, as_json: bool) -> None:
+    """Print the best play of an interrupted search, and add it to the file if its `original` was read for writing."""
     if best is None:
         print_error(tr("search.nothing-yet"))
         return

@@ -110,6 +110,7 @@ def _describe_how(play: FoundPlay) -> str:
 
 
 def _wrong_answers(play: FoundPlay) -> Iterator[str]:
+    """Yield a phrase for each kind of wrong answer, with its median count over the play's nights unless that is 0."""
     nights = [night.result.counts for night in play.nights]
     for kind in dict.fromkeys(kind for counts in nights for kind in counts):
         if count := median_low(counts.get(kind, 0) for counts in nights):
@@ -117,6 +118,7 @@ def _wrong_answers(play: FoundPlay) -> Iterator[str]:
 
 
 def _print_targets(level: Level, targets: Targets) -> None:
+    """Print each proposed promise and the stars as kept or changed, and warn about those that ask too little."""
     before = Promises.of_level(level).texts | {"stars": str([*level.score.stars])}
     after = targets.promises.texts | {"stars": str([*targets.stars])}
     for key, value in after.items():
@@ -136,6 +138,7 @@ def _diagnosis_lines(diagnosis: Diagnosis) -> Iterator[str]:
 
 
 def _play_lines(play: Mapping[str, Any]) -> list[str]:
+    """Format a play as an item of a YAML list, on one line if it fits."""
     one_line = f"  - {format_flow(play)}"
     if text_width(one_line) <= TABLE_WIDTH:
         return [one_line]

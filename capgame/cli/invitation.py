@@ -28,10 +28,11 @@ def recording_arguments(recording: Recording, words: Sequence[str], code: str = 
 def print_invitation(
     recording: Recording, outcome: str, arguments: str, *, is_week: bool = False, is_long: bool = False
 ) -> None:
-    """`submissions/text_search.py` knows these labels, so that a copy of this output counts as one run.
+    """Print the result to beat, and the commands to take a recording on and to view it.
 
     Long arguments, such as a code that holds a whole level, are printed once.
     """
+    # `submissions/text_search.py` knows these labels, so that a copy of this output counts as one run.
     rows = {tr("rival.take-on"): f"capgame try {arguments}"}
     if is_week:
         rows[tr("rival.read")] = f"capgame report {arguments}"

@@ -29,6 +29,7 @@ SIMULATOR_OPTIONS = ("policy", "until", "save", "trace")
 
 
 def run_on_real_servers(options: argparse.Namespace) -> int:
+    """Play a level on a real database and print the result. Return 1 if a claim fails. Raises Undecided."""
     reject_simulator_options(options.backend, {f"--{name}": getattr(options, name) for name in SIMULATOR_OPTIONS})
     resolved = resolve_run_request(options, lambda _: True)
     request = resolved.value

@@ -75,6 +75,7 @@ def _unbreakable_pieces(line: str, names: Iterable[str], width: int) -> Iterator
 
 
 def _protected_matches(line: str, names: Iterable[str], width: int) -> Iterator[re.Match[str]]:
+    """Yield the parts of a line that must not be broken, such as file names. Some count only if they fit `width`."""
     for pattern in _NEVER_BROKEN:
         yield from pattern.finditer(line)
     for name in names:

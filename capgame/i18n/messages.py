@@ -84,6 +84,7 @@ def _with_unit(id_: str, named: dict[str, Any]) -> str:
 
 
 def _unit_parameters(unit: Unit, *, is_single: bool) -> dict[str, Any]:
+    """Return the values of the placeholders that name a level's unit, such as `{units}` and `{a_unit}`."""
     with_article = f"{unit.article} {unit.one}".lstrip()
     counted = unit.one if is_single else unit.many
     if _language.startswith(_UNSPACED_LANGUAGES):

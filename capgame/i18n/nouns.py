@@ -50,6 +50,7 @@ _block_words: ContextVar[LevelWords | None] = ContextVar("block_words", default=
 
 
 def level_words() -> LevelWords:
+    """Return the units and place names in use: those of the enclosing `using_level_words`, or else the process's."""
     return _block_words.get() or _process_words
 
 

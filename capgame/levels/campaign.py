@@ -46,6 +46,7 @@ def in_map_order(levels: Sequence[Level]) -> list[Level]:
 
 
 def _map_position(level: Level) -> tuple[int, int, str]:
+    """Return the key that sorts levels as on the map, with each side level after the one that it branches from."""
     if not has_place(level):
         return level.act, level.number, ""  # after the pack's levels, since acts start at 1
     if level.branch:

@@ -14,7 +14,7 @@ CHECKED_NIGHTS_FILE = Path(__file__).with_name("checked_nights.txt")
 
 
 def checked_nights(level: Level) -> tuple[str, ...]:
-    """Return the seeds. There are none for a user's level, or for another edition of a shipped one."""
+    """Return the seeds on which the reference is known to earn three stars; none for a user's level or old edition."""
     if not level.shipped:
         return ()
     return _read_table().get((level.id, level.hash), ())

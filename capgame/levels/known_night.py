@@ -63,6 +63,7 @@ def with_known_crowds(tonight: Level, now: int, seen_us: int = 0) -> Level:
 
 
 def _expected_rates(real: Sequence[RateStep], announced: Sequence[CrowdStep], now: int) -> tuple[RateStep, ...]:
+    """Return a region's real request rates up to `now`, followed by the middle of each announced range."""
     if not real:
         return ()
     steps = [step for step in real if step.at <= now] or [RateStep(0, 0)]
@@ -74,6 +75,7 @@ def _expected_rates(real: Sequence[RateStep], announced: Sequence[CrowdStep], no
 
 
 def _is_exact_throughout(crowds: Sequence[CrowdStep], since: int, until: int) -> bool:
+    """Return whether the forecast gives an exact rate for the whole time from `since` to `until`."""
     known_until = since
     for crowd in crowds:
         if crowd.begins <= known_until < crowd.ends and crowd.least == crowd.most:
@@ -128,6 +130,7 @@ def _find_announcement(fault: Fault, announced: Sequence[AnnouncedFault], now: i
 
 
 def _with_known_end(fault: Fault, ends: TimeRange | None, now: int, duration_us: int) -> Fault:
+    """Return the fault ending in the middle of what is left of `ends`, or never if no end in the shift is known."""
     if ends is None or not fault.spec.lasts or ends.low >= duration_us:
         return replace(fault, for_us=None)
     ends_at = _middle(ends, after=max(now, fault.at))
@@ -135,12 +138,14 @@ def _with_known_end(fault: Fault, ends: TimeRange | None, now: int, duration_us:
 
 
 def _middle(times: TimeRange, *, after: int) -> int:
+    """Return the middle of the part of `times` that is later than `after`, or the next instant if none is."""
     low = max(times.low, after + 1)
     high = max(times.high, low)
     return (low + high) // 2
 
 
 def _is_exact(entry: AnnouncedFault) -> bool:
+    """Return whether an announcement leaves no doubt about the fault, its target, its start or its end."""
     if not entry.certain or entry.ends is None or len(entry.variants) > 1 or not entry.variants[0].target:
         return False
     return entry.begins.low == entry.begins.high and entry.ends.low == entry.ends.high

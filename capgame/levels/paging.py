@@ -80,6 +80,7 @@ def hides_faults_until(level: Level) -> int:
 
 
 def _hidden_periods(level: Level) -> Iterator[tuple[int, int]]:
+    """Yield the start and end of each period in which a fault, under any cause, is active but not on the map."""
     for fault in with_all_causes(level).faults:
         if fault.unseen_us and fault.spec.lasts:
             yield fault.at, fault.at + min(fault.unseen_us, fault.for_us or fault.unseen_us)

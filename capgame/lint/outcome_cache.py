@@ -77,6 +77,7 @@ class OutcomeCache:
                     file.unlink()
 
     def _read(self, level: Level) -> Iterator[tuple[RunChoices, list[str], TrialOutcome]]:
+        """Yield each cached run of the level, with the claims that it was checked against and its outcome."""
         if self._folder is None:
             return
         text = cache_files.read(self._file(level), self._key())

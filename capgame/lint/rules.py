@@ -348,6 +348,7 @@ def _loss_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
 
 
 def _judge_left_alone(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
+    """Yield a finding for each run without moves that should lose but wins."""
     for trial in _loss_trials(level, outcomes):
         if outcomes[trial].won:
             tried = tr("linter.idle", offer=trial.offer)
@@ -376,6 +377,7 @@ def _no_lesson_advice(level: Level) -> str:
 
 
 def _judge_lesson(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
+    """Yield a finding if the reference play doesn't use the lesson or wins without it, and a note if there is none."""
     if not (level.lesson.without or level.lesson.choice):
         yield LintFinding("lesson", level.path, tr("linter.no-lesson"), _no_lesson_advice(level), is_note=True)
     for trial in _lesson_trials(level, outcomes):
@@ -511,6 +513,7 @@ def _star_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
 
 
 def _judge_stars(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
+    """Yield a finding for each idle run or play with three stars that it doesn't claim, then notes on low stars."""
     # Choosing the right offer may be all that such a level asks, but then one of its plays must be that run.
     chosen = {trial_of_play(level, play) for play in level.plays} if level.lesson.choice else set()
     for trial in idle_trials(level):

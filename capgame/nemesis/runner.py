@@ -229,6 +229,7 @@ class Nemesis:
         self._record_reachability()
 
     def _begin(self, fault: Fault) -> None:
+        """Start a fault that is due and schedule its end, unless the script has stopped or the fault is left out."""
         if self._stopped:
             return
         self._pending_starts[fault.at] -= 1
@@ -328,6 +329,7 @@ class Nemesis:
         self._record_reachability()
 
     def _bind_placeholders(self, active: ActiveFault, cut: Cut) -> Cut:
+        """Return the cut with machines chosen for its placeholders, and record it as the fault's target."""
         draw = self.cluster.timeline.streams.draw(f"nemesis/{len(self.begun) + self._skipped}")
         chosen = bind_placeholders(cut, self.topology, self.whois, draw)
         active.target = format_cut(chosen)

@@ -99,7 +99,7 @@ def import_level(progress: Progress, name: str, title: str, text: str) -> None:
 
 def keep_received_level(progress: Progress, level: Level) -> None:
     """List a level that came with another player's run among the player's own, unless it is one of them."""
-    if all(own.hash != level.hash for own in list_own_levels(progress)):
+    if all(listed.hash != level.hash for listed in list_own_levels(progress)):
         with suppress(OSError):  # it can still be played, and the save reports a folder that can't be written
             import_level(progress, level.id, level.title, level.source)
 

@@ -121,7 +121,7 @@ class Pacer:
                 return
         since = self._session.now
         await self._run_to_milestone()
-        while new := [own.sent for own in self.activity.in_flight if own.sent.sent_us > since]:
+        while new := [message.sent for message in self.activity.in_flight if message.sent.sent_us > since]:
             halfway = min(self._limit, *((sent.sent_us + sent.arrives_us) // 2 for sent in new))
             if min(halfway, self._session.duration) <= self._session.now:
                 break
@@ -129,18 +129,20 @@ class Pacer:
         self._stop_if_ended()
 
     async def _run_to_milestone(self) -> None:
+        """Advance event by event until the action ends, a milestone changes or a countdown starts."""
         before = self._milestones()
         was_counting = self.activity.countdown()
         arrivals = [message.sent.arrives_us for message in self.activity.in_flight]
         until_us = inf
         if arrivals and self._session.message_faults.taken:
-            until_us = max(arrivals) + EXCHANGE_GAP_US
+            until_us = max(arrivals) + EXCHANGE_GAP_US  # also stop at the end of this exchange
         while not self._has_ended() and self._session.now < until_us and self._milestones() == before:
             if self.activity.countdown() and not was_counting:
                 return
             await self._advance_one_event(until_us)
 
     def _milestones(self) -> tuple[int, ...]:
+        """Return the figures at whose change single-stepping stops."""
         activity = self.activity
         # No message follows an election that fails, so its last reply needs a stop of its own.
         is_contested = any(message.kind is MessageKind.NO for message in activity.since_last_step)
@@ -148,7 +150,10 @@ class Pacer:
         return activity.message_count, activity.steps_taken, activity.unanswered, awaits_votes and is_contested
 
     def _play_until(self, at: int, later: list[Step]) -> None:
-        """The clock rests just before a whole second, or before the level's next step."""
+        """Set where the current action comes to rest, and how far it may run over.
+
+        The clock rests just before a whole second, or before the level's next step.
+        """
         if later:
             round_us = later[0].at - TENTH_US
             self._limit = later[0].at - 2  # leave an instant for a step of the player's

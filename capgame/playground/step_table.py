@@ -81,6 +81,7 @@ def run_steps(text: str, candidate: Candidate) -> StepReports | NotMeasured:
 
 
 def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
+    """Play an experiment with one offer and these moves, and return the reports for its row of the table."""
     config = configure_run(level, offer=offer)
     session = Session(config, traced=False)
     runner = ScriptRunner(session, build_move_script(config, moves))
@@ -95,9 +96,9 @@ def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
         await runner.advance(last_us + recovery_us + AFTERMATH_US)
         early = reports()  # the final check heals every fault, which would add messages that no step caused
         fates = {
-            index: find_fate(session, own, sent)
-            for own in session.services
-            for index, sent in own.requests.sent.items()
+            index: find_fate(session, service, sent)
+            for service in session.services
+            for index, sent in service.requests.sent.items()
         }
         if moves or any(_may_change(report, session) for report in early):
             await runner.advance(session.duration)

@@ -65,6 +65,7 @@ def with_opened_levels(document: dict[str, Any]) -> dict[str, Any]:
 
 
 def with_order_stamp(document: dict[str, Any]) -> dict[str, Any]:
+    """Return the save stamped with the campaign's order and its wins, which then unlock nothing by older rules."""
     stamp = {ORDER_KEY: max(CAMPAIGN_ORDER, _order(document)), STAMPED_WINS_KEY: _stamped_wins(document)}
     return {OPENED_KEY: [], **document, **stamp}
 
@@ -75,11 +76,13 @@ def _order(document: dict[str, Any]) -> int:
 
 
 def _unlocked_in(acts: Sequence[Sequence[str]], wins: Sequence[str]) -> list[str]:
+    """Return the first level of each act, and each level that follows a won one within its act."""
     after_wins = [later for act in acts for earlier, later in pairwise(act) if earlier in wins]
     return [act[0] for act in acts] + after_wins
 
 
 def _stamped_wins(document: dict[str, Any]) -> list[str]:
+    """Return the won levels as a save's stamp lists them: the main campaign's, a mark, and then On Call's."""
     return [*_wins(document, _ORDER_2), ON_CALL_LINE_MARK, *_wins(document, _ON_CALL_ACTS)]
 
 

@@ -125,7 +125,10 @@ class Progress:
         return score
 
     def assign_old_results(self, level: str, replayed: RunResult | None) -> None:
-        """Note what that best run comes to on the level's present text; None if it can't be played there."""
+        """Set apart a level's results whose text is unknown, and count them for its present text if they hold there.
+
+        `replayed` is their best run played again on that text, or None if it can't be played there.
+        """
         self._file.change(lambda document: assign_old_results(document, level, replayed))
 
     def is_from_earlier_text(self, level: Level) -> bool:

@@ -157,7 +157,7 @@ def assign_old_results(document: SaveDocument, key: str, replayed: RunResult | N
 
 
 def _is_same_outcome(saved: SaveEntry, result: RunResult) -> bool:
-    """Compare the figures that the saved run has. The oldest saves lack some."""
+    """Return whether the result equals a saved run in every figure that was saved. The oldest saves lack some."""
     return all(saved[name] == value for name, value in _run_summary(result).items() if name in saved)
 
 
@@ -167,18 +167,16 @@ def _level_entry(document: SaveDocument, key: str) -> SaveEntry:
 
 
 def _add_result(level: SaveEntry, result: RunResult, *, went_back: bool) -> None:
+    """Update a level's entry with a run: its history, its best run, and the totals of the level and of the offer."""
     update_run_history(level, result)  # first, because it may need the previous best run
+    achieved = (result.stars, result.score)
     if went_back or NO_REWIND_KEY in level:
-        level[NO_REWIND_KEY] = best_entry(
-            best_without_rewind(level), (0, 0) if went_back else (result.stars, result.score)
-        )
+        without_rewind = (0, 0) if went_back else achieved
+        level[NO_REWIND_KEY] = best_entry(best_without_rewind(level), without_rewind)
     previous = stars_and_score(level.get("best", {}))
     # A rewound run that only equals the best one would replace it, and then be shared with solid stars.
-    if (
-        (result.stars, result.score) > previous
-        or "best" not in level
-        or ((result.stars, result.score) == previous and not went_back)
-    ):
+    is_best = achieved > previous or (achieved == previous and not went_back)
+    if is_best or "best" not in level:
         # older saves may mix the stars and score of two runs
         if previous[0] < result.stars and previous[1] == level.get("score"):
             level["score"] = result.score
@@ -186,7 +184,7 @@ def _add_result(level: SaveEntry, result: RunResult, *, went_back: bool) -> None
     for entry in (level, level.setdefault("offers", {}).setdefault(result.offer, {})):
         entry["played"] = entry.get("played", 0) + 1
         entry["won"] = entry.get("won", 0) + (result.outcome == "won")
-        entry |= best_entry(stars_and_score(entry), (result.stars, result.score))
+        entry |= best_entry(stars_and_score(entry), achieved)
 
 
 def update_player_values(document: SaveDocument, values: SaveDocument) -> None:

@@ -49,6 +49,7 @@ def _without_raising(explain: Callable[[], list[str]]) -> list[str]:
 
 
 def _explain_failure(games: Sequence[Game | Result], message: str) -> list[str]:
+    """Pick the request or result that the failure's `message` is most likely about, and return its explanation."""
     for game in reversed(games):
         sent = game._sent if isinstance(game, Game) else {}
         if named := {index: request for index, request in sent.items() if repr(request) in message}:
@@ -68,7 +69,7 @@ def _result_of(game: Game | Result) -> Result:
 
 
 def _repeat(result: Result) -> HeadlessRun | None:
-    """Return None if the run comes out differently, as one from real servers does."""
+    """Play a result's run again. Return None if it comes out differently, as one from real servers does."""
     run = RunChoices.of_result(result, result._level).run(result._level, until_us=result.stopped_us, traced=False)
     return run if run.result.history_digest == result.history_digest else None
 
@@ -81,6 +82,10 @@ def _explain_result(result: Result) -> list[str]:
 
 
 def _explain_run(run: HeadlessRun, *, traces_built_in: bool) -> list[str]:
+    """Return the run's result, followed by the messages behind one of its wrong answers, if it has any.
+
+    A built-in strategy gets the messages only with `traces_built_in`, and only if wrong answers are its main harm.
+    """
     account = account_of(run)
     lines = result_lines(run.config.level, run.result, account)
     is_about_answers = account.main_item is not None and account.main_item.meter is Meter.CORRECTNESS
@@ -91,6 +96,7 @@ def _explain_run(run: HeadlessRun, *, traces_built_in: bool) -> list[str]:
 
 
 def _explain_anomaly(run: HeadlessRun, anomaly: Anomaly) -> list[str]:
+    """List the messages of the operations that prove an anomaly, under a heading."""
     proof = proof_operations(run.service.judge.history.operations, anomaly)
     recording = _record(run, run.judged.services.index(run.service), proof[0].at, anomaly.at)
     heading = tr("transcript.wrong-answer", kind=anomaly.kind)
@@ -109,12 +115,12 @@ def _explain_request(result: Result, candidates: Mapping[int, RequestResult]) ->
     failed = [index for index, request in candidates.items() if not request.ok]
     index = max(wrong or failed or candidates)
     product = _product_of(run, index)
-    own = _own_operations(run, index)
-    op = own[-1]
+    sent = _own_operations(run, index)
+    op = sent[-1]
     anomaly = _anomaly_of(run, index)
     if anomaly is None:
         until_us = op.ended or run.config.level.duration_us
-        log = _record(run, product, own[0].at, until_us).follow(own, until_us)
+        log = _record(run, product, sent[0].at, until_us).follow(sent, until_us)
     else:
         service = run.judged.services[product]
         proof = proof_operations(service.judge.history.operations, anomaly)
@@ -129,11 +135,13 @@ def _in_words_of_level(service: Service, anomaly: Anomaly) -> Anomaly:
 
 
 def _product_of(run: HeadlessRun, index: int) -> int:
+    """Return the index of the product that the level's request with this index was sent to."""
     names = [service.name for service in run.judged.services]
     return product_index(names, run.config.level.requests[index].product)
 
 
 def _anomaly_of(run: HeadlessRun, index: int) -> Anomaly | None:
+    """Return the charged anomaly that blames the level's request with this index, or None."""
     report = run.judged.request_report(index)
     if report is None:
         return None
@@ -154,6 +162,7 @@ def _own_operations(run: HeadlessRun, index: int) -> list[Operation]:
 
 
 def _record(run: HeadlessRun, product: int, since_us: int, until_us: int) -> MessageRecording:
+    """Play the run again, and record one product's messages between the two times."""
     script = build_move_script(run.config, run.result.script)
     return record_messages(run.config, script, since_us, until_us, product=product, stopped_us=run.result.stopped_us)
 

@@ -24,7 +24,10 @@ _BLOCK_MARKER = re.compile(r"\A(\d+(?=[.)](?: |$))|(?=[-+](?:[- ]|$)))")  # ends
 
 @in_level_words
 def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") -> str:
-    """`file_name` is the report's own, and `site` is where the game can be played in a browser."""
+    """Return a run's incident report as Markdown.
+
+    `file_name` is the report's own, and `site` is where the game can be played in a browser.
+    """
     result = captured.result
     parts = (
         ["# " + tr("pages.incident", title=escape_markdown(tr_prose(captured.level.title)))],

@@ -144,7 +144,7 @@ def _actions(captured: CapturedRun) -> Iterator[str]:
 
 
 def _cause(captured: CapturedRun) -> tuple[str, ...]:
-    """Return the sentences of the game's result."""
+    """Return the sentences that explain the result: the broken limits, the largest harms and the theorem."""
     items = leading_items(captured.items)
     broken_limits = describe_broken_limits(captured.level, captured.result)
     return broken_limits, *(view.text for view in items), describe_theorem(items)

@@ -112,7 +112,8 @@ def _product_lines(result: RunResult) -> list[str]:
 
 
 def _bar(meter: FinalMeter) -> str:
-    """Round up, so that any harm shows, and so does any excess."""
+    """Draw how much of a budget is used, with any excess beyond the limit's mark."""
+    # Round up, so that any harm shows, and so does any excess.
     used = math.ceil(BAR_CELLS * (WHOLE_PPM - meter.reading.left_ppm) / WHOLE_PPM)
     within = "█" * min(used, BAR_CELLS)
     beyond = "█" * min(used - len(within), SPILL_CELLS)

@@ -53,7 +53,7 @@ def debrief_text(
 
 
 def _note_lines(result: RunResult, level: Level, summary: DebriefSummary, fewest: str) -> list[str]:
-    """Return what holds for this very run. The level's general lesson is left to the game and the reports."""
+    """Return the notes on this run's hidden costs, luck and ending, and any advice, but not the level's lesson."""
     ending = find_ending(level, result)
     notes = (
         join_sentences(describe_hidden_costs(level, result), fewest),

@@ -69,11 +69,12 @@ def diagnose_faultless_losses(level: Level, seed: str, pool: Pool) -> list[Diagn
 
 
 def _diagnose(level: Level, play: RunChoices, pool: Pool) -> Diagnosis | None:
-    """Return None if the play wins, or if it crashes, which the search reports."""
+    """Run a play in the pool and explain its loss. Return None if it wins, or crashes, which the search reports."""
     return pool.submit(partial(_diagnose_task, level.source, level.path, play)).result()
 
 
 def _diagnose_task(source: str, name: str, play: RunChoices) -> Diagnosis | None:
+    """Load a level from its text, run the play, and return the main harms of its loss; None if it wins or crashes."""
     level = load_text(source, name)
     try:
         run = trial_on_night(level, play).run(level, traced=False)
@@ -92,7 +93,10 @@ def _diagnose_task(source: str, name: str, play: RunChoices) -> Diagnosis | None
 
 
 def _are_enough_to_lose(level: Level, items: Sequence[Item]) -> bool:
-    """A promise that the author left out doesn't count, because the search chooses it."""
+    """Return whether these harms alone break a contract or a promise.
+
+    A promise that the author left out doesn't count, because the search chooses it.
+    """
     if any(item.broken_contracts for item in items):
         return True
     meters = map(Meter, written_promises(level))

@@ -34,6 +34,7 @@ from capgame.strategies.user_strategies import load_strategies
 
 
 def main(language: str, budget: str, *strategy_files: str) -> None:
+    """Search the level on standard input, and print the progress and result as JSON lines: [done, status, text]."""
     set_language(language)
     best = ["", ""]  # its description, and the text with it
     with os.fdopen(os.dup(sys.stdout.fileno()), "w") as output:

@@ -137,8 +137,9 @@ def search_frontier(
     writes: bool = False,
     saved: SavedRuns = NO_SAVED_RUNS,
 ) -> SearchResult:
-    """Search with at most `budget` runs, but at least one for each offer. Raises BadInput for an invalid seed.
+    """Find a level's best plays, and propose promises and stars that fit them. Raises BadInput for an invalid seed.
 
+    The search makes at most `budget` runs, but at least one for each offer.
     With `writes`, the author's promises and plays stay, and the result has the new text.
     """
     seed = configure_run(level, seed=seed).seed
@@ -281,7 +282,10 @@ class _Proposer:
         return kept, free.targets.promises
 
     def _flaws(self, proposal: _Proposal) -> tuple[int, ...]:
-        """Less is better: no targets, then lint findings, a win without any choice or move, and a cheap third star."""
+        """Return a key that ranks proposals by their flaws.
+
+        Less is better: no targets, then lint findings, a win without any choice or move, and a cheap third star.
+        """
         targets = proposal.targets
         if isinstance(targets, Obstacle):
             return (True,)
@@ -289,6 +293,7 @@ class _Proposer:
         return False, len(proposal.unmet), idle_wins and not self._level.lesson.choice, not _separates_wins(targets)
 
     def _propose(self, *, writes: bool) -> _Proposal:
+        """Draft targets and plays, and revise them for a few rounds while the lint's findings teach anything new."""
         proposal = self._draft(writes=writes, varied=self._is_varied)
         for _ in range(LINT_ROUNDS_MAX):
             if isinstance(proposal.targets, Obstacle):
@@ -306,6 +311,7 @@ class _Proposer:
         return _Proposal(targets, _found_plays(self._level, self._runner, self._tuner, targets, self._on_frontier))
 
     def _linted(self, draft: _Proposal, *, writes: bool) -> _Proposal:
+        """Return the draft with the lint's findings on the level that it gives, and with `writes` that level's text."""
         level = self._level
         keys = proposed_keys(level, draft.targets, _worth_writing(level, draft.plays) if writes else draft.plays)
         text = ""
@@ -316,7 +322,10 @@ class _Proposer:
 
 
 def _may_replace_promises(level: Level, proposed: Promises) -> bool:
-    """Return whether to write these unasked. They then count as the author's, so none may change to a weak value."""
+    """Return whether the proposed promises may be written unasked, because the level's came from `capgame new`.
+
+    They then count as the author's, so none may change to a weak value.
+    """
     current = Promises.of_level(level)
     if any(getattr(proposed, name) != getattr(current, name) for name in weak_promises(proposed)):
         return False

@@ -19,6 +19,7 @@ class Standing:
 
 
 def standing_of(play: FoundPlay, targets: Targets | Obstacle) -> Standing:
+    """Return a play's wins and median score under the proposed targets, or as measured if there are none."""
     if isinstance(targets, Obstacle):
         return Standing(play, play.wins, play.median_score)
     wins = sum(targets.stars_for(night) > 0 for night in play.nights)

@@ -30,6 +30,7 @@ PlayKeys = Mapping[str, Any]
 
 
 def written_promises(level: Level) -> tuple[str, ...]:
+    """Return the names of the promises that the level's file sets, under either spelling."""
     score = read_level_tree(level.source.encode(), level.path).get("score", ())
     return tuple(name for name in PROMISE_NAMES if name in score or OTHER_SPELLINGS[name] in score)
 

@@ -87,7 +87,10 @@ def _decode_paths(infos: Sequence[zipfile.ZipInfo], name: str, decoder: Decoder)
 
 
 def _is_utf8(names: bytes, decoder: Decoder) -> bool:
-    """macOS writes UTF-8 without saying so, but some names in GBK are valid UTF-8 too."""
+    """Return whether file names are valid UTF-8, and no other encoding fits them better.
+
+    macOS writes UTF-8 without saying so, but some names in GBK are valid UTF-8 too.
+    """
     try:
         names.decode()
     except UnicodeError:

@@ -119,6 +119,7 @@ class SnapshotProcess(RunPosition):
         self.connection.close()
 
     def _execute(self, command: AdvanceCommand | RunJobCommand) -> Any:
+        """Send a command to the snapshot and return its result. Raises its error, or EOFError if a job gave nothing."""
         self.connection.send(command)
         result = self._receive_result()
         if isinstance(result, CapgameError):

@@ -38,6 +38,7 @@ class NightFaults:
         self._nemesis = nemesis
 
     def add(self, fault: Fault, origin: Origin) -> None:
+        """Schedule a fault and remember its origin. It won't start if that origin is left out."""
         self.origins[fault] = origin
         self._nemesis.add(fault)
         if origin in self.left_out:

@@ -210,6 +210,7 @@ class LiveNight:
         self._schedule_trouble(at, trouble)
 
     def _schedule_trouble(self, at: int, trouble: Trouble) -> None:
+        """Schedule a trouble's faults and pages from `at`, and its early end if an owned improvement ends it."""
         ender = TROUBLE_ENDED_BY.get(trouble.id, "")
         ended_us = self._session.edition.auto_recovery_us
         for index, keys in enumerate(trouble.faults):
@@ -340,6 +341,7 @@ class LiveNight:
                 session.nemesis.lift(active.fault)
 
     def _on_move_done(self, move: Move) -> None:
+        """Apply a finished move's side effects: a restarted node boots or has no power, and any fault it cures ends."""
         if move.verb == MoveKind.RESTART and (dark_us := self._outage_left_us(move.args[0])):
             self._add_fault(self._outage_origin, {"crash": move.args[0]}, self.now + 1, dark_us)
             text = tr("week.page.dark", node=move.args[0], region=region_name(self.aim.here))
@@ -357,7 +359,7 @@ class LiveNight:
 
     @property
     def _outage_origin(self) -> Origin:
-        """A power cut is always the night's first trouble, and has one fault."""
+        """The origin that a power cut would have: it is always the night's first trouble, and has one fault."""
         _, trouble = self.night.troubles[0]
         return TroublePart(trouble.id, 0)
 
@@ -365,9 +367,10 @@ class LiveNight:
         """Return how much longer the machine is without power; 0 if it has power."""
         if self._outage_origin in self.faults.left_out:
             return 0
-        (at, trouble) = self.night.troubles[0]
-        here = (self.aim.primary, self.aim.beside) * (not self._kit_fields_used)
-        return max(0, at + trouble.lasts_s * SECOND_US - self.now - 1) if trouble.cuts_power and node in here else 0
+        at, trouble = self.night.troubles[0]
+        if not trouble.cuts_power or self._kit_fields_used or node not in (self.aim.primary, self.aim.beside):
+            return 0
+        return max(0, at + trouble.lasts_s * SECOND_US - self.now - 1)
 
     def _check_health(self) -> None:
         """Drain each unhealthy machine (full disk, isolated, or a slow outlier) whose neighbour is healthy."""

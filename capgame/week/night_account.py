@@ -80,6 +80,7 @@ def night_item_views(measured: NightAccount) -> tuple[ItemView, ...]:
 
 
 def _shift(night: NightResult) -> range:
+    """Return the night's span on the session's clock."""
     dusk = dusk_us(night.day)
     return range(dusk, dusk + NIGHT_US)
 
@@ -96,6 +97,7 @@ def _play(week: Week, moves: NightMoves, hooks: Iterable[tuple[int, SessionHook]
 
 
 def _rerun(night: NightResult, origins: Origins, without: Causes, until_us: int, week: Week) -> Rerun:
+    """Play the night again on a `week` at dusk, `without` some causes, and return its harms up to `until_us`."""
     left_out = [origins[cause.fault] for cause in without if isinstance(cause, FaultCause)]
     if night.called_debt is None:
         left_out.append(SideEffect.DEBT)
@@ -109,6 +111,7 @@ def _rerun(night: NightResult, origins: Origins, without: Causes, until_us: int,
 
 
 def _remaining_moves(moves: NightMoves, without: Causes) -> Iterator[tuple[int, str]]:
+    """Yield the night's moves except those among the causes in `without`. The loan and kits always stay."""
     dropped = [cause.index for cause in without if isinstance(cause, MoveCause)]
     index = 0  # among the operator's records, which have neither the loan nor kits
     for at, text in moves:
@@ -140,6 +143,8 @@ def _comes_from(cause: Cause, origin: Origin, origins: Origins) -> bool:
 
 
 def _with_loan_as_move(item: Item, origins: Origins) -> Item:
+    """Return the item with the `borrow` move as its cause in place of each fault that the loan brought."""
+
     def rename(cause: Cause) -> Cause:
         if _comes_from(cause, SideEffect.LOAN, origins):
             return MoveCause(cause.at_us, cause.until_us, Move(BORROW, ()), index=-1)  # it has no record
@@ -149,6 +154,7 @@ def _with_loan_as_move(item: Item, origins: Origins) -> Item:
 
 
 def _in_terms_of_week(view: ItemView, measured: NightAccount) -> ItemView:
+    """Reword an item for a week: name its product, and mention earlier nights, booting nodes and a called debt."""
     item = view.item
     view = replace(view, place=punctuate("{}, {}", item.product, view.place))
     if item.basis is Basis.STRATEGY:  # it may as well come from what earlier nights left behind

@@ -35,7 +35,10 @@ class ParTable:
 
 
 def par_table(night: NightResult, runbook: Sequence[tuple[str, NightCost]], rival: WeekStanding | None) -> ParTable:
-    """`runbook` has each play's name and cost. A rival is held to the player's par, which may differ from theirs."""
+    """Return the rows that compare the player, any rival and the runbook's plays with the night's par.
+
+    `runbook` has each play's name and cost. A rival is held to the player's par, which may differ from theirs.
+    """
     players = [replace(_row(tr("week.row.you"), night.cost, night), is_own=True)]
     if rival and night.day < len(rival.nights):
         players.append(_row(rival_label(rival.who), rival.nights[night.day].cost, night))

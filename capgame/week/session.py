@@ -35,7 +35,7 @@ class NightOperator(Operator):
     on_done: Callable[[Move], None]
 
     def duration_us(self, verb: Verb) -> int:
-        """Include the log replay in a restart, to the nearest second."""
+        """Return how long a move takes. A restart includes the log replay, and is rounded to the nearest second."""
         if verb.name != MoveKind.RESTART:
             return verb.takes_us
         return round((verb.takes_us + self.boot_us) / SECOND_US) * SECOND_US

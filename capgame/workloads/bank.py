@@ -96,6 +96,7 @@ class BankWorkload(Workload):
         return key, (f"{self.letter}{other}", amount)
 
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+        """Build the online checker of accounts for a consistency model."""
         from capgame.checkers.numeric import bank, repeats  # imported late: a run needs only its own checker
 
         opening = self.sequential.initial

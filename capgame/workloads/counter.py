@@ -47,6 +47,7 @@ class CounterWorkload(Workload):
         return self.pick(arrival.draw, group), None if arrival.f == COUNTER_READ else 1
 
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+        """Build the online checker of counters for a consistency model."""
         from capgame.checkers.numeric import counter, repeats
 
         sessions = SumSessionChecker(counter.add_postings, grow_only=True)

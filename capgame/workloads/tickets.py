@@ -108,6 +108,7 @@ class TicketsWorkload(Workload):
             cancellable.remove(reservation.value)
 
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
+        """Build the online checker of tickets for a consistency model."""
         from capgame.checkers.reservations import tickets
 
         strict = tickets.TicketsChecker(self.seats, context, stale_lists=model in ("sessions", "eventual"))

@@ -51,6 +51,7 @@ class _Totals:
         self.applied = _Applied()
 
     def acknowledge(self, update: Operation, amount: int) -> None:
+        """Add an acknowledged update to the totals. Drop the witness once it proves no more than is acknowledged."""
         acknowledged, proven, witness = self.applied
         acknowledged += amount
         if witness is not None and precedes(witness, update):  # the witness can't have counted it
@@ -61,6 +62,7 @@ class _Totals:
             self.applied = _Applied(acknowledged, acknowledged)
 
     def prove(self, total: int, witness: Operation) -> None:
+        """Record that the answer `witness` shows at least `total` to be applied, if that is more than was known."""
         if total > self.applied.proven:
             self.applied = _Applied(self.applied.acknowledged, total, witness)
 
@@ -87,12 +89,14 @@ class _Sum:
         self._unconfirmed: dict[int, int] = {}
 
     def begin_query(self, op: Operation) -> None:
+        """Remember what is known of the sum at the invocation of a request whose answer may show it."""
         optional = None
         if op.f in READ_OPERATIONS and len(self._unconfirmed) <= MAX_UNCONFIRMED:
             optional = dict(self._unconfirmed)
         self.queries[op.id] = _Query(self.credits.applied, self.debits.applied, optional)
 
     def begin_update(self, op: Operation, amount: int) -> None:
+        """Count an invoked update as unconfirmed, so that open and later reads may or may not include it."""
         totals = self.credits if amount > 0 else self.debits
         totals.invoked += abs(amount)
         self._unconfirmed[op.id] = amount
@@ -101,6 +105,7 @@ class _Sum:
                 query.optional[op.id] = amount
 
     def complete_update(self, op: Operation, amount: int) -> None:
+        """Confirm an update that took effect, or withdraw one that had none. Any other stays unconfirmed."""
         totals = self.credits if amount > 0 else self.debits
         if took_effect(op):
             totals.acknowledge(op, abs(amount))
@@ -113,6 +118,7 @@ class _Sum:
                     query.optional.pop(op.id, None)
 
     def forget_witnesses(self) -> None:
+        """Discard what earlier answers proved, also for the open requests, and keep only the acknowledged totals."""
         self.credits.forget_witness()
         self.debits.forget_witness()
         for op_id, query in self.queries.items():
@@ -151,6 +157,7 @@ class AnswerOrderChecker:
                 self._sums[key].begin_update(op, amount)
 
     def complete(self, op: Operation) -> Anomaly | None:
+        """Record a completion, and return the main checker's anomaly combined with any impossible sum that it shows."""
         anomaly = self._main.complete(op)
         is_blamed = anomaly is not None and anomaly.operations[0] == op.id
         if anomaly is not None and not is_blamed:  # an earlier answer was wrong, and it may be a witness
@@ -184,6 +191,7 @@ class AnswerOrderChecker:
         return None
 
     def _contradicted_witness(self, state: _Sum, query: _Query, shown: SumRange) -> Operation | None:
+        """Return the earlier answer that proves the `shown` sum too low or too high, or None."""
         lowest = self._opening + query.credits.proven - state.debits.invoked
         if shown.high is not None and shown.high < lowest:
             return query.credits.witness
@@ -207,19 +215,19 @@ class AnswerOrderChecker:
 def for_sums(
     main: OnlineChecker, postings: PostingsFunction, context: phrases.NodeContext, opening: int = 0
 ) -> OnlineChecker:
-    """Add the proofs to a checker of counters or accounts. A declined debit says that the balance is below it."""
+    """Wrap a checker of counters or accounts so that it also rejects sums that no order of the updates gives."""
 
     def shown_range(op: Operation) -> SumRange:
         if not op.no:
             return SumRange(op.value, op.value)
         requested = op.value[1] if op.f == TRANSFER else op.value
-        return SumRange(high=requested - 1)
+        return SumRange(high=requested - 1)  # a declined debit says that the balance is below it
 
     return AnswerOrderChecker(main, postings, shown_range, context, opening)
 
 
 def for_tickets(main: OnlineChecker, seats: int, context: phrases.NodeContext) -> OnlineChecker:
-    """Add the proofs to a checker of tickets. The sum is the number of seats taken."""
+    """Wrap a checker of tickets so that it also rejects counts of taken seats that no order of the updates gives."""
 
     def postings(op: Operation) -> list[tuple[str, int]]:
         return [(op.key, 1 if op.f == RESERVE else -1)]
@@ -237,6 +245,7 @@ def _without_witness(applied: _Applied) -> _Applied:
 
 
 def _shows_state(op: Operation) -> bool:
+    """Return whether the answer says anything about the sum, as a read's value or a declined update does."""
     if op.f in READ_OPERATIONS:
         return took_effect(op) and op.value is not None
     return bool(op.no)

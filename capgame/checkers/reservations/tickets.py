@@ -231,6 +231,7 @@ class TicketsChecker:
         return None
 
     def _check_list(self, op: Operation, event: BoxOfficeState) -> Anomaly | None:
+        """Return the anomaly of a read of the sold tickets, if it has duplicates, too many, or the wrong ones."""
         if not isinstance(op.value, tuple):
             return self._anomaly(
                 AnomalyKind.PHANTOM_READ, tr("judge.no-list", answer=_describe_listing(op), value=op.value), op

@@ -47,7 +47,10 @@ COLUMNS = ("offer", "outcome", "score", "uptime", "truth")
 
 
 def run_frontier(options: argparse.Namespace) -> int:
-    """Return 70 if an offer's run crashed. The others are still reported."""
+    """Play and compare a level's offers, or with `--search` look for its best plays.
+
+    Return 70 if an offer's run crashed. The others are still reported.
+    """
     _reject_unused_search_options(options)
     if options.svg is not None:
         require_parent_folder(options.svg, "--svg")
@@ -75,7 +78,7 @@ def run_frontier(options: argparse.Namespace) -> int:
 
 
 def _load_for_search(options: argparse.Namespace) -> Level:
-    """Errors in the plays that the search will replace don't stop it."""
+    """Load the level, ignoring errors in the plays that the search will replace. Raises BadInput for any other."""
     try:
         return load_level(options)
     except BadInput:
@@ -90,6 +93,7 @@ def _load_for_search(options: argparse.Namespace) -> Level:
 
 
 def _read_own_file(path: Path) -> str:
+    """Return the text of a user's level file, or "" if it is shipped or can't be read."""
     with suppress(OSError, ValueError):
         if path.is_file() and not is_shipped(path):
             return decode_text(read_file_bytes(path, "level"))

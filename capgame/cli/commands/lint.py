@@ -50,7 +50,10 @@ LINT_EXAMPLES = ("capgame lint", "capgame lint my-level.yaml --watch")
 
 
 def run_lint(options: argparse.Namespace) -> int:
-    """Return 0 if every level is clean, 1 if there are findings. On Ctrl-C, report the levels that are done."""
+    """Lint the given levels and packs, and print the reports.
+
+    Return 0 if every level is clean, 1 if there are findings. On Ctrl-C, report the levels that are done.
+    """
     if options.watch:
         _reject_options_with_watch(options)
     # The cache can't tell when a user's strategy, or a module that it imports, has changed.
@@ -133,6 +136,7 @@ def _load_level(name: str, *, named: bool) -> Level | LintReport:
 
 
 def _has_stale_plays(path: Path, error: BadInput) -> bool:
+    """Return whether a user's level file has an error in a play that a search would replace."""
     keys = {str(problem.thing).partition(".")[0] for problem in error.problems}
     if not any(key.startswith("plays[") for key in keys) or not path.is_file() or is_shipped(path):
         return False

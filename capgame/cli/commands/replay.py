@@ -91,6 +91,7 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
 
 
 def _print_run(recording: Recording, run: VerifiedRun, words: Sequence[str]) -> None:
+    """Print a verified run's result, the commands to take it on, its digest and any share code."""
     from capgame.report.result_text import result_lines  # `--json` doesn't need it
 
     replay = recording.replay

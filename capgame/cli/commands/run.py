@@ -58,6 +58,7 @@ RUN_EXAMPLES = ('capgame run first-cut --move "16s route eu n1"', 'capgame run f
 
 
 def run_headless(options: argparse.Namespace) -> int:
+    """Play a level without a screen, print its result and write the requested files. Return 1 if a claim fails."""
     until_us = None if options.until is None else parse_instant(options.until, "--until")
     if options.history is not None:
         from capgame.api.history_export import history_writer

@@ -68,6 +68,7 @@ def is_authors_comment(comment: str) -> bool:
 
 
 def _without_found_scripts(text: str) -> str | None:
+    """Return the level's text with each replaceable play reduced to its name, or None if it has no such play."""
     replaceable = replaceable_play_indexes(text)
     if not replaceable:
         return None

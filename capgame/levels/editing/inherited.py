@@ -59,6 +59,7 @@ def _template(name: str) -> Layout:
 
 
 def _copied_level(layout: Layout) -> Layout | None:
+    """Return the layout of the shipped level that this text says it is a copy of, or None."""
     if mark := _COPIED_LEVEL.search(layout.text):
         with suppress(BadInput):
             level = find_level(mark[1])

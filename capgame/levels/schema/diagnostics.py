@@ -150,6 +150,7 @@ def locate_problem(mark: FilePosition, problem: Problem, name: str) -> tuple[Fil
 def _translate_error_detail(
     detail: ErrorDetails, cls: type, tree: YamlMapping, name: str
 ) -> Iterator[tuple[FilePosition, Problem]]:
+    """Turn one of pydantic's errors into problems with advice, each with its position in the file."""
     loc, error_type = tuple(step for step in detail["loc"] if step != PYDANTIC_KEY_MARKER), detail["type"]
     path = format_key_path(loc)
     if error_type == DIAGNOSTICS_ERROR_TYPE:
@@ -243,6 +244,7 @@ def _missing_key_problem(cls: type, loc: KeyPath, name: str) -> Problem:
 
 
 def _unknown_key_problem(cls: type, loc: KeyPath, parent: YamlMapping) -> Problem:
+    """Return the problem for the unknown key at `loc`, with advice on what its author probably meant."""
     parent_path = format_key_path(loc[:-1])
     expected = (
         tr("loader.a-key-of", home=parent_path) if parent_path else tr("loader.a-key-of-a", what=wire_name(cls).lower())
@@ -357,6 +359,7 @@ def _mapping_advice(cls: type, node: YamlNode, loc: KeyPath) -> str:
 
 
 def _list_advice(node: YamlNode, loc: KeyPath) -> str:
+    """Return advice for a value that should have been a list."""
     if isinstance(node, YamlMapping) and loc[-1] in _LISTS_OF_MAPPINGS:
         return tr("loader.one-item-advice")
     if loc[-1] == "allow" and node in ("all", "any", "*"):

@@ -139,6 +139,7 @@ def possible_anomalies(product: Product | Level) -> frozenset[AnomalyKind]:
 
 
 def _unused_in_score(product: Product, *, has_refunds: bool) -> Iterator[UnusedKey]:
+    """Yield the model, prices, contracts and weights under `score` that have no effect on the product's workload."""
     score, workload = product.score, WORKLOADS[product.workload.kind]
     model = workload.checked_as(score.model)
     if model != score.model:
