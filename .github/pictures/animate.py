@@ -1,4 +1,4 @@
-"""Draws the README's animations: `python .github/pictures/animate.py`. It needs the `test` extra.
+"""Draws the README's pictures: `python .github/pictures/animate.py`. It needs the `test` extra.
 
 Each frame is a screenshot of the game, played by keys on the tests' clock. Most of a screen stays the same from frame
 to frame, so each shape is written once for every stretch of frames in which it is visible.
@@ -70,6 +70,7 @@ class Film:
 
 
 async def draw_play(saves: Path) -> list[str]:
+    """Film a whole level. The middle frame has the move's outlook, and the last one has the account."""
     level = find_level("overbooked")
     async with playing(
         saves, size=SIZE, level=level, options=OPTIONS, skip_home=True, chosen=False, projected=True
@@ -84,20 +85,20 @@ async def draw_play(saves: Path) -> list[str]:
         await player.frames(45)  # a page flashes, and ignores keys at first
         await film.hold_outlook(3)
         await film.press("space")
-        await film.run(10, until_us=23_000_000)
+        await film.run(10, until_us=24_000_000)
         await film.press("z", "3")
-        await film.hold_outlook(3)
+        await film.hold_outlook(6)
         await film.press("enter")
         await film.run(10, until_us=32_000_000)
         await player.until_it_is_over()
         await player.until_analysed()
         await player.look()
-        film.hold(5)
+        film.hold(7)
     return film.frames
 
 
 async def draw_what_if(saves: Path) -> list[str]:
-    """The selection goes from a lost run to the earliest move, and back."""
+    """Film the what-if as the selection goes from a lost run to the earliest move, and back."""
     level = find_level("overbooked")
     what_if = WhatIf(level, RunChoices("crdt", level.seed, (), ("28s freeze n3",)), ["crdt"])
     measured = {choices: measure_play(level, choices, "") for choices in what_if.wanted()}
@@ -161,11 +162,17 @@ def animated_group(shapes: Sequence[str], visible: set[int], frame_count: int) -
     )
 
 
+def write_picture(name: str, svg: str) -> None:
+    (FOLDER / f"{name}.svg").write_text(svg, encoding="utf-8", newline="\n")
+
+
 def main() -> None:
     for name, draw in {"play": draw_play, "what-if": draw_what_if, "playground": draw_playground}.items():
         with tempfile.TemporaryDirectory() as saves:
             frames = asyncio.run(draw(Path(saves)))
-        (FOLDER / f"{name}.svg").write_text(combine_frames(frames), encoding="utf-8", newline="\n")
+        write_picture(name, combine_frames(frames))
+        if name == "play":
+            write_picture("account", frames[-1])
 
 
 if __name__ == "__main__":

@@ -7,9 +7,11 @@ from pathlib import Path
 import pytest
 
 from capgame.cli.commands.docs import manual_topics
+from tests.support.chinese import last_translated  # noqa: F401 - a fixture
 from tests.support.command import capgame
 
-README = (Path(__file__).parents[2] / "README.md").read_text(encoding="utf-8")
+ROOT = Path(__file__).parents[2]
+README = (ROOT / "README.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.slow
@@ -20,6 +22,16 @@ def test_the_headless_examples_succeed(tmp_path, monkeypatch):
     for example in examples:
         done = capgame(*shlex.split(example))
         assert done.returncode == 0, f"{example}: {done.stderr}"
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("last_translated")
+@pytest.mark.parametrize("name", ["README.md", "README.zh.md"])
+def test_the_quoted_output_is_what_the_command_prints(name):
+    page = (ROOT / name).read_text(encoding="utf-8")
+    ((command, output),) = re.findall(r"```console\n\$ capgame (.*?)\n(.*?)```", page, re.DOTALL)
+    done = capgame(*shlex.split(command))
+    assert (done.returncode, done.stdout) == (0, output)
 
 
 def test_the_table_lists_every_page_of_the_manual():
