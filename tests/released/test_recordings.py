@@ -17,7 +17,7 @@ from capgame.game.results.serialization import as_json
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.discovery import EARLIER_EDITIONS_FOLDER, shipped_folder
-from capgame.levels.loader import load_file
+from capgame.levels.loader import load_file, load_text
 from capgame.playground.codes import decode_playground
 from capgame.playground.drafts import DraftStore
 from capgame.puzzles.attempt import restore_attempt
@@ -367,6 +367,7 @@ def test_released_rival_of_a_week_still_loads():
     [
         ("b57e081e", [("n3", "write", True), ("n1", "write", True), ("n3", "read", False)]),
         ("854b686b", [("n1", "write", False), ("n1", "read", True), ("n3", "write", True), ("n3", "read", False)]),
+        ("52aa69a7", [("n3", "write", False), ("n1", "read", True), ("n3", "read", True)]),
     ],
 )
 def test_released_experiment_gives_the_same_answers_as_a_draft_a_file_and_a_code(commit, expected):
@@ -381,6 +382,14 @@ def test_released_experiment_gives_the_same_answers_as_a_draft_a_file_and_a_code
         assert answers == expected
 
 
+def test_released_save_keeps_a_best_run_for_each_text_of_a_level():
+    folder = Path(__file__).parent / "52aa69a7" / "save"
+    edited = load_file(folder / "inn.yaml")
+    original = load_text(edited.source.replace("for: 6s", "for: 2s"))
+    assert Campaign(original, Progress(folder)).best_run.score == 959
+    assert Campaign(edited, Progress(folder)).best_run.score == 814
+
+
 def test_released_pin_keeps_its_strict_quorum():
     (pin,) = dict(DraftStore(Path(__file__).parent / "b57e081e" / "save"))[2].pins
     assert (pin.strategy, pin.presets) == ("quorum", {"sloppy": "off", "r": "1"})
@@ -392,6 +401,7 @@ def test_released_pin_keeps_its_strict_quorum():
     [
         ("b57e081e", "rain-or-shine", 925, ["1s transfer n3", "31s transfer n1"]),
         ("854b686b", "overbooked", 857, ["21s freeze n3"]),
+        ("52aa69a7", "first-cut", 757, ["18s route eu n1"]),
     ],
 )
 def test_released_save_keeps_a_planned_run(commit, level, score, moves):

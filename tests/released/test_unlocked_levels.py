@@ -29,8 +29,10 @@ OPENED = {
         "two-out-of-three",
         "scan-now-ask-later",
         "man-overboard",
-    }
+    },
+    "52aa69a7": {"sold-out", "the-like-button", "nothing-is-broken"},
 }
+OPENED_ON_CALL = {"52aa69a7": {"first-cut", "two-rooms", "the-last-two-seconds"}}
 load_once = cache(load_catalogue)
 
 
@@ -64,7 +66,8 @@ def test_a_save_keeps_its_stars_and_open_levels_when_opened_imported_or_played_o
 def test_a_released_save_keeps_what_the_last_release_opened_for_it(folder):
     save = {"levels": {}} | json.loads((folder / "progress.json").read_text())
     assert OPENED.get(folder.parent.name, open_in_release(SECOND_ORDER, save) & ALL) <= open_today(folder)
-    assert open_in_release(ON_CALL_ACTS, save) & ON_CALL <= open_today(folder, "first-cut")
+    on_call = OPENED_ON_CALL.get(folder.parent.name, open_in_release(ON_CALL_ACTS, save) & ON_CALL)
+    assert on_call <= open_today(folder, "first-cut")
 
 
 def test_a_win_that_an_older_release_adds_to_a_new_save_keeps_what_it_unlocked_there(tmp_path):
