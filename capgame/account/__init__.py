@@ -10,7 +10,7 @@ again without a fault or a move, and look up what became of the same requests. S
 
 The account then has one item: 89 lost seats, caused by the partition and the promotion together.
 
-    harm      one failed request, or one charge for a wrong answer
+    harm      one failed request (`fail`, `info`, or `ok` after its deadline), or one charge for a wrong answer
     share     a harm's cost as a fraction of its meter's limit, which makes uptime and correctness comparable
     suspect   a fault or a move of the run
     omission  a clean-up that the player didn't make after a heal, such as a `thaw`

@@ -7,8 +7,8 @@
 3. What needed nothing, and recurs without any fault or move, is the strategy's.
 4. The rest has several causes that are each *enough*. If a lone primary is both cut off and down, its requests still
    fail without either fault, so step 1 finds nothing.
-5. A cause from step 1 may also have needed one of several other faults, none of which is missed alone. If n1 of three
-   nodes is down, and n2 is both cut off and down, step 1 finds only n1's crash. This step adds "n2's cut or its crash".
+5. Harms that got a cause in step 1 may also have needed any one of several other faults. If n1 of three nodes is down,
+   and n2 is both cut off and down, step 1 finds only n1's crash. This step adds "n2's cut or its crash".
 
 If the budget doesn't cover everything, it goes to the prime suspects (`suspects.list_prime_suspects`), and then to the
 largest harms and the suspects nearest to them in time. What is left over is reported as unknown.
@@ -26,7 +26,7 @@ from statistics import median_high
 from capgame.account.budget import RerunBudget
 from capgame.account.causes import Cause, Causes, FaultCause, MoveCause, Omission, in_time_order
 from capgame.account.comparison import CHANCE_COUNT, NEARLY_ALL, Comparison
-from capgame.account.harms import AFTER_SETTLING, NIGHTLY_FAMILIES, Harm, decided_by, total_share
+from capgame.account.harms import AFTER_SETTLING, WHOLE_NIGHT_FAMILIES, Harm, decided_by, total_share
 from capgame.account.items import Basis
 from capgame.account.sufficiency import SufficiencySearch
 from capgame.checkers.anomaly import AnomalyKind
@@ -37,8 +37,8 @@ NEAR_US = 3 * SECOND_US  # a harm this soon after a suspect's start or end is li
 SMALL_PART = 0.03  # of a meter's harms; less is not worth steps 2 and 4
 POOLED_PART = 0.05  # less is not worth an item
 LARGE_PART = 0.2  # less is not worth step 5
-# A part of a finding that needs one more cause becomes its own if it is this large, or if it has a whole outage.
-# An election that takes a second longer is chance.
+# If only some of a finding's harms needed a further cause, they become a separate finding if they reach all three
+# minimums, or include a whole outage. Fewer prove little: any change of timing can make an election a second longer.
 SPLIT_MIN_PART = 0.2
 SPLIT_MIN_COUNT = 8
 SPLIT_MIN_SECONDS = 4
@@ -228,7 +228,7 @@ def _adds_outage(suspect: Cause, gone: Container[Harm], harms: Harms) -> bool:
 
     A brief one counts only if it began with the suspect. Later, it may be an election that chance brought about.
     """
-    if harms[0].key.family in NIGHTLY_FAMILIES:
+    if harms[0].key.family in WHOLE_NIGHT_FAMILIES:
         return False
     for outage in _outages(harms):
         if len(outage) <= CHANCE_COUNT or len(outage) < POOLED_PART * len(harms):
@@ -319,7 +319,7 @@ def _find_small_effects(harms: Harms, singles: Mapping[Cause, Comparison]) -> li
 
     For example, two lost messages may each fail one request. If any harm stays unexplained, return no findings.
     """
-    lenient = {suspect: replace(single, gone=single.spared) for suspect, single in singles.items()}
+    lenient = {suspect: replace(single, gone=single.spared_outright) for suspect, single in singles.items()}
     findings = list(_find_needed(harms, _plausible(lenient, harms[0])))
     return [] if _unexplained(harms, findings) else findings
 

@@ -37,6 +37,8 @@ class RerunBudget:
     def without(self, causes: Causes, until_us: int) -> Comparison | None:
         """Compare the run with a rerun without these causes, played at least to `until_us`, and pay for it.
 
+        A fault or a move is left out. For an `Omission`, the rerun adds the omitted move.
+
         A rerun that was made before is free. Return None if the budget can't afford it, or if it crashes.
         """
         known = self._known.get(frozenset(causes))

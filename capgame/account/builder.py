@@ -205,6 +205,6 @@ def _is_outside_theorem(item: Item) -> bool:
         return True
     reason = item.reason
     if isinstance(reason, reasons.Blocked):
-        return reason.obstacle.kind not in PARTITION_OBSTACLES  # such as an election, or a customer's of_meter link
+        return reason.obstacle.kind not in PARTITION_OBSTACLES  # such as an election, or a customer's own link
     # With failed writes the strategy refused, and was wrong all the same.
     return isinstance(reason, reasons.MechanismSeen) and reason.name == FAILED_WRITES.name

@@ -5,8 +5,12 @@ harmed instead. Harms are therefore compared in *groups*: the reads or the updat
 two events of the night.
 
 1. A harm *recurs* if the rerun has it for the same request, or for a substitute in its group. Otherwise it is *absent*.
-2. Absent harms are *gone* if they are nearly all of their group, or if chance is unlikely to explain them (McNemar's
-   test), either in that group or in all those of its family while the cause was in force.
+   If at least 95% of a group is absent, all of it counts as absent.
+2. A group's absent harms are *gone* in any of these cases:
+   - They are at least 80% of the group.
+   - Chance is unlikely to explain them (McNemar's test).
+   - They are at least 20% of a group that began while the cause was in force, and all such groups of the same product
+     and family pass that test together.
 
 For example, in a lone group of 40 failed requests:
 
@@ -23,7 +27,7 @@ from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 
-from capgame.account.harms import NIGHTLY_FAMILIES, Harm, HarmKey, total_share
+from capgame.account.harms import WHOLE_NIGHT_FAMILIES, Harm, HarmKey, total_share
 
 SIGNIFICANT_DEVIATIONS = 2.5
 CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
@@ -61,7 +65,7 @@ class Comparison:
     until_us: int
     gone: Set[Harm]
     recurring: Set[Harm]
-    spared: Set[Harm]  # those whose place no other request took, even if they are too few to count as gone
+    spared_outright: Set[Harm]  # spared in a group that has no substitutes, even if too few to count as gone
     gain: float  # the shares of the limits that the rerun saves, less those that it adds
     breaks_contract: bool  # that the run kept
     events: int
@@ -107,11 +111,11 @@ class HarmGroups:
         decided = [harm for harm in self._harms if harm.decided_us <= until_us]
         differences = self._differences(rerun, decided, until_us)
         recurring = set(decided)
-        spared: set[Harm] = set()
+        spared_outright: set[Harm] = set()
         for difference in differences:
             recurring.difference_update(difference.absent)
             if not difference.substitutes:
-                spared.update(difference.spared)
+                spared_outright.update(difference.spared)
         gone: set[Harm] = set()
         for difference in _beyond_chance(differences, changed):
             gone.update(difference.absent)
@@ -120,7 +124,7 @@ class HarmGroups:
             until_us=until_us,
             gone=gone,
             recurring=recurring,
-            spared=spared,
+            spared_outright=spared_outright,
             gain=total_share(self._harms) - sum(share for _, share in rerun.harms),
             breaks_contract=not rerun.broken_contracts <= already_broken,
             events=rerun.events,
@@ -148,8 +152,8 @@ class HarmGroups:
         return groups
 
     def _group_of(self, key: HarmKey) -> Hashable:
-        """Return a value that is equal for the harms of one group. A nightly family is one group for each product."""
-        if key.family in NIGHTLY_FAMILIES:
+        """Return a value that is equal for the harms of one group. A whole-night family has one group per product."""
+        if key.family in WHOLE_NIGHT_FAMILIES:
             return key.product, key.family
         return key.product, key.family, key.region, key.is_read, bisect_right(self._boundaries, key.sent_us)
 

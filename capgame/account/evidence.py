@@ -202,10 +202,10 @@ def _update_overwritten(evidence: RunEvidence, mechanism: Mechanism, anomaly: An
 def _disk_lost(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     """Find a disk's loss of data that may have taken a relevant write. Prefer the anomaly's nodes, then the latest."""
     charged = evidence.involved(anomaly)[0]
-    is_read = charged.f in READ_OPERATIONS or anomaly.kind not in LOSSES
+    is_lost_update = charged.f not in READ_OPERATIONS and anomaly.kind in LOSSES
     if anomaly.kind in OLD_ANSWERS and not evidence.promises_fresh_reads(charged.at):
         return None
-    writes = evidence.updates[anomaly.key] if evidence.is_sum or is_read else [charged]
+    writes = [charged] if is_lost_update and not evidence.is_sum else evidence.updates[anomaly.key]
     for loss in sorted(evidence.disk_losses, key=lambda loss: (loss.node not in anomaly.nodes, -loss.at)):
         if loss.at <= anomaly.at and any(_was_lost_with(evidence, write, loss) for write in writes):
             return Sighting(mechanism.state, loss.at, loss.node, anomaly.key)
@@ -253,12 +253,12 @@ def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
 
 
 def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
-    """Find a read in the proof that returned the value of a write which failed."""
+    """Find a read in the proof that returned the value of a write which was never acknowledged (`fail` or `info`)."""
     if not evidence.service.workload.reader.stores_argument:
         return None
-    failed_values = [op.value for op in evidence.updates[anomaly.key] if op.completion is not OK]
+    unacknowledged_values = [op.value for op in evidence.updates[anomaly.key] if op.completion is not OK]
     for op in evidence.involved(anomaly):
-        if op.f in READ_OPERATIONS and op.value in failed_values:
+        if op.f in READ_OPERATIONS and op.value in unacknowledged_values:
             return _observed(mechanism, op)
     return None
 

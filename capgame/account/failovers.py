@@ -25,7 +25,7 @@ def find_failover(
     if harms[0].anomaly is not None:
         return _replaced_acknowledger(harms, takeovers)
     if not is_too_far:
-        return _longest_decline(harms, service)
+        return _main_decline(harms, service)
     # A distant leader makes answers late for as long as it leads.
     median_us = harms[len(harms) // 2].key.sent_us
     earlier = [change for change in takeovers if change.at_us < median_us]
@@ -40,8 +40,11 @@ def _replaced_acknowledger(harms: Sequence[Harm], takeovers: Sequence[Takeover])
     return min(changes, key=lambda change: abs(change.at_us - median_us), default=None)
 
 
-def _longest_decline(harms: Sequence[Harm], service: Service) -> NoFailover | None:
-    """Return the longest period during the harms in which the monitor declined to fail over for one reason, if any."""
+def _main_decline(harms: Sequence[Harm], service: Service) -> NoFailover | None:
+    """Return the longest period during the harms in which the monitor declined to fail over for one reason, if any.
+
+    A period with the reason `FEW_SITES` is chosen only if no other reason lasted for `MIN_DECLINED_SECONDS`.
+    """
     seconds = range(harms[0].key.sent_us // SECOND_US, harms[-1].key.sent_us // SECOND_US + 1)
     groups = defaultdict[tuple[int, Obstacle, str], list[DeclinedFailover]](list)
     for decline in service.cluster.evidence.declined_failovers:
@@ -52,9 +55,9 @@ def _longest_decline(harms: Sequence[Harm], service: Service) -> NoFailover | No
     lasting = [group for group in groups.values() if _count_seconds(group) >= MIN_DECLINED_SECONDS]
     if not lasting:
         return None
-    # A site that hears too few others doesn't know what stopped those.
-    longest = max(lasting, key=lambda group: (group[0].obstacle is not Obstacle.FEW_SITES, _count_seconds(group)))
-    return NoFailover(longest[0], longest[-1].at_us)
+    # A site that is cut off reports `FEW_SITES`. The sites that did have a quorum know why nobody was promoted.
+    chosen = max(lasting, key=lambda group: (group[0].obstacle is not Obstacle.FEW_SITES, _count_seconds(group)))
+    return NoFailover(chosen[0], chosen[-1].at_us)
 
 
 def _count_seconds(declines: Sequence[DeclinedFailover]) -> int:

@@ -29,7 +29,7 @@ from capgame.values.units import SECOND_US
 AFTER_SETTLING = sys.maxsize  # the time by which the final reads have been judged
 FAILED = "failed"  # the family of all failed requests
 # These fall on whoever comes first or last, so only the night's total can be compared.
-NIGHTLY_FAMILIES = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
+WHOLE_NIGHT_FAMILIES = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
 ANSWER_MARGIN_US = SECOND_US  # in another run, the same wrong answer may come a little later
 
 
@@ -133,7 +133,7 @@ def _decided_us(anomaly: Anomaly, shift: range) -> int:
     """Return how far a rerun must go to tell whether an anomaly recurs."""
     if anomaly.at >= shift.stop:
         return AFTER_SETTLING
-    if anomaly.kind in NIGHTLY_FAMILIES:
+    if anomaly.kind in WHOLE_NIGHT_FAMILIES:
         return shift.stop + ANSWER_MARGIN_US
     return anomaly.at + ANSWER_MARGIN_US
 

@@ -22,7 +22,7 @@ class Basis(Enum):
     """What the reruns showed about an item."""
 
     NEEDED = auto()  # it is gone without any one of its causes
-    ENOUGH = auto()  # each set of causes brings it about without the rest of the others
+    ENOUGH = auto()  # any one set of causes in `Item.alternatives` is enough to bring it about
     STRATEGY = auto()  # it happens without any fault or move too
     UNKNOWN = auto()  # the budget ended first, the reruns could not tell, or the run can't be repeated
     POOLED = auto()  # the small remainder, which may be chance
@@ -72,13 +72,18 @@ class Item:
 
     @property
     def omission(self) -> Omission | None:
-        """The clean-up that would have avoided the item at no price, if there is one."""
+        """The clean-up that would have avoided the item, at a net gain of at least 80% of its share; or None."""
         return next((cause for cause in self.causes if isinstance(cause, Omission)), None)
 
 
 @dataclass(frozen=True, slots=True)
 class Account:
-    """The items of a run, worst first: a broken contract, then an exceeded limit, then by their share of a limit."""
+    """The items of a run, worst first.
+
+    Items that break a contract come first, then those on a meter over its limit, then the rest, each by their share of
+    a limit. Pools come last. As an exception, if the meter that the first item is not on is over its limit, its worst
+    item moves up to second place, unless that is a pool.
+    """
 
     items: tuple[Item, ...] = ()
     start_us: int = 0  # when the night began on the session's clock

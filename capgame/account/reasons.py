@@ -127,11 +127,15 @@ Reason = (
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """A reason, and the ids of the operations for which it or one like it was seen."""
+    """A reason, and the ids of the operations for which it or one like it was seen.
+
+    All of an item's failed requests are examined, but only a sample of its charges (`wrong_answers.MAX_EXAMINED`).
+    `operations` and `is_partial` then describe that sample, except that a `LastingFork` covers the whole item.
+    """
 
     reason: Reason
     operations: tuple[int, ...]
-    is_partial: bool  # at least half of the item has another reason, or none
+    is_partial: bool  # at least half of the examined operations have another reason, or none
 
 
 @dataclass(frozen=True, slots=True)

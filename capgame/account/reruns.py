@@ -65,6 +65,8 @@ class NightPlayer:
     def rerun(self, without: Causes, until_us: int) -> Rerun | None:
         """Play the night `without` some causes up to `until_us`, from a snapshot if there is one, and return its harms.
 
+        A fault or a move is left out. For an `Omission`, the rerun adds the omitted move.
+
         Return None if the strategy crashes on the changed night, or a snapshot's job ends without an answer.
         """
         script = _Script(self._moves, self._shift, without, until_us)

@@ -120,7 +120,8 @@ def _moves(session: Session, shift: range) -> Iterator[MoveCause]:
     """Yield a suspect for each move that was carried out, other than a probe."""
     records = [record for record in session.operator.records if record.accepted]
     for index, record in enumerate(records):
-        if record.done and not record.move.row.in_fog:  # a probe only informs
+        is_probe = record.move.row.in_fog  # it changes nothing in the cluster
+        if record.done and not is_probe:
             until_us = _end_of_effect(record, records[index + 1 :], shift)
             yield MoveCause(record.at, until_us, replace(record.move, at=None), index)
 

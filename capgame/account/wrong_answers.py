@@ -68,7 +68,8 @@ def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Si
     if dirty := evidence.dirty_reads.get(anomaly):
         return DIRTY_READ, Sighting(DIRTY_READ, dirty.read.at, dirty.read.node or "", anomaly.key)
     was_resold = anomaly.operations[0] in evidence.service.judge.ledger.refundable
-    if anomaly.kind is AnomalyKind.LOST_SEAT and was_resold and not item.omission:  # a replay in time found a seat
+    # The lack of a seat is the reason only if no timely clean-up would have saved the sale.
+    if anomaly.kind is AnomalyKind.LOST_SEAT and was_resold and not item.omission:
         seller = evidence.involved(anomaly)[0].node or ""
         return NO_SEAT_LEFT, Sighting(NO_SEAT_LEFT, anomaly.at, seller, anomaly.key)
     if match := evidence.explain(anomaly, _ruled_out_states(item)):

@@ -12,7 +12,8 @@ Rules:
    a node is read before it crashes. A node that is down counts with what it held when it crashed.
 3. A move *resets* a node if it wipes it or forces it into a new cluster. That node is read even if no fork is known,
    because a user's strategy need not say whether it has forked.
-4. Readings add up: the log keeps every update that a node was seen to hold.
+4. Readings add up: a later one removes nothing from the log. Each skips the keys on which all replicas agree at that
+   time, since ending the fork would not change those.
 """
 
 from __future__ import annotations
@@ -104,8 +105,9 @@ class ForkLog:
     ) -> set[int] | None:
         """Return the ids of the updates of these keys that a node reports having.
 
-        If it gives no report, return None where writes overwrite each other. For other data types return an empty set,
-        since their final values show every loss.
+        If it gives no report, return None where writes overwrite each other. For a collection, such as a cart, return
+        an empty set, since its final value shows which elements are missing. Its reports are logged for a rarer case:
+        an update that a concurrent one, or one of unknown outcome, may have undone.
         """
         held: set[int] = set()
         for key in keys:

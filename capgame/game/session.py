@@ -73,7 +73,8 @@ class Session:
 
     - `kernel` is `stepped` (headless) or `live` (trio; the timeline then needs a nursery).
     - `traced` hashes every message, so that a replay can be verified. Without it, the session hashes only the history,
-      and leaves out needless final reads, so it counts fewer events.
+      and counts fewer events: settling skips the reads whose answers follow from the replicas' copies, as when all of
+      those are equal (`known_answers.py`).
     - `keep_trace` keeps the lines of the trace, and not only their digests.
     - `watched` keeps recent messages for the map.
     """
@@ -94,7 +95,7 @@ class Session:
         self.duration = config.level.duration_us
         self.night_began_us = 0  # a week plays seven nights in one session
         self.over = False  # True once the session is settled
-        # How many rounds of final reads are made in full, before known answers are left out; None for all.
+        # How many rounds of final reads ask for every key, before `known_answers.py` may skip some; None for all.
         self.full_rounds: int | None = None if traced or keep_trace else 0
         self.shown = 0  # index of the product on screen; the simulation must never depend on it
         self.timeline = timeline or _create_timeline(

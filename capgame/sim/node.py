@@ -127,7 +127,7 @@ class Node:
 
     def hold(self, part: P) -> P:
         """Add a component and register its handlers. Call this from `__init__`. Return the component."""
-        assert self.role is None, "a node is whole before it plays a role"
+        assert self.role is None, "hold() must be called before the node takes a role"
         self._components.append(part)
         for message, bound in bind_handlers(part, None).items():
             self._base_handlers.setdefault(message, bound)
@@ -285,7 +285,7 @@ class Node:
         """
         targets = self.members if to is None else tuple(to)
         timeline = self._timeline
-        assert timeline.current is not None, "only a task may ask"
+        assert timeline.current is not None, "quorum() must be awaited in a task"
         call = PendingCall(timeline.current, need, len(targets), accept)
         call.grace_us = self._grace_us
         self._grace_us = 0
@@ -340,7 +340,7 @@ class Node:
     async def call(self, to: str, body: Any, within: int) -> Any:
         """Send a request to one node and return its reply. Raise NoQuorum after `within` microseconds."""
         task = self._timeline.current
-        assert task is not None, "only a task may ask"
+        assert task is not None, "call() must be awaited in a task"
         if to == self.name:
             return (await self.quorum(body, need=1, within=within, to=(to,)))[to]
         return (await self._collect_replies(PendingCall(task, 1, 1, None), (to,), body, within))[to]
@@ -446,7 +446,7 @@ class Node:
         """Call `function(None)` after `us` microseconds on this machine's clock, unless the node has crashed."""
         if type(us) is not int:
             misuse.check_microseconds(self, "us", us)
-        assert us >= 0, f"{self.name} wants something {-us} us ago"
+        assert us >= 0, f"{self.name} called after() with a negative delay: {us} us"
         self._timeline.at(self._timeline.now + self.clock.duration(us), RANK_TIMER, self.owner, function, None)
 
     async def sleep(self, us: int) -> None:
@@ -471,7 +471,7 @@ class Node:
         """
         timeline = self._timeline
         while not condition():
-            assert timeline.current is not None, "only a task may wait"
+            assert timeline.current is not None, "wait_until() must be awaited in a task"
             (self._wait_queue if room is None else room).enter(timeline.current, condition)
             await timeline.park()
 
@@ -485,7 +485,7 @@ class Node:
             for watermark, target in goals:
                 if watermark.level() >= target:
                     return
-            assert timeline.current is not None, "only a task may wait"
+            assert timeline.current is not None, "wait_for() must be awaited in a task"
             self._wait_queue.enter(timeline.current, None, goals)
             await timeline.park()
 

@@ -1,5 +1,8 @@
 """Works out an *outlook*: where the meters will end if the night goes on as the player knows it.
 
+The *meters* show how much is spent of the two error budgets, uptime and correctness. A *night* is the variant of a
+level that a seed selects, with its faults and its *crowds*: each region's rate of requests over time.
+
 Suppose that a partition began at 0:04, and the forecast says that it heals at 0:37. At 0:05 the player selects
 `freeze n1`. The outlook of that move is a second, complete run:
 

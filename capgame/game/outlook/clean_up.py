@@ -5,8 +5,10 @@ makes the routine moves for the player:
 
 1. A freeze or a fence is undone. So is a drain or shedding, once no fault of any kind is left.
 2. The updates that a change of primary discarded are applied again (a *replay*: `reconcile all replay`), unless they
-   are ticket sales and no seat is left for any of them.
-3. After the last heal, the sales that will find no seat are refunded, if that is cheaper than leaving them.
+   are ticket sales and no seat is left for any of them. If the player can't afford both a replay and a refund, sales
+   are replayed only if that saves more than refunding them would.
+3. After the last heal, the sales that are still discarded or will find no seat are refunded, if leaving them would
+   cost more or break a contract.
 
 The moves go through the console, which refuses what the level doesn't allow or the player can't afford.
 """
@@ -72,9 +74,9 @@ def _after_pending_moves(session: Session) -> int:
 def undoing_moves(session: Session) -> Iterator[Move]:
     """Yield the moves that undo each freeze and fence and, if no fault is active, each drain and all shedding."""
     for verb in session.legal_moves.verbs:
-        # A drain or shedding may be the answer to a node or link that is still slow.
-        if session.nemesis.active and verb.origin.duty is not NodeDuty.ANSWERS:
-            continue
+        undoes_freeze_or_fence = verb.undoes and verb.origin.duty is NodeDuty.ANSWERS
+        if session.nemesis.active and not undoes_freeze_or_fence:
+            continue  # a drain or shedding may be the answer to a node or link that is still slow
         if verb.undoes:
             flag = verb.origin.sets  # "frozen" for `thaw`
             for name, machine in session.cluster.machines.items():

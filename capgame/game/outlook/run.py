@@ -158,7 +158,8 @@ def _advance(session: Session, until: int) -> Generator[None, None, None]:
 def _console_config(config: RunConfig) -> RunConfig:
     """Return tonight's configuration with a console that is open from 0:00, instead of from the first page.
 
-    The outlook's console uses it to accept the same moves as tonight's, such as a probe.
+    The outlook's console needs tonight's level to accept the same moves: the known night may hide nothing, and would
+    then refuse a probe. But tonight's first page may still be to come, and the outlook must not depend on its time.
     """
     rules = replace(config.level.moves, from_page=False)
     return replace(config, level=replace(config.level, moves=rules))

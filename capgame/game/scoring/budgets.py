@@ -15,8 +15,9 @@ Rules:
 For example, 1,000 requests and an uptime SLO of 90% give a budget of 100. A run that misses 50 requests and has no
 anomaly earns 707 points for uptime and 1000 for truth, and scores 828.
 
-Two budgets that are exactly used up give 500, so the cap only affects runs in which one good SLO would hide a bad one.
-Refusing every request is therefore worth nothing (compare Fox and Brewer's yield).
+Two budgets that are exactly used up give 500, so every win scores at least that, and the cap puts every loss below it.
+Refusing every request avoids all anomalies, but loses the run (compare Fox and Brewer's yield). It scores 2 with an
+uptime SLO of 90%, and 300 with one of 60%.
 
 All arithmetic uses one fixed `decimal` context, so scores are the same on every platform and thread. The decimal
 standard requires `exp` to be correctly rounded; `power` and libm give no such guarantee.

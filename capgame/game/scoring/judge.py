@@ -422,7 +422,8 @@ class Judge:
             return None
         amount = DECIMAL_CONTEXT.subtract(charge.price, charge.replaces)
         if self.counts_seats and self._loss_kind(anomaly) is AnomalyKind.LOST_SEAT:
-            # A lost sale frees a seat, which may save another buyer's `no-seat`. That much may not be an added cost.
+            # A lost sale frees a seat, which can spare another buyer a `no-seat` charge. Only the rest of its price is
+            # sure to raise the total, so waiving more could make it pay to lose a sale.
             amount = DECIMAL_CONTEXT.subtract(amount, self.prices[AnomalyKind.NO_SEAT])
         keys = reader.spec.keys(update.f, update.key, update.value)
         is_doubled = anomaly.kind not in DATA_LOSS_KINDS and not reader.is_missing(anomaly, update)

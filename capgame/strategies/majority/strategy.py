@@ -264,7 +264,7 @@ class Majority(Strategy):
             self.begun.discard(write.identity)  # nothing was stored, so a retry is safe
             return Refused(Reason(ReasonCode.NO_MAJORITY, node=self.name))
         states, answer = self.sequential.step(write.f, write.value, *map(self.state_or_initial, current))
-        if answer.no:  # such as "sold-out": there is nothing to store
+        if answer.no:  # such as "sold-out"; nothing is written back, so it may rest on a value that only a minority has
             return Ok(answer.value, self.name, answer.no)
         try:
             for key, newest, state in zip(touched, current, states, strict=True):
@@ -281,11 +281,12 @@ class Majority(Strategy):
 
     def sight_if_overwriting(self, write: Write, key: str, seen: Version, version: Version) -> None:
         """Report, for debriefs, a read-modify-write update that did not start from the latest one."""
-        versions = self.cluster.evidence.acknowledged
-        latest = versions.get(key, ZERO_VERSION)
+        # Each strategy has its own use for this dict. Here it has each key's newest version, even if not yet stored.
+        chosen_versions = self.cluster.evidence.acknowledged
+        latest = chosen_versions.get(key, ZERO_VERSION)
         if seen < latest and not self.sequential.blind(write.f):
             sight(self, RareState.UPDATE_OVERWRITTEN, key)
-        versions[key] = max(latest, version)
+        chosen_versions[key] = max(latest, version)
 
     def state_or_initial(self, versioned: VersionedValue) -> State:
         return self.sequential.initial if versioned.version == ZERO_VERSION else versioned.value

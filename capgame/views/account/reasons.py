@@ -92,6 +92,8 @@ def _describe_obstacle(reason: reasons.Blocked) -> str:
         case ObstacleKind.TROUBLED_NODE if len(obstacle.path) == 1:
             return tr("account.went-to", node=_describe_peers(obstacle.troubles))
         case _:
+            # The remaining kinds name one troubled node. Two that name none never get here: `NO_MAJORITY` becomes
+            # `TooFewReplicas`, and `DEGRADED_LINK` needs link faults, which `true_state.read_cluster` leaves out.
             [(_, trouble)] = obstacle.troubles
             return tr("account.node-was", who=_name_troubled_node(reason), state=tr(f"account.state-{trouble}"))
 
