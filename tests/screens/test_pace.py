@@ -10,6 +10,7 @@ from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.levels.nights import freeze_night
 from capgame.moves import parse_move
 from capgame.sim.stepped import run_stepped
 from capgame.tui.debrief.screen import DebriefScreen
@@ -111,7 +112,7 @@ def test_a_skip_does_not_stop_for_a_hidden_fault():
 @pytest.mark.slow
 @pytest.mark.parametrize(("key", "stops"), [("j", True), ("space", False)])
 async def test_only_a_skip_stops_when_a_repair_finishes(tmp_path, key, stops):
-    level = find_level("somebody-elses-disk")
+    level = freeze_night(find_level("somebody-elses-disk"))
     calm = replace(level, faults=(), pages=(), duration_us=8 * S, moves=replace(level.moves, from_page=False))
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.app.switch_screen(ShiftScreen(calm, "sloppy"))
@@ -123,6 +124,7 @@ async def test_only_a_skip_stops_when_a_repair_finishes(tmp_path, key, stops):
         assert (live.session.now - report.at < S // 10) == stops
         if stops:
             assert "repair n4" in live.pause_reason.message
+        assert live.autopause.last is None  # which would silence an outage that follows
 
 
 @pytest.mark.slow

@@ -17,7 +17,6 @@ Rules:
    A loss caused by a split brain becomes known slightly later and belongs to the same pause.
 5. The end of a fault pauses like a page if it leaves something that the player can still put right.
 6. An announced fault pauses like a page, in time for a move. The outage that it causes is no news, and does not.
-7. The end of a repair or a membership change pauses only a skip, which would pass over the moment for the next move.
 """
 
 from __future__ import annotations
@@ -36,7 +35,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US, describe_aftermath
 from capgame.views.shift.decisions import forecast_lead_us, forecast_stops, no_decision_left
-from capgame.views.shift.findings import current_findings, describe_moves_failed_since, describe_moves_finished_since
+from capgame.views.shift.findings import current_findings, describe_moves_failed_since
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import PARAGRAPH_BREAK
 from capgame.views.shift.visibility import VisibilityFilter, is_group_out_of_sight
@@ -121,13 +120,6 @@ class AutoPause:
         """Return a pause if a move has failed since the simulated time `since`."""
         reason = describe_moves_failed_since(session, since) if self.options.stop_at_pages else ""
         return self._record_pause(session, PauseReason("failed", session.now, reason)) if reason else None
-
-    def check_finished_move(self, session: Session, since: int) -> PauseReason | None:
-        """Return a pause if a move's background work has finished since the simulated time `since`."""
-        report = describe_moves_finished_since(session, since)
-        if not report:
-            return None
-        return self._record_pause(session, PauseReason("found", session.now, report))
 
     def check_aftermath(self, session: Session) -> PauseReason | None:
         """Return a pause if a fault has just ended, and left something for a move to put right."""

@@ -24,6 +24,7 @@ from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.engine.stepping import step_to_next_event
+from capgame.views.shift.findings import describe_moves_finished_since
 
 if TYPE_CHECKING:
     from capgame.playground.pacing import Pacer
@@ -230,21 +231,23 @@ class LiveRun:
         page_us = self._next_page_time(until)
         until = until if page_us is None else page_us
         skips_to_next_event = self.skipping and not (self.skips_to_result or self.runs_plan)
-        reason = None
+        report = ""
         while session.now < until:
             await session.advance(min(session.now + ADVANCE_SLICE_US, until))
             if skips_to_next_event and session.now < session.duration:
-                reason = self.autopause.check_finished_move(session, since)
-            if reason is not None or time.perf_counter() > deadline:
+                report = describe_moves_finished_since(session, since)
+            if report or time.perf_counter() > deadline:
                 break
-        if not self.skips_to_result:
-            if session.now == page_us:
-                reason = self.autopause.check_page(session) or reason
-            self._pause_if_needed(reason, since)
+        if self.skips_to_result:
+            return
+        self._pause_if_needed(since, is_at_page=session.now == page_us)
+        if report and self.pause_reason is None:  # the next move often waits for the end of a repair
+            self.pause_with(PauseReason("found", session.now, report))
 
-    def _pause_if_needed(self, reason: PauseReason | None, since: int) -> None:
-        """Pause for `reason`, for what else has happened after the time `since`, or at the player's chosen stop."""
+    def _pause_if_needed(self, since: int, *, is_at_page: bool) -> None:
+        """Pause for a page, for trouble that has come up after the time `since`, or at the player's chosen stop."""
         session = self.session
+        reason = self.autopause.check_page(session) if is_at_page else None
         if not (self.runs_plan or self.repeats):
             reason = self.autopause.check_outage(session) or reason
         reason = reason or self.autopause.check_failed_move(session, since)
