@@ -829,9 +829,9 @@ MOVED: dict[str, dict[str, str]] = {
             "judge_recording judge_recordings rank_recordings"
         )
     },
-    "capgame.records.recording": {"submissions.recording": ("Recording assign_unique_names")},
+    "capgame.records.recording": {"submissions.recording": "Recording assign_unique_names"},
     "capgame.records.senders": {
-        "submissions.senders": ("LEADING_JUNK NAME_LENGTH_MAX SEARCHED_LINE_MAX TRAILING_JUNK guess_sender last_author")
+        "submissions.senders": "LEADING_JUNK NAME_LENGTH_MAX SEARCHED_LINE_MAX TRAILING_JUNK guess_sender last_author"
     },
     "capgame.records.sharing": {
         "records.homepage": "GIT_SECONDS=GIT_TIMEOUT_S homepage=find_homepage homepage_of",

@@ -243,8 +243,8 @@ class Majority(Strategy):
                 return Refused(Reason(ReasonCode.NO_MAJORITY, node=self.name))
             versions = self.cluster.evidence.returned
             versions[read.key] = max(current[0].version, versions.get(read.key, ZERO_VERSION))
-        _, answer = self.sequential.step(read.f, None, *map(self.state_or_initial, current))
-        return Ok(answer.value, self.name, answer.no)
+        _, (value, no) = self.sequential.step(read.f, None, *map(self.state_or_initial, current))
+        return Ok(value, self.name, no)
 
     @on(Write)
     async def write(self, client: str, write: Write) -> Reply | None:

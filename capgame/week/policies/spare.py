@@ -77,7 +77,7 @@ def _of_slowness(desk: Desk) -> list[list[str]]:
 
 
 def _of_clocks(desk: Desk) -> list[list[str]]:
-    """Return the play that resets the wrong clocks. In fog, reset every backup's now and return an empty play."""
+    """Return the play that resets the wrong clocks. In fog, try each undrained backup's now and return no moves."""
     view = desk.look()
     if not view.fog:
         return [[f"clock {node.name}" for node in view.nodes if node.clock_us]]
