@@ -75,4 +75,4 @@ def _play_on_servers(options: argparse.Namespace, backend: str, level: Level, of
     return open_game(options, level=level, offer=config.offer.name, seed=seed, backend=backend)
 
 
-PLAY_COMMAND = CliCommand(PLAY_ARGUMENTS, PLAY_EXAMPLES, run_play)
+PLAY_COMMAND = CliCommand(PLAY_ARGUMENTS, PLAY_EXAMPLES, run_play, (tr_lazy("usage.play-about"),))
