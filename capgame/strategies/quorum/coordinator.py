@@ -138,10 +138,10 @@ class Coordinator(NodeComponent):
         return reply
 
     def next_cell(self, key: str, seen: VersionSet, state: State) -> VersionSet:
-        """Return the key's state after a new write that replaces `seen`.
+        """Remember and return the key's state after a new write that replaces `seen`.
 
-        It includes all of this incarnation's earlier writes. Others may have run during the await, and a dot that
-        skipped them would wrongly cover them.
+        It includes all of this incarnation's earlier writes. Some may have been made since `seen` was read, and a dot
+        that skipped them would wrongly cover them.
         """
         base = self.store.merge((self.written.get(key, EMPTY_VERSION_SET), seen))
         by_clock = self.store.by_clock

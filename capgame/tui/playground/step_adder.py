@@ -27,14 +27,20 @@ class StepAdder:
         self._level: Level | None = None  # the last one that was extended, which spares parsing its text
 
     async def add(self, step: NewStep) -> None:
-        """Take the step now. At the end of the night, that makes the night longer."""
-        workshop, live = self._workshop, self._screen.live
+        """Add a request or fault to the level at the present time, and play it.
+
+        An experiment, which has a `pacer`, goes on in the same run if it can. Otherwise the night is replayed with the
+        new step. A step at the end of the night makes the night longer.
+        """
+        workshop = self._workshop
+        live = self._screen.live
         was_running = await workshop.pause()
         if live.pacer is not None and was_running:
             await live.run(live.pacer.skip_quiet)
         if isinstance(step, ManualRequest):
             step = replace(step, client=following_client(live.session.service, workshop.state.request_client))
-        at, workshop.selected_fault = workshop.time_for_step, None
+        at = workshop.time_for_step
+        workshop.selected_fault = None
         if at >= DURATION_MAX_US:
             workshop.set_note(tr("experiment.out-of-time"), refused=True)
         elif live.pacer is not None and not live.over and self.extend_run(step, at):

@@ -147,7 +147,7 @@ def _visible_node(state: ObservedState, name: str) -> NodeCondition:
     replica = state.replicas[name]
     leader = state.nodes.get(replica.leader)
     has_stepped_down = leader is not None and not leader.leads and leader.state == "ok"
-    # A silent node may still be one of its voters.
+    # A voter that the player can't see (`seen_us_ago`) may well be heard, so it is counted.
     heard = [voter for voter in replica.voters if voter in (name, *node.hears) or state.nodes[voter].seen_us_ago]
     return NodeCondition(
         outage=_outage(node),

@@ -29,8 +29,11 @@ def replica_statuses(session: Session) -> dict[str, ReplicaStatus]:
     for op in takewhile(lambda op: op.at >= since_us, reversed(operations)):
         if op.asked and (op.completion is not None or op.at + op.deadline_us < now):
             asked[op.asked].append(op)
-    kinds = len({f in READ_OPERATIONS for f in service.workload.operations if service.workload.expects(f)})
-    statuses = {name: _status_from_requests(ops, kinds=max(1, kinds)) for name, ops in asked.items()}
+    expected = [f for f in service.workload.operations if service.workload.expects(f)]
+    has_reads = any(f in READ_OPERATIONS for f in expected)
+    has_updates = any(f not in READ_OPERATIONS for f in expected)
+    kinds = 2 if has_reads and has_updates else 1
+    statuses = {name: _status_from_requests(ops, kinds=kinds) for name, ops in asked.items()}
     for charge in takewhile(lambda charge: charge.anomaly.at >= since_us, reversed(service.judge.charges)):
         name = operations[charge.anomaly.operations[0] - 1].asked
         if name and charge.price and statuses.get(name) is not ReplicaStatus.WRONG:
