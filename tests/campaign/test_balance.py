@@ -15,6 +15,7 @@ from capgame.strategies.cap import CapLabel
 from capgame.trials.plays import run_play
 from capgame.values.units import SECOND_US
 from capgame.views.briefing.cards import offer_label
+from tests.support.sampling import sample_cases
 
 NAMES = ["overbooked", "payday", "anybody-home", "man-overboard", "mind-the-gap", "opening-bell"]
 SEEDS = [f"T{number}" for number in range(10)]
@@ -59,13 +60,13 @@ def test_a_level_is_short_and_offers_three_protocols_and_a_response(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", sample_cases(NAMES, 3))
 def test_every_play_ends_as_it_claims(name):
     assert [play.name for play in find_level(name).plays if outcome(name, play.name).failed] == []
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", sample_cases(NAMES, 3))
 def test_a_cp_protocol_and_another_win_with_clearly_different_mixes(name):
     level = find_level(name)
     winners = [result for play in level.plays if (result := outcome(name, play.name).run.result).won]
@@ -79,7 +80,7 @@ def test_a_cp_protocol_and_another_win_with_clearly_different_mixes(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", sample_cases(NAMES, 3))
 def test_dial_set_too_low_or_too_high_misses_the_third_star(name):
     low, reference, high = (outcome(name, play.name).run.result.stars for play in dial_plays(find_level(name)))
     assert low < reference == 3 > high

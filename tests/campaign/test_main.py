@@ -10,11 +10,12 @@ from capgame.levels.campaign import CampaignRecord, in_map_order, levels_in_camp
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.lint.choice_rule import best_plays
-from capgame.lint.linter import lint_levels
+from capgame.lint.linter import lint_level, lint_levels
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.report import build_pack_report
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
+from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import FailureMode
@@ -153,6 +154,12 @@ def test_each_offer_has_a_best_play_that_ends_as_it_claims(name):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("name", ["sold-out", "the-like-button", "overbooked"])
+def test_the_lint_passes_an_early_level(name):
+    assert lint_level(find_level(name), InlinePool(), OutcomeCache(None)).findings == ()
+
+
+@pytest.mark.soak
 def test_the_lint_passes_the_main_campaign():
     with ProcessPool(1) as pool:
         reports = list(lint_levels(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN), pool, OutcomeCache(None)))

@@ -28,7 +28,7 @@ def setting_of(trial: RunChoices) -> tuple[object, ...]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sample_cases(level_names(), 11))
+@pytest.mark.parametrize("name", sample_cases(level_names(), 5))
 def test_the_first_play_ends_as_it_claims(name: str) -> None:
     """Usually the idle play. `test_references.py` covers the winning one."""
     level = find_level(name)

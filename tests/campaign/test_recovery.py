@@ -13,7 +13,7 @@ from capgame.lint.variations import reference_play, timed_moves
 from capgame.trials.plays import run_play, trial_of_play
 from capgame.values.units import SECOND_US
 from tests.campaign.recovery_policies import POLICIES
-from tests.support.sampling import soak_size
+from tests.support.sampling import sample_cases, soak_size
 
 NAMES = list(POLICIES)
 RECOVERY_VERBS = ("reconcile", "refund")
@@ -59,7 +59,7 @@ def test_the_reference_moves_during_a_cut_and_after_it(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", sample_cases(NAMES, 2))
 def test_leaving_out_a_move_costs_a_star_or_fifty_points_and_a_free_undo_fifteen(name):
     moves = reference_moves(name)
     full = play(name, moves)
@@ -74,8 +74,8 @@ def test_leaving_out_a_move_costs_a_star_or_fifty_points_and_a_free_undo_fifteen
     ("name", "node", "early_s", "heal_s"),
     [
         ("two-box-offices", "n1", 5, 38),
-        ("cash-in-hand", "n1", 5, 46),
-        ("volunteers-wanted", "n1", 12, 32),
+        pytest.param("cash-in-hand", "n1", 5, 46, marks=pytest.mark.soak),
+        pytest.param("volunteers-wanted", "n1", 12, 32, marks=pytest.mark.soak),
         (FINALE, "n1", 51, 68),
     ],
 )

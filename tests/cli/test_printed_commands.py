@@ -62,6 +62,7 @@ NEEDS_A_MOVE = LEVEL.replace("10s", "30s").replace("3s, cut: eu | us", "22s, cut
     "moves: {budget: 1, allow: [route]}\nplays:\n  - {name: reference, expect: [stars is 3]}"
 )
 MARK = "  # found by --search"
+SHORT_SEARCH = "--runs 12 --seeds 1 --jobs 1"
 CHAIR = """\
 chair:
   claim: Every read is fresh.
@@ -285,7 +286,7 @@ def hint_in(text):
 def test_lints_hint_to_search_finds_a_winning_play(mark):
     hint = hint_in(capgame("lint", *authors_level(NEEDS_A_MOVE + mark), "--jobs", "1").stdout)
     assert ("--write" in hint) == bool(mark)
-    assert "route eu" in paste_into_shell(f"{hint} --jobs 1")
+    assert "route eu" in paste_into_shell(f"{hint} {SHORT_SEARCH}")
 
 
 @pytest.mark.parametrize("proof", ["", "  par: 1", "  par: 1\n  script: [{at: 9.9s, cut: n2 | *}]"])
@@ -298,7 +299,7 @@ def test_lints_hint_to_break_a_puzzle_finds_a_script(proof):
 def test_lints_hint_for_a_piped_level_reads_it_from_a_pipe():
     Path("piped").write_text(NEEDS_A_MOVE, "utf-8")
     hint = hint_in(capgame("lint", "-", "--jobs", "1", given=NEEDS_A_MOVE).stdout)
-    assert "route eu" in paste_into_shell(f"{hint} --jobs 1 <piped")
+    assert "route eu" in paste_into_shell(f"{hint} {SHORT_SEARCH} <piped")
 
 
 def test_next_steps_of_a_new_level_run():

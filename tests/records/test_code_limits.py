@@ -32,7 +32,7 @@ def route(length):
 @needs_caps
 @pytest.mark.slow
 @pytest.mark.parametrize("form", ["1", "3", "7"])
-@pytest.mark.parametrize(("seed", "count"), [(0, 60), pytest.param(60, 600, marks=pytest.mark.soak)])
+@pytest.mark.parametrize(("seed", "count"), [(0, 30), pytest.param(30, 630, marks=pytest.mark.soak)])
 def test_generated_codes_open_or_are_refused_under_caps(form, seed, count):
     endings = open_under_caps(form, seed, count)
     assert min(endings["opened"], endings["refused"]) > count // 10

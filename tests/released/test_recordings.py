@@ -151,7 +151,7 @@ def test_loss_that_is_charged_differently_today_is_not_called_a_forgery(
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["rules"], document["outcome"], len(document["moves"])) == (9, "lost", 5)
-    assert run(["replay", CODES[REBOOTED]]) == 0
+    assert run(["replay", CODES[REBOOTED], "--json"]) == 0
 
 
 @pytest.mark.slow
@@ -165,7 +165,7 @@ def test_hinted_writes_once_charged_as_lost_are_not_called_a_forgery(
     document = json.loads(capsys.readouterr().out)
     assert (document["rules"], document["score"], len(document["moves"])) == (10, 47, 2)
     assert document["today"]["score"] == 959
-    assert run(["replay", CODES[HINTED]]) == 0
+    assert run(["replay", CODES[HINTED], "--json"]) == 0
 
 
 def test_unknown_edition_is_reported_with_the_recorded_result(

@@ -14,10 +14,12 @@ WEEKS = {
     for path in sorted(Path(__file__).parent.glob("week-*.txt"))
     for number, text in enumerate(path.read_text("utf-8").split("#capgame")[1:], 1)
 }
+# The weeks of one file have the same format, so the first stands for the others.
+CASES = [name if name.endswith(":1") else pytest.param(name, marks=pytest.mark.soak) for name in WEEKS]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", WEEKS)
+@pytest.mark.parametrize("name", CASES)
 def test_released_week_opens_everywhere(name, tmp_path, monkeypatch):
     monkeypatch.setattr(codes, "resume_week", cache(codes.resume_week))
     monkeypatch.setattr("capgame.cli.commands.try_run.has_terminal", lambda: True)

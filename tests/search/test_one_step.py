@@ -16,6 +16,7 @@ from capgame.levels.editing.inherited import has_inherited_targets
 from capgame.levels.loader import load_file, load_text
 from capgame.levels.template import copied_level_text, load_template, new_level_text
 from capgame.levels.yaml.layout import read_layout
+from capgame.lint.promises import SHARES
 from capgame.render.text import text_width
 from capgame.runtime.user_files import match_loaded_files
 from capgame.search.explorer import Explorer
@@ -55,6 +56,12 @@ def _in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.setattr("capgame.search.saved_runs.default_cache_folder", lambda: tmp_path / "cache" / "lint")
 
 
+@pytest.fixture
+def few_promises(monkeypatch):
+    """Let the search choose among a few promises. Rating all 10,000 pairs takes longer than a small level's runs."""
+    monkeypatch.setattr("capgame.search.targets.SHARES", SHARES[::10])
+
+
 def search(text, *words, runs=6):
     FILE.write_text(text, encoding="utf-8")
     return capgame("frontier", str(FILE), "--search", f"--runs={runs}", "--seeds=1", "--jobs=1", *words)
@@ -78,6 +85,7 @@ def test_the_verdict_is_first_and_each_row_is_scored_as_the_written_level_scores
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", ["--lang=en", "--lang=zh"])
+@pytest.mark.usefixtures("few_promises")
 def test_the_output_fits_80_columns(language):
     results = [search(text, language) for text in (HOPELESS, REGISTER)]
     results.append(capgame("frontier", str(FILE), language))
@@ -145,6 +153,7 @@ def test_the_authors_promise_stays_and_the_advised_one_works():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("text", [TICKETS, HOPELESS], ids=["weak promise", "no win"])
+@pytest.mark.usefixtures("few_promises")
 def test_stale_listings_get_advice_on_the_model_and_not_on_more_runs(text):
     output = unwrapped(search(text, "--write").stdout)
     assert re.search("`model: invariant` counts stale listings.*`model: eventual`", output)
@@ -175,6 +184,7 @@ def test_run_names_the_model_that_allows_stale_listings():
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("few_promises")
 def test_the_search_counts_in_the_levels_unit():
     output = search(
         TICKETS.replace("escrow", "crdt").replace("200", "9") + "faults: [{at: 0s, cut: us | eu}]\nunit: room"
@@ -203,6 +213,7 @@ def test_there_is_no_advice_on_the_model_unless_stale_reads_break_the_promise(ol
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("few_promises")
 def test_the_printed_command_writes_what_was_shown_without_repeating_a_trial(monkeypatch):
     shown = search(REGISTER, "--seed=OWL").stdout
     assert FILE.read_text() == REGISTER
@@ -216,6 +227,7 @@ def test_the_printed_command_writes_what_was_shown_without_repeating_a_trial(mon
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [("200", "20"), ("80%", "81%"), ("80%", "80%, stars: [600, 900]")])
+@pytest.mark.usefixtures("few_promises")
 def test_no_run_is_reused_after_an_edit_that_changes_results(old, new):
     search(TICKETS)
     assert "Reused" not in search(TICKETS.replace(old, new), "--write").stdout
@@ -223,6 +235,7 @@ def test_no_run_is_reused_after_an_edit_that_changes_results(old, new):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("edited", ["strategy.py", "strategy_helper.py"])
+@pytest.mark.usefixtures("few_promises")
 def test_no_run_is_reused_after_an_edit_of_a_loaded_strategy(edited, monkeypatch, tmp_path):
     def is_reused():
         match_loaded_files([])
@@ -239,6 +252,7 @@ def test_no_run_is_reused_after_an_edit_of_a_loaded_strategy(edited, monkeypatch
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_writable", [True, False])
+@pytest.mark.usefixtures("few_promises")
 def test_a_damaged_or_unwritable_cache_changes_nothing(is_writable):
     expected = search(TICKETS, "--write").stdout, FILE.read_text()
     (saved,) = Path("cache/search").iterdir()
@@ -269,6 +283,7 @@ def test_inherited_promises_are_not_replaced_by_bad_ones(offer, lesson):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lesson", ["", "lesson: {without: [reads]}"])
+@pytest.mark.usefixtures("few_promises")
 def test_an_idle_win_under_a_weak_promise_gets_advice_to_raise_it(lesson):
     output = search(REGISTER.replace("95%", "95%, correctness: 2%") + lesson, runs=4).stdout
     assert "raise `correctness: 2%` above" in unwrapped(output)
@@ -294,6 +309,7 @@ def test_json_without_write_refuses_a_level_with_invalid_plays():
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("few_promises")
 def test_write_replaces_the_found_plays_of_a_yml_file():
     path = Path("mine.yml")
     path.write_text(STALE)

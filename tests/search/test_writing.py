@@ -83,7 +83,8 @@ def write(path, text, encoding="utf-8", runs=12):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("name", "promises", "runs"), [("lost-increments", (0.85, 0.97), 12), ("lonely-primary", (0.8, 0.95), 240)]
+    ("name", "promises", "runs"),
+    [("lost-increments", (0.85, 0.97), 12), pytest.param("lonely-primary", (0.8, 0.95), 240, marks=pytest.mark.soak)],
 )
 def test_one_write_gives_a_clean_level_with_the_authors_promises(tmp_path, name, promises, runs):
     path = tmp_path / f"{name}.yaml"
