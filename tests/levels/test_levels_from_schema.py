@@ -194,7 +194,7 @@ def check(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("batch", [*range(4), *(pytest.param(each, marks=pytest.mark.soak) for each in range(4, 100))])
+@pytest.mark.parametrize("batch", [0, *(pytest.param(each, marks=pytest.mark.soak) for each in range(1, 100))])
 def test_a_generated_level_is_refused_with_a_position_or_runs(batch):
     refused = sum(check(seed) for seed in range(25 * batch, 25 * (batch + 1)))
     assert 25 < refused < 250, "of 300 changes, many must load and many must be refused"
