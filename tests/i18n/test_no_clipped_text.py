@@ -48,12 +48,16 @@ from tests.support.sampling import level_names
 
 LEAST, ROOMY = (80, 24), (120, 40)
 SOAK = pytest.mark.soak
-WAYS = [
-    pytest.param((PSEUDO_LANGUAGE, LEAST), id="xx-80"),
-    pytest.param(("zh_CN", LEAST), id="zh-80"),
+PSEUDO_LEAST = pytest.param((PSEUDO_LANGUAGE, LEAST), id="xx-80")
+ROOMY_WAYS = [
     pytest.param((PSEUDO_LANGUAGE, ROOMY), id="xx-120", marks=SOAK),
     pytest.param(("zh_CN", ROOMY), id="zh-120", marks=SOAK),
 ]
+WAYS = [PSEUDO_LEAST, pytest.param(("zh_CN", LEAST), id="zh-80"), *ROOMY_WAYS]
+# For the long routes. The pseudo-language is the longer one, and so the first to be clipped.
+chinese_in_soak = pytest.mark.parametrize(
+    "tour", [PSEUDO_LEAST, pytest.param(("zh_CN", LEAST), id="zh-80", marks=SOAK), *ROOMY_WAYS], indirect=True
+)
 Tour = Callable[[Callable[[Player], Awaitable[None]]], None]
 
 
@@ -115,6 +119,7 @@ def test_each_kind_of_clipping_is_detected() -> None:
 
 
 @pytest.mark.slow
+@chinese_in_soak
 def test_home_screen_and_its_pages_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         progress, names = player.app.progress, level_names()
@@ -217,6 +222,7 @@ def test_daily_shifts_and_quit_dialog_are_not_clipped(tour: Tour, monkeypatch: p
 
 @pytest.mark.slow
 @pytest.mark.parametrize("nights", [2, pytest.param(7, marks=SOAK)])
+@chinese_in_soak
 def test_week_screens_are_not_clipped(tour: Tour, nights: int) -> None:
     async def way(player: Player) -> None:
         await reach(player, WeekListScreen, "t")
@@ -252,6 +258,7 @@ def test_maelstrom_screen_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
+@chinese_in_soak
 def test_playground_and_its_forms_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         await reach(player, PlaygroundScreen, "b")
@@ -268,6 +275,7 @@ def test_playground_and_its_forms_are_not_clipped(tour: Tour) -> None:
 
 
 @pytest.mark.slow
+@chinese_in_soak
 def test_puzzle_screens_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         await reach(player, PuzzleListScreen, "o")

@@ -21,6 +21,7 @@ from tests.screens.briefing_levels import LEVELS, SMALL, WIDE
 from tests.support.golden import check_golden_with_messages
 from tests.support.players import briefing_text, playing
 from tests.support.quotes import QuotableText, quote, verbatim
+from tests.support.sampling import sample_cases
 
 pytestmark = pytest.mark.slow
 
@@ -44,7 +45,7 @@ def test_page_matches_its_golden(level, page):
     check_golden_with_messages(GOLDENS / f"briefing_{level}_{page}.txt", make)
 
 
-@pytest.mark.parametrize("size", [(120, 40), (100, 32), (200, 60), SMALLEST, (80, 60), (160, 24)])
+@pytest.mark.parametrize("size", sample_cases([(120, 40), (100, 32), (200, 60), SMALLEST, (80, 60), (160, 24)], 2))
 async def test_details_show_offer_knobs_latencies_and_promises_at_any_size(tmp_path, size):
     view = briefing_view(WIDE)
     async with playing(tmp_path, size=size, level=WIDE, skip_home=True, offer="raft") as player:

@@ -23,7 +23,7 @@ async def whole(player: Player) -> str:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
+@pytest.mark.parametrize("size", [pytest.param((120, 40), marks=pytest.mark.soak), (80, 24)], ids=["120", "80"])
 async def test_chinese_level_renders_correctly_from_briefing_to_debrief(size: tuple[int, int], tmp_path: Path) -> None:
     async with playing(tmp_path, level=chinese.level(), size=size, won=True) as player:
         while not isinstance(player.app.screen, ShiftScreen):

@@ -10,6 +10,7 @@ from capgame.tui.preferences.keys import Keymap
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.experiment.steps import list_steps
 from tests.support.players import playing
+from tests.support.sampling import soak_except
 
 pytestmark = pytest.mark.slow
 SIZES = pytest.mark.parametrize("size", [(80, 24), (120, 40)])
@@ -219,7 +220,7 @@ async def test_the_panel_leaves_the_map_in_sight_where_there_is_a_side_panel(tmp
         assert ("REQUEST 1/1" in player.text, "♛ n1" in player.text, "PAGER" in player.text) == (True, True, False)
 
 
-@SIZES
+@pytest.mark.parametrize("size", soak_except([(80, 24), (120, 40)], (80, 24)))
 @pytest.mark.parametrize(("by", "just_after"), [("press", "comma"), ("click", "act just after")])
 async def test_after_a_long_pause_a_write_can_still_reach_a_leader_that_was_just_cut_off(
     tmp_path, size, by, just_after

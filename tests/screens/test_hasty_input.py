@@ -149,11 +149,12 @@ async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
         gc.collect()
         return [item for item in gc.get_objects() if issubclass(type(item), GameScreen | Session)]
 
-    from_other_tests = set(alive())
+    gc.collect()
+    gc.freeze()  # hides the other tests' objects from `alive`, which would take seconds to walk them
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         await play(3)
         # Home remains, and one shift screen in trio's context. Timers and background jobs hold others for a moment.
-        await player.until(lambda: len(set(alive()) - from_other_tests) <= 2)
+        await player.until(lambda: len(alive()) <= 2)
 
 
 async def test_a_playground_that_cannot_be_kept_is_not_left_unasked(tmp_path):

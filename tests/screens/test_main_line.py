@@ -18,9 +18,11 @@ from capgame.tui.sharing import screens
 from capgame.tui.sharing.code_screen import CodeScreen
 from tests.support.players import FIRST_CUT, idle_result, playing
 from tests.support.results import make_result
+from tests.support.sampling import soak_except
 
 pytestmark = pytest.mark.slow
 LEVELS = load_main_campaign().levels
+PARENTS = sorted({level.branch.parent for level in LEVELS if level.branch})
 
 
 async def arrive(player, screen):
@@ -35,8 +37,8 @@ async def win(player):
     await player.until_analysed()
 
 
-@pytest.mark.parametrize("size", [(80, 24), (100, 32), (120, 40)])
-@pytest.mark.parametrize("stars", [0, 3])
+@pytest.mark.parametrize("size", [(80, 24), pytest.param((100, 32), marks=pytest.mark.soak), (120, 40)])
+@pytest.mark.parametrize("stars", [pytest.param(0, marks=pytest.mark.soak), 3])
 async def test_home_shows_every_level_without_scrolling_and_a_click_selects_it(tmp_path, size, stars):
     progress = Progress(tmp_path)
     for level in LEVELS if stars else ():
@@ -49,7 +51,7 @@ async def test_home_shows_every_level_without_scrolling_and_a_click_selects_it(t
             assert player.app.screen.body.max_scroll_y == 0
 
 
-@pytest.mark.parametrize("parent", sorted({level.branch.parent for level in LEVELS if level.branch}))
+@pytest.mark.parametrize("parent", soak_except(PARENTS, "just-looking", "two-out-of-three"))
 async def test_a_win_offers_its_side_levels_without_scrolling(tmp_path, parent):
     sides = [level for level in LEVELS if level.branch and level.branch.parent == parent]
     async with playing(tmp_path, size=(80, 24), home=True) as player:

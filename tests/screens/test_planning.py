@@ -69,7 +69,10 @@ def planned(player):
     return [(at / S, move.text) for at, move in player.shift.attempt.plan.waiting.values()]
 
 
-@pytest.mark.parametrize(("name", "seed"), [("rain-or-shine", "SODA8"), ("rain-or-shine", ""), ("skeleton-crew", "")])
+@pytest.mark.parametrize(
+    ("name", "seed"),
+    [("rain-or-shine", "SODA8"), pytest.param("rain-or-shine", "", marks=pytest.mark.soak), ("skeleton-crew", "")],
+)
 async def test_a_reference_entered_in_one_pause_gives_the_headless_digest(tmp_path, name, seed):
     level = find_level(name)
     play = resolve_play(level, level.plays[0], seed)

@@ -187,7 +187,7 @@ async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_p
         pytest.param(
             level,
             id=level.id,
-            marks=() if level.id in ("man-overboard", "opening-night", "two-out-of-three") else pytest.mark.soak,
+            marks=() if level.id in ("opening-night", "two-out-of-three") else pytest.mark.soak,
         )
         for level in load_all_levels()
     ],

@@ -13,6 +13,7 @@ from tests.random_input.game import check_plan
 from tests.random_input.scenes import open_scene
 from tests.screens.test_planning import LEVEL, TEXT, S, enter, finish, planned, run_plan, send, shift
 from tests.support.players import playing
+from tests.support.sampling import sample_cases
 
 pytestmark = pytest.mark.slow
 
@@ -94,7 +95,7 @@ async def test_the_best_plan_survives_a_worse_try_and_quitting(tmp_path):
         assert "best try" not in player.text
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", sample_cases(range(3), 1))
 async def test_random_edits_rewinds_and_resizes_keep_the_headless_digest(tmp_path, seed):
     rng, digests = random.Random(seed), set()
     nudges = [[rng.choice(("up", "down")), key] for key in ("left", "right", "shift+left", "shift+right")]

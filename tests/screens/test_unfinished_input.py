@@ -13,14 +13,11 @@ from tests.random_input.events import key_event
 from tests.random_input.game import KEEPER
 from tests.support.every_verb import PROTOCOL_MOVES, TUNED
 from tests.support.players import playing
+from tests.support.sampling import soak_except
 
 pytestmark = pytest.mark.slow
 ODD_VALUES = ("21x", "-1", "0.5s", "1e9")
 WORKLOADS = {"escrow": "tickets", "crdt": "cart"}
-
-
-def soak_except(cases, *quick):
-    return [pytest.param(case, marks=() if case in quick else pytest.mark.soak) for case in cases]
 
 
 async def open_paused(player, strategy="raft"):
@@ -75,7 +72,7 @@ async def test_enter_refuses_an_unfinished_value_and_typing_goes_on(tmp_path):
 
 
 @pytest.mark.parametrize("way", soak_except(("keys", "command line"), "keys"))
-@pytest.mark.parametrize("strategy", soak_except(TUNED, "raft", "quorum"))
+@pytest.mark.parametrize("strategy", soak_except(TUNED, "raft"))
 async def test_every_prefix_of_a_knobs_value(tmp_path, strategy, way):
     async with playing(tmp_path, size=(80, 24), won=True, projected=True) as player:
         move_input = await open_paused(player, strategy)

@@ -27,7 +27,7 @@ from capgame.views.wording.correctness import ANY_KIND
 from tests.support.debriefs import debrief_text, words
 from tests.support.quotes import QuotableText, Quote, quote
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
-from tests.support.sampling import few_levels
+from tests.support.sampling import few_levels, soak_except
 
 pytestmark = [pytest.mark.usefixtures("replayed_once"), pytest.mark.slow]
 
@@ -56,7 +56,14 @@ def plays() -> list[tuple[str, str, tuple[str, ...]]]:
     return [*alone, *((name, play.strategy, play.moves) for name, play in references)]
 
 
-@pytest.fixture(scope="module", params=plays(), ids=lambda play: f"{play[0]}, {play[1]}, {len(play[2])} moves")
+QUICK_PLAYS = [play for play in plays() if play[0] != "odd-one-out"]  # its account takes many long reruns
+
+
+@pytest.fixture(
+    scope="module",
+    params=soak_except(plays(), *QUICK_PLAYS),
+    ids=lambda play: f"{play[0]}, {play[1]}, {len(play[2])} moves",
+)
 def case(request: pytest.FixtureRequest) -> Case:
     name, offer, moves = request.param
     level = find_level(name)
