@@ -126,7 +126,7 @@ def test_every_anomaly_kind_has_a_scenario() -> None:
 def test_scenario_produces_its_anomaly_kind(kind: AnomalyKind) -> None:
     night = NIGHTS[kind]
     level = load_text(PAGE.format(**{name: getattr(night, name) for name in Night.__dataclass_fields__}))
-    found = run_level(level, moves=night.moves).result
+    found = run_level(level, moves=night.moves, traced=False).result
     assert found.counts.get(kind, 0) > 0, found.counts
     sentences = [anomaly.sentence for anomaly in found.anomalies if anomaly.kind == kind]
     undated = [sentence for sentence in sentences if not re.search(r"\d\.\d+ s\b", sentence)]

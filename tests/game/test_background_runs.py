@@ -6,10 +6,13 @@ import pytest
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
+from tests.support.sampling import soak_except
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["overbooked", "payday", "keep-the-receipt", "opening-bell"])
+@pytest.mark.parametrize(
+    "name", soak_except(["overbooked", "payday", "keep-the-receipt", "opening-bell"], "overbooked", "keep-the-receipt")
+)
 def test_only_the_digests_of_messages_and_the_number_of_final_reads_differ(name):
     level = find_level(name)
     for offer in level.offers:

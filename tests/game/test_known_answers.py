@@ -8,14 +8,14 @@ from capgame.records.replay_file import format_replay, parse_replay
 from capgame.records.verification import verify
 from capgame.strategies.crdt import Crdt
 from tests.game.final_read_runs import full_and_background_runs, verdict
-from tests.support.sampling import soak_size
+from tests.support.sampling import sample_cases, soak_size
 
 ONCE_WRONG = [90, 175, 183, 201, 448]  # answers that change although no audited copy does
 EQUAL_BY_CHANCE = [1553, 1683]  # sums of different updates, which read repair makes the same
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", [*range(13), *ONCE_WRONG, *EQUAL_BY_CHANCE])
+@pytest.mark.parametrize("number", [*sample_cases(range(13), 4), *ONCE_WRONG, *EQUAL_BY_CHANCE])
 def test_background_run_has_the_verdict_of_the_full_run(number):
     full, background = full_and_background_runs(number)
     assert verdict(background) == verdict(full)

@@ -40,7 +40,7 @@ moves: {{budget: {budget}, refill: 15m, allow: [promote, freeze, drain, shed, re
 score: {{model: eventual, uptime: 70%, correctness: 70%, prices: {{lost-seat: 4, no-seat: 4, refund: {refund}}}}}
 """
 CUT = "{at: 2s, for: 10s, cut: door | web}"
-GENERATED = [pytest.param(n, marks=pytest.mark.slow if n < 30 else pytest.mark.soak) for n in range(200)]
+GENERATED = [pytest.param(n, marks=pytest.mark.slow if n < 10 else pytest.mark.soak) for n in range(200)]
 
 
 def hall(faults=CUT, more=EXACT, *, crowd="3/s", seats=500, budget=6, refund=1):

@@ -75,7 +75,7 @@ def check(number):
     return destroyed, breaches
 
 
-@pytest.mark.parametrize("numbers", samples(56, 560))
+@pytest.mark.parametrize("numbers", samples(56, 560, plain=16))
 def test_an_update_that_stays_missing_never_gets_cheaper(numbers):
     destroyed, breaches = Counter(), []
     for number in numbers:

@@ -21,12 +21,18 @@ STRONGEST_FIRST = ("linearizable", "invariant", "sequential", "transactional-cau
 WEAK_KINDS = ("lost-own-write", "went-back", "leak")
 
 
-def samples(few, many):
-    """A short soak repeats the few, since another sample of that size may have too few of the rare cases."""
-    return [
-        pytest.param(range(few), marks=pytest.mark.slow, id="few"),
+def samples(few, many, *, plain=None):
+    """Return ranges of case numbers. With `plain`, CI gets only that many of the few, and the soak gets them all.
+
+    A short soak repeats the few, since another sample of that size may have too few of the rare cases.
+    """
+    ranges = [
+        pytest.param(range(few), marks=pytest.mark.soak if plain else pytest.mark.slow, id="few"),
         pytest.param(range(soak_size(1000, 0), soak_size(1000 + many, few)), marks=pytest.mark.soak, id="many"),
     ]
+    if plain:
+        ranges.append(pytest.param(range(plain), marks=pytest.mark.slow, id="plain"))
+    return ranges
 
 
 def spent(run):
@@ -89,11 +95,19 @@ def with_weak_prices(case):
     return replace(case, text=case.text.replace("prices: {", "prices: {" + "".join(f"{kind}: 1, " for kind in kinds)))
 
 
-@pytest.mark.parametrize("generate", [unconfirmed_case, partition_case])
+@pytest.mark.parametrize("numbers", samples(44, 600, plain=13))
+def test_a_stronger_model_blames_every_answer_that_a_weaker_one_does(numbers):
+    check_stronger_models(numbers, unconfirmed_case)
+
+
 @pytest.mark.parametrize("numbers", samples(44, 600))
-def test_a_stronger_model_blames_every_answer_that_a_weaker_one_does(numbers, generate):
+def test_a_stronger_model_blames_every_answer_that_a_weaker_one_does_in_ordinary_traffic(numbers):
+    check_stronger_models(numbers[::4], partition_case)
+
+
+def check_stronger_models(numbers, generate):
     blaming, broken = 0, []
-    for number in numbers if generate is unconfirmed_case else numbers[::4]:
+    for number in numbers:
         case = generate(number)
         is_priced = number % 2 == 0
         case = with_weak_prices(case) if is_priced else case
@@ -126,7 +140,7 @@ def mends_something(before, after):
     return bool(missing(before) - missing(after) or others)
 
 
-@pytest.mark.parametrize("numbers", samples(130, 800))
+@pytest.mark.parametrize("numbers", samples(130, 800, plain=39))
 def test_a_late_move_that_only_destroys_updates_never_raises_the_score(numbers):
     destroying, broken = 0, []
     for number in numbers:
@@ -149,7 +163,7 @@ def loses_seats_cheaply(case):
     return any(prices.get(kind, 99) < prices.get("no-seat", 0) for kind in ("lost-seat", "diverged-write"))
 
 
-@pytest.mark.parametrize("numbers", samples(130, 2000))
+@pytest.mark.parametrize("numbers", samples(130, 2000, plain=65))
 def test_a_late_replay_that_restores_every_lost_update_never_lowers_the_score(numbers):
     restoring, broken = 0, []
     for number in numbers:

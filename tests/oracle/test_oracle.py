@@ -34,10 +34,19 @@ from tests.oracle.report import Report
 from tests.oracle.runs import check_generated, check_level, check_run, check_runs
 from tests.oracle.scenarios import STYLES, levels, scenario
 from tests.oracle.truth import Truth
-from tests.support.sampling import soak_size
+from tests.support.sampling import sample_cases, soak_except, soak_size
 
 S = 1_000_000
-ROUND = len(levels()) + 1  # every level, then a week
+FIRST_ROUND = [*(level.id for level in levels()), "week"]
+ROUND = len(FIRST_ROUND)
+# Every workload, a level with products, one with a monitor, and the levels that are quickest to play.
+VARIED_RUNS = (
+    "chain-gang", "your-monitor-is-lying", "one-bad-port", "stand-in", "the-undead-leader", "sold-out", "just-looking",
+    "overbooked", "two-out-of-three", "keep-the-receipt", "two-box-offices", "opening-night", "the-like-button",
+    "nothing-is-broken", "not-for-the-boss", "one-cart-two-phones", "scan-now-ask-later", "anybody-home", "payday",
+    "go-on-without-me", "serializable-they-said", "still-in-charge", "gone-after-a-reboot", "week",
+)  # fmt: skip
+BORDERLINE_LEVELS = (50, 208, 350)  # generated: two that are near chance, and a harmless wipe
 ONE_CULPRIT = """
 capgame: 1
 id: one-culprit
@@ -75,10 +84,10 @@ def test_an_outage_is_described_truthfully():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", range(ROUND))
-def test_one_run_of_each_level_and_a_week_make_no_false_claim(number):
+@pytest.mark.parametrize("name", soak_except(FIRST_ROUND, *VARIED_RUNS))
+def test_one_run_of_each_level_and_a_week_make_no_false_claim(name):
     report = Report()
-    check_run(number, report)
+    check_run(FIRST_ROUND.index(name), report)
     assert_all_true(report)
 
 
@@ -190,7 +199,7 @@ def test_a_loss_without_a_warning_is_caught(monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", [*range(12), 50, 208, 350])  # also two that are near chance, and a harmless wipe
+@pytest.mark.parametrize("number", [*sample_cases(range(12), 4), *BORDERLINE_LEVELS])
 def test_a_generated_level_has_no_false_cause_mechanism_advice_or_label(number):
     report = Report()
     check_generated(number, report)

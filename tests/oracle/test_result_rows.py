@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from dataclasses import replace
+from functools import cache
 
 import pytest
 
@@ -16,7 +17,7 @@ from tests.support.result_screen import result_on_screen
 
 METER = r"([█·]+)┃(█*) +([\d,.]+|broken)"
 ROW = re.compile(rf"{METER} +(?:{METER}( pts)?|✕.*?) +(lost|[★☆]{{3}}) +(\d+)")
-SAMPLE = ("sold-out", "overbooked", "keep-the-receipt", "payday", "opening-night", "volunteers-wanted", "first-cut")
+SAMPLE = ("overbooked", "keep-the-receipt", "opening-night", "first-cut")
 LEVELS = [
     pytest.param(level.id, marks=pytest.mark.slow if level.id in SAMPLE else pytest.mark.soak)
     for level in load_all_levels()
@@ -33,9 +34,8 @@ def check_meter(bar, spill, spent, budget):
     assert abs(bar.count("█") - len(bar) * min(1, spent / budget)) <= 1
 
 
-def check_row(line, level, choices, product, limits):
+def check_row(line, run, product, limits):
     bar, spill, failed, harm_bar, harm_spill, harm, in_points, stars, score = ROW.search(line).groups()
-    run = choices.run(level, traced=False)
     service = next(service for service in run.judged.services if service.name == product)
     rules, requests = service.level.score, service.judge.offered
     weights = [float(dict(rules.weights).get(op.f, 1)) for op in requests]
@@ -67,17 +67,18 @@ async def test_each_row_equals_a_headless_run(tmp_path, name):
         text, table, outcome = str(player.text), analysis.table, analysis.outcome
     lines = [line for line in text.splitlines() if ROW.search(line)]
     limits = [number(limit) for limit in re.findall(r"(?<!\()max ([\d,.]+)", text)]  # not the first line's
-    run = own.run(level, traced=False)
+    run_of = cache(lambda choices: choices.run(level, traced=False))
+    run = run_of(own)
     idle = [replace(own, moves=())] if run.result.moves_done else []
     expected = [own, *idle, last_try, *(row.play.choices for row in table.others)]
     for line, choices in zip(lines, expected, strict=True):
-        check_row(line, level, choices, run.service.name, limits)
+        check_row(line, run_of(choices), run.service.name, limits)
     shown = [row.play for row in table.rows]
     assert {play.name for play in shown} >= {offer.name for offer in analysis.report.offers}
     for written in plays_on_night(level, winning_plays(level), "OTTER"):
         if scores := [play.score for play in shown if play.choices.offer == written.offer]:
             tolerance = 14 if written.offer == own.offer else 0
-            assert max(scores) >= written.run(level, traced=False).result.score - tolerance
+            assert max(scores) >= run_of(written).result.score - tolerance
     for row in table.others:
         assert row.name.split()[0] in re.split("[=,]", row.play.choices.offer)
         assert row.play.choices.seed == "OTTER"

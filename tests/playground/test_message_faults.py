@@ -27,6 +27,7 @@ from capgame.soak.trial import run_case
 from capgame.tui.playground.fault_script import move_fault
 from capgame.views.requests import LabelledMessage
 from tests.support.experiments import Experiment
+from tests.support.sampling import sample_cases
 
 REGISTERS = ("raft", "majority", "primary-backup", "quorum", "crdt", "causal", "chain")
 LOST_ANSWER = "at: 4s, lose: answer n1 -> client"
@@ -185,7 +186,7 @@ def digest(source, at):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [0, 1, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(2, 10))])
+@pytest.mark.parametrize("seed", sample_cases(range(10), 1))
 @pytest.mark.parametrize("strategy", [*REGISTERS, "escrow"])
 def test_random_message_steps_equal_a_headless_run_and_break_no_claim(strategy, seed):
     rng = random.Random(f"{strategy} {seed}")

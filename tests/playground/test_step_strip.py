@@ -15,6 +15,7 @@ from capgame.strategies.progress import MessageKind
 from capgame.views.experiment.strip import StepStrip
 from tests.support.experiments import Experiment
 
+SEEDS_WITH_BOTH_FATES = {"quorum": (3, 9), "crdt": (3, 9), "causal": (3, 9), "escrow": (3, 5)}
 REGISTERS = "raft", "primary-backup", "chain", "majority", "quorum", "crdt", "causal"
 FAULTS = "cut: n1 | n2 n3", "cut: n3 | n1 n2", "cut: n2 | n1 n3", "crash: n1", "crash: n3", "pause: n1", "pause: n3"
 
@@ -65,8 +66,10 @@ def check_random_fates(strategy, workload, seed):
 @pytest.mark.parametrize(
     ("strategy", "workload"), [*((name, "register") for name in REGISTERS), ("escrow", "tickets"), ("raft", "tickets")]
 )
-def test_fates_agree_with_the_nodes_then_and_later(strategy, workload):
-    fates = {fate for seed in range(12) for fate in check_random_fates(strategy, workload, seed)}
+@pytest.mark.parametrize("is_sample", [True, pytest.param(False, marks=pytest.mark.soak)], ids=["sample", "12 seeds"])
+def test_fates_agree_with_the_nodes_then_and_later(strategy, workload, is_sample):
+    seeds = SEEDS_WITH_BOTH_FATES.get(strategy, (1, 3)) if is_sample else range(12)
+    fates = {fate for seed in seeds for fate in check_random_fates(strategy, workload, seed)}
     assert {Fate.TOOK_EFFECT, Fate.DISCARDED} <= fates
 
 

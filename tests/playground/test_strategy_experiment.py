@@ -4,11 +4,23 @@ import pytest
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
-from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.playground.strategy_experiment import strategy_experiment
+from tests.support.sampling import level_names, soak_except
 
 pytestmark = pytest.mark.slow
+
+VARIED_LEVELS = (
+    "chain-gang",
+    "not-for-the-boss",
+    "one-bad-port",
+    "opening-night",
+    "payday",
+    "the-like-button",
+    "the-undead-leader",
+    "your-monitor-is-lying",
+)
 
 
 # An update, then across a cut: an update on the larger side, and a read and updates on the smaller. Then a last read.
@@ -30,9 +42,11 @@ def test_the_outcomes_are_those_of_the_offer(name, offer, served, harms):
     assert {*run.result.by_kind} == harms
 
 
-def test_every_shipped_offer_has_one_whose_first_update_succeeds():
-    for level in load_all_levels():
-        for part in (part for offer in level.offers for part in configure_run(level, offer=offer.name).parts):
+@pytest.mark.parametrize("name", soak_except(level_names(), *VARIED_LEVELS))
+def test_every_shipped_offer_has_one_whose_first_update_succeeds(name):
+    level = find_level(name)
+    for offer in level.offers:
+        for part in configure_run(level, offer=offer.name).parts:
             run = run_level(load_text(strategy_experiment(part)), until_us=2_900_000)
             assert (run.config.strategy, run.config.level.workload.kind) == (part.strategy, part.level.workload.kind)
             assert run.service.requests.sent[0].operation.completion == "ok", (level.id, part.offer.name)

@@ -63,7 +63,7 @@ def test_remedy_survives_the_par_script(name: str) -> None:
 
 
 LONG = ("ask-first", "one-weak-link", "the-kind-stranger", "the-slow-watch", "the-word-of-a-disk", "two-hands",
-        "everybodys-share")  # fmt: skip
+        "everybodys-share", "confirmed", "a-second-of-patience")  # fmt: skip
 
 
 @pytest.mark.slow

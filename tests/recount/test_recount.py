@@ -35,10 +35,7 @@ def test_many_generated_runs_agree_with_the_recount():
 
 @pytest.mark.parametrize(
     "path",
-    [
-        pytest.param(path, marks=pytest.mark.slow if path.stem in ("payday", "sold-out") else pytest.mark.soak)
-        for path in LEVELS
-    ],
+    [pytest.param(path, marks=pytest.mark.slow if path.stem == "sold-out" else pytest.mark.soak) for path in LEVELS],
     ids=lambda path: path.stem,
 )
 def test_shipped_plays_agree_with_the_recount(path):

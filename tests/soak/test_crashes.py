@@ -97,9 +97,10 @@ def test_generated_combination_is_a_valid_level() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("strategy", BUILTIN_STRATEGIES)
-def test_random_combinations_end_in_a_result(strategy: str) -> None:
-    totals = run_soak_plan(SoakPlan((strategy,), "KIWI", runs=26, crashes_only=True), lambda _: None)
-    assert (totals.runs, [failure.violation.sentence for failure in totals.failures]) == (26, [])
+@pytest.mark.parametrize("runs", [6, pytest.param(26, marks=pytest.mark.soak)])
+def test_random_combinations_end_in_a_result(strategy: str, runs: int) -> None:
+    totals = run_soak_plan(SoakPlan((strategy,), "KIWI", runs=runs, crashes_only=True), lambda _: None)
+    assert (totals.runs, [failure.violation.sentence for failure in totals.failures]) == (runs, [])
 
 
 @pytest.mark.slow

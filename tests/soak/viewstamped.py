@@ -38,7 +38,16 @@ class VR(Strategy):
         return self.disk.get("view", -1)
 
     def entries(self):
-        return self.disk.get("log", ())
+        return self.disk.log("log")
+
+    def store(self, view, start, entries):
+        """Replace the log from `start` on, with entries from the primary of `view`."""
+        log = self.entries()
+        log.cut(start)
+        for entry in entries:
+            log.append(entry)
+        self.disk["normal"] = view
+        self.disk.sync()
 
     def adopt(self, view):
         if view > self.v():
@@ -75,8 +84,7 @@ class VR(Strategy):
         except NoQuorum:
             return
         if self.v() == view:
-            self.disk["log"], self.disk["normal"] = self.best(replies.values()).log, view
-            self.disk.sync()
+            self.store(view, 0, self.best(replies.values()).log)
             self.acked, self.data, self.answers, self.done = {}, {}, {}, 0
             self.leading = True
             self.take_lead(view + 1)
@@ -85,14 +93,14 @@ class VR(Strategy):
     @on(Change)
     def on_change(self, source, m):
         self.adopt(m.view)
-        return Logs(self.v(), self.disk.get("normal", -1), self.entries())
+        return Logs(self.v(), self.disk.get("normal", -1), tuple(self.entries()))
 
     def push(self, beat=True):
         log = self.entries()
         for peer in self.peers:
             start = self.acked.get(peer, 0)
             if len(log) - start <= 12 or self.alive.pop(peer, False):
-                self.send(peer, Prepare(self.v(), start, log[start:]))
+                self.send(peer, Prepare(self.v(), start, tuple(log[start:])))
             elif beat:
                 self.send(peer, Prepare(self.v(), len(log), ()))
 
@@ -103,12 +111,11 @@ class VR(Strategy):
             return
         self.adopt(m.view)
         self.heard = self.now
-        log = self.entries() if self.disk.get("normal", -1) == m.view else ()
-        if m.start <= len(log):
-            log += m.entries[len(log) - m.start :]
-            self.disk["log"], self.disk["normal"] = log, m.view
-            self.disk.sync()
-        self.send(source, PrepareOk(m.view, len(log)))
+        length = len(self.entries()) if self.disk.get("normal", -1) == m.view else 0
+        if m.start <= length:
+            self.store(m.view, length, m.entries[length - m.start :])
+            length = len(self.entries())
+        self.send(source, PrepareOk(m.view, length))
 
     @on(PrepareOk)
     def on_ok(self, source, m):
@@ -131,7 +138,7 @@ class VR(Strategy):
             if primary == self.name or source in self.members:
                 return Refused("no primary")
             return await self.forward(primary, r, within=900_000)
-        self.disk["log"] = (*self.entries(), (r.identity, r.f, r.key, value))
+        self.entries().append((r.identity, r.f, r.key, value))
         self.disk.sync()
         index = len(self.entries())
         self.push(False)

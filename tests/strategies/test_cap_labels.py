@@ -111,15 +111,21 @@ def test_overlapping_quorums_without_a_write_back_are_neither(offer):
 
 
 def shipped_offers():
-    """Yield each distinct configuration that a shipped level offers, with its test id."""
-    seen = []
+    """Yield each distinct configuration that a shipped level offers, with its test id.
+
+    CI gets the first with each strategy, workload and label. The soak gets the others.
+    """
+    seen, sampled = [], set()
     for level in load_all_levels():
         for offer in level.offers:
             for part in configure_run(level, offer=offer.name).parts:
                 key = part.strategy, part.knobs, part.topology.homes, part.level.workload.kind, offer_label(part)
                 if key not in seen and key[-1] in (CP, AP):
                     seen.append(key)
-                    yield pytest.param(part, id=f"{level.id}-{part.product}-{part.offer.name}")
+                    family = part.strategy, part.level.workload.kind, offer_label(part)
+                    marks = [pytest.mark.soak] if family in sampled else []
+                    sampled.add(family)
+                    yield pytest.param(part, marks=marks, id=f"{level.id}-{part.product}-{part.offer.name}")
 
 
 def run_with_each_node_cut_off(setting):

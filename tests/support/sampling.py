@@ -42,6 +42,14 @@ def sample_cases(cases: Iterable[Any], plain: int) -> list[Any]:
     ]
 
 
+def soak_except(cases: Iterable[Any], *plain: Any) -> list[Any]:
+    """Return cases for `parametrize`: those in `plain` unmarked, and the others marked `soak`."""
+    names = list(cases)
+    unknown = [name for name in plain if name not in names]
+    assert not unknown, f"not among the cases: {unknown}"
+    return [name if name in plain else pytest.param(name, marks=pytest.mark.soak) for name in names]
+
+
 def level_names() -> list[str]:
     """Return the ids of all shipped levels without loading them."""
     return sorted(shipped_ids())

@@ -29,10 +29,12 @@ from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.wording.values import format_value
 from tests.ledger.test_cheats import case_level
 from tests.support.item_examples import case_of, diagram_of, item_of
+from tests.support.sampling import soak_except
 
 pytestmark = pytest.mark.slow
 
 MAIN_LEVELS = [level.id for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN]
+VARIED_LEVELS = ("sold-out", "two-out-of-three", "one-cart-two-phones", "the-like-button", "payday")
 OWN_LEVEL = """
 capgame: 1
 id: mine
@@ -83,6 +85,7 @@ def first_case(level, result):
     return build_case(level, result, items_of(level, result)[0])
 
 
+@cache
 def rival_case(name):
     level = find_level(name)
     result = reference_result(name)
@@ -224,7 +227,7 @@ def test_own_levels_nouns_are_used_as_written():
     assert "for the menu." in text
 
 
-@pytest.mark.parametrize("name", MAIN_LEVELS)
+@pytest.mark.parametrize("name", soak_except(MAIN_LEVELS, *VARIED_LEVELS))
 def test_every_main_level_shows_a_winner_another_choice(name):
     steps = rival_case(name)
     assert steps[-1].heading.startswith("Your run")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import cycle
 from types import SimpleNamespace
 
 import pytest
@@ -25,6 +26,7 @@ from tests.oracle.pictures import check_pictures
 from tests.oracle.report import Report
 from tests.oracle.truth import Truth
 from tests.support.previews import known_state
+from tests.support.sampling import sample_cases
 
 LEVEL = """
 capgame: 1
@@ -66,6 +68,15 @@ def start(data, strategy="crdt: {}", faults=CUT, far=6, show=""):
     )
 
 
+def with_each_workload(strategies):
+    """Return all pairs of a workload and a strategy. CI gets each workload once, with the strategies in turn."""
+    return [
+        pytest.param(data, strategy, marks=() if strategy == sampled else pytest.mark.soak)
+        for data, sampled in zip(WORKLOADS, cycle(strategies))
+        for strategy in strategies
+    ]
+
+
 def view_at(game, seconds):
     game.advance_to(f"{round(seconds * 1000)}ms")
     return build_shift_view(game._session)
@@ -87,8 +98,7 @@ def history(game):
     return game._session.judge.history.operations
 
 
-@pytest.mark.parametrize("strategy", STRATEGIES)
-@pytest.mark.parametrize("data", WORKLOADS)
+@pytest.mark.parametrize(("data", "strategy"), with_each_workload(STRATEGIES))
 @pytest.mark.slow
 def test_pictures_match_the_replicas_and_do_not_depend_on_earlier_frames(data, strategy):
     faults = CUT + ", {at: 13s, for: 2s, crash: n2}"
@@ -196,8 +206,10 @@ def test_a_sum_without_a_usable_report_shows_only_each_total(monkeypatch, report
     assert view.differing_pairs == [("n1", "n3"), ("n2", "n3")]
 
 
-@pytest.mark.parametrize("strategy", ["crdt: {}", "raft: {}", "chain: {}", "primary-backup: {replication: async}"])
-@pytest.mark.parametrize("data", WORKLOADS)
+@pytest.mark.parametrize(
+    ("data", "strategy"),
+    with_each_workload(["crdt: {}", "raft: {}", "chain: {}", "primary-backup: {replication: async}"]),
+)
 @pytest.mark.slow
 def test_a_healthy_cluster_never_shows_a_gap(data, strategy):
     game = start(data, strategy, faults="")
@@ -298,7 +310,9 @@ def test_a_scripted_run_and_its_observations_keep_no_records():
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "level",
-    [level for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN and level.id not in LAGGING],
+    sample_cases(
+        [level for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN and level.id not in LAGGING], 8
+    ),
     ids=lambda level: level.id,
 )
 def test_no_offer_of_a_main_level_shows_a_gap_before_the_first_fault(level):

@@ -30,7 +30,7 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 def test_a_win_with_two_clusters_says_that_they_disagree() -> None:
     level = find_level("man-overboard")
     level = replace(level, score=replace(level.score, prices=(*level.score.prices, ("diverged-write", "1"))))
-    result = run_level(level, strategy="raft", moves=["13s route ferry n1", "13s force n1"]).result
+    result = run_level(level, strategy="raft", moves=["13s route ferry n1", "13s force n1"], traced=False).result
     assert tr("summary.diverged", count=212) in describe_hidden_costs(level, result)
 
 

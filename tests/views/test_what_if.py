@@ -25,6 +25,7 @@ from capgame.values.pareto import pareto_frontier
 from capgame.views.debrief.plays import best_known_play, canonical_choices, measure_play
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.what_if import DecisionKind, WhatIf
+from tests.support.sampling import sample_cases
 
 OVERBOOKED = find_level("overbooked")
 
@@ -106,7 +107,7 @@ def test_a_value_that_the_choice_page_lacks_is_marked_and_gets_its_place_on_the_
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [level.id for level in load_all_levels()])
+@pytest.mark.parametrize("name", sample_cases([level.id for level in load_all_levels()], 15))
 def test_random_turns_give_only_legal_plays_in_canonical_form(name):
     level, rng = find_level(name), Random(name)
     product, offers = level.products[0].name if level.products else "", [offer.name for offer in level.offers]

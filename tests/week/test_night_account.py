@@ -1,6 +1,7 @@
 """The account of a week's last night."""
 
 from dataclasses import replace
+from functools import cache
 
 import pytest
 
@@ -46,6 +47,13 @@ def measure(week):
     return measure_night(week.seed, tuple(week.results))
 
 
+@cache
+def measured_runbook_night(nights):
+    """Return the last night's result and its measurement."""
+    week = by_runbook("FIG/1", nights)
+    return week.results[-1], measure(week)
+
+
 def named(measured, kind):
     return {cause for item in measured.account.items for cause in item.causes if isinstance(cause, kind)}
 
@@ -65,10 +73,9 @@ def test_account_has_each_failed_request_of_the_last_night_in_both_products():
 
 @pytest.mark.parametrize("nights", [1, 2])
 def test_items_add_up_to_the_cost_of_the_night(nights):
-    week = by_runbook("FIG/1", nights)
-    account = measure(week).account
-    assert account.total(Meter.UPTIME) == week.results[-1].cost.uptime > 0
-    assert account.total(Meter.CORRECTNESS) == week.results[-1].cost.truth > 0
+    result, measured = measured_runbook_night(nights)
+    assert measured.account.total(Meter.UPTIME) == result.cost.uptime > 0
+    assert measured.account.total(Meter.CORRECTNESS) == result.cost.truth > 0
 
 
 def test_lost_orders_needed_the_crash_and_the_promotion():
@@ -80,9 +87,9 @@ def test_lost_orders_needed_the_crash_and_the_promotion():
 
 
 def test_called_debt_is_named_with_its_time_since_dusk():
-    week = by_runbook("FIG/1", 2)
-    view = next(view for view in night_item_views(measure(week)) if view.cause == "n4 slow at 0:19")
-    assert describe_called_debt(week.results[-1]) in view.why
+    result, measured = measured_runbook_night(2)
+    view = next(view for view in night_item_views(measured) if view.cause == "n4 slow at 0:19")
+    assert describe_called_debt(result) in view.why
 
 
 def test_account_is_the_same_without_fork(monkeypatch):
