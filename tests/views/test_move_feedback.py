@@ -70,14 +70,15 @@ def test_each_winning_move_is_answered_within_two_seconds(name, answers):
 @pytest.mark.slow
 @pytest.mark.parametrize("offer", ["raft", "primary-backup"])
 @pytest.mark.parametrize("fault", ["cut: n3 | n1 n2", "cut: us | eu asia", "crash: n1"])
-def test_a_move_gets_credit_only_for_requests_that_fail_without_it(offer, fault):
+@pytest.mark.parametrize("times", [(5,), pytest.param((4, 5, 6, 7), marks=pytest.mark.soak)], ids=["one time", "four"])
+def test_a_move_gets_credit_only_for_requests_that_fail_without_it(offer, fault, times):
     moves = ["route asia n2", "route us n3", "route asia n3", "reads n3 stale", "reads n2 strong"]
     moves += ["promote n2"] * (offer == "primary-backup")
     credited = 0
     for lasts in (3, 20):
         level = load_text(LEVEL % f"for: {lasts}s, {fault}")
         idle = run_until(level, 15 * S, offer=offer).judge.history.operations
-        for at, move in product((4, 5, 6, 7), moves):
+        for at, move in product(times, moves):
             session, headlines = watch(level, at, at + 5, offer=offer, moves=[f"{at}s {move}"])
             for headline in (own for own in headlines if "✓" in own.tag + own.note):
                 served = next(claim for claim in headline.claims if isinstance(claim, ServedInARow))
