@@ -70,7 +70,7 @@ def test_each_winning_move_is_answered_within_two_seconds(name, answers):
 @pytest.mark.slow
 @pytest.mark.parametrize("offer", ["raft", "primary-backup"])
 @pytest.mark.parametrize("fault", ["cut: n3 | n1 n2", "cut: us | eu asia", "crash: n1"])
-@pytest.mark.parametrize("times", [(5,), pytest.param((4, 5, 6, 7), marks=pytest.mark.soak)], ids=["one time", "four"])
+@pytest.mark.parametrize("times", [(7,), pytest.param((4, 5, 6, 7), marks=pytest.mark.soak)], ids=["one time", "four"])
 def test_a_move_gets_credit_only_for_requests_that_fail_without_it(offer, fault, times):
     moves = ["route asia n2", "route us n3", "route asia n3", "reads n3 stale", "reads n2 strong"]
     moves += ["promote n2"] * (offer == "primary-backup")
