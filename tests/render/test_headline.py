@@ -57,6 +57,14 @@ def test_short_paragraphs_run_together_before_any_is_dropped():
     assert fit("One.\n\nTwo.\nThree.") == (["One. Two. Three."], False)
 
 
+def test_a_preview_keeps_the_sentences_that_fit_in_two_rows_unless_it_is_a_warning():
+    second = "b" * 75 + " c."
+    preview = Headline("MOVE", "you", f"{FIRST_LINE} {second} Three. Four.", is_preview=True)
+    warning = preview._replace(makes_room=True)
+    assert headline_text(first_cut(), RenderState(headline=preview), 80).lines == [FIRST_LINE, second]
+    assert headline_text(first_cut(), RenderState(headline=warning), 80).lines == [FIRST_LINE, second, "Three. Four."]
+
+
 def test_a_prompt_stays_whole():
     assert " ".join(fit("Sure. " * 50, headline_is_prompt=True).lines).count("Sure.") == 50
 

@@ -26,6 +26,21 @@ def test_attention_counter_is_hidden_without_a_budget() -> None:
     assert shown == [True, False]
 
 
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("still-in-charge", quote("display.move-tune-named", knobs="old-primary")),
+        ("r-plus-w", quote("display.move-tune-named", knobs="r or w")),
+        ("somebody-elses-disk", quote("display.move-tune")),
+    ],
+    ids=["one", "two", "three"],
+)
+def test_the_tune_move_names_up_to_two_knobs(name, expected):
+    view = build_shift_view(run_until(find_level(name), 0))
+    (tune,) = (verb for verb in view.verbs if verb.verb == "tune")
+    assert expected in QuotableText(tune.brief)
+
+
 @pytest.mark.parametrize("name", level_names())
 def test_the_smallest_screen_says_what_each_move_does(name):
     view = build_shift_view(run_until(find_level(name), 0))

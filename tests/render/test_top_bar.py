@@ -55,6 +55,14 @@ def test_score_is_labelled_so_far_while_a_projection_is_pending(waiting: bool) -
     assert f"{tr('screens.so-far')} {first_cut().score}" in title_row(first_cut(), 80, projection_pending=waiting)
 
 
+@pytest.mark.parametrize("waiting", [False, True])
+def test_score_is_bold_only_when_it_is_up_to_date(waiting: bool) -> None:
+    canvas = look().canvas(80, 2)
+    draw_top_bar(canvas, replace(first_cut(), score=873), replace(look(), projection_pending=waiting))
+    (score,) = (run for run in canvas.line_runs(0) if "873" in run.text)
+    assert score.bold != waiting
+
+
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 def test_stale_risk_line_shows_its_time_until_it_is_updated(size: tuple[int, int]) -> None:
     def command_row(at_risk: str, at: int | None) -> str:
