@@ -3,6 +3,7 @@
 import pytest
 
 from capgame.account.items import Meter
+from capgame.account.reasons import NoSeatLeft
 from capgame.i18n import tr
 from capgame.views.debrief.lesson import lesson_view
 from tests.account.fund import FUND, play
@@ -19,6 +20,14 @@ def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
     assert lesson_view(level, run.result, omission=view.item.omission).with_rule == tr("account.lesson-not-replayed")
 
 
+def test_a_replay_is_due_only_once_the_old_primary_is_told_to_step_down():
+    text = FUND.replace("primary: n1", "primary: n1, old-primary: stays").replace("9000", "90000")
+    text = text.replace("shed]", "tune], knobs: [old-primary]")
+    omission = play("2s promote n2", "13s tune old-primary steps-down", text=text)[2].item.omission
+    assert omission.move.text == "reconcile all replay"
+    assert omission.at_us > 13_000_000
+
+
 def test_no_replay_is_missed_if_the_cut_outlasts_the_shift():
     _, run, view = play("2s promote n2", text=FUND.replace("for: 8s, ", "").replace("9000", "90000"))
     assert (view.item.count, cause_seconds(view)) == (run.result.ledger.lost, [1, 2])
@@ -29,6 +38,13 @@ def test_what_a_replay_could_not_save_is_not_put_down_to_a_missing_one():
     assert run.result.ledger.lost
     assert view.is_wrong_answer
     assert view.item.omission is None
+
+
+def test_sales_that_a_replay_could_not_seat_are_explained_by_the_lack_of_seats():
+    text = FUND.replace("bank, accounts: 1, opening: 9000, sums: 50..50, withdraw", "tickets, seats: 50, reserve")
+    text = text.replace("overdraft: 5, money-made: 2", "lost-seat: 4, no-seat: 4")
+    item = play("2s promote n2", "9.5s reconcile all replay", text=text)[2].item
+    assert (item.kind, item.reason) == ("lost-seat", NoSeatLeft(("n1",)))
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from math import inf
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -134,6 +135,17 @@ def test_on_a_shipped_level_it_equals_the_headless_run(name, offer, seed, made, 
     answer = outlook(level, now_s, move, made=made, offer=offer, seed=seed)
     assert clean_up(answer) == assumed
     assert spent(answer) == headless(level, [*made, f"{now_s}s {move}", *assumed], offer, seed)
+
+
+def test_each_product_has_its_own_outlook_without_the_unannounced_fault():
+    text = (Path(__file__).parents[1] / "levels" / "two-products.yaml").read_text(encoding="utf-8")
+    text = text[: text.index("duration:")] + "duration: 5s\n"
+    past, surprise = "{at: 1s, for: 1s, cut: us | eu}", "{at: 4s, crash: n1}"
+    answer = outlook(load_text(text + f"faults: [{past}, {surprise}]"), 3)
+    run = run_level(load_text(text + f"faults: [{past}]"))
+    prices, bank = (sum(not op.in_time for op in service.judge.offered) for service in run.judged.services)
+    assert prices != bank
+    assert [product.failed for product in answer.products] == [prices, bank]
 
 
 def test_a_range_counts_as_its_middle_on_every_night():

@@ -217,6 +217,9 @@ def test_a_message_moves_in_proportion_to_its_time_in_flight():
     for share in (0.6, 0.9):
         run_stepped(experiment.session.advance(sent.sent_us + round(share * (sent.arrives_us - sent.sent_us))))
         assert experiment.view.requests.messages[-1].progress == pytest.approx(share, abs=0.001)
+    for early_us, is_in_flight in ((1, True), (0, False)):
+        run_stepped(experiment.session.advance(sent.arrives_us - early_us))
+        assert (sent in experiment.session.services[0].requests.in_flight) == is_in_flight
 
 
 @pytest.mark.parametrize(("progress", "offset"), [(0, 0), (1, 7)])

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from capgame.account.obstacles import ClusterState, LinkFault, NodeCondition, Obstacle, ObstacleKind, lateness_obstacles
 from capgame.game.config import configure_run
 from capgame.game.results.projection import project_run
 from capgame.game.session import Session
@@ -207,6 +208,12 @@ def test_a_degraded_link_off_the_path_is_not_blamed():
     assert head(level("quorum", faults=(link,)), 2.6).tag == tr("faults.delay-tag").upper()
     headline = head(level("quorum", faults=(link, cut)), 2.6)
     assert (headline.tag, culprits(headline)) == (tag("unanswered", "US"), [])
+
+
+def test_a_slow_link_from_the_leader_to_its_backup_delays_a_forwarded_request():
+    nodes = {"n1": NodeCondition(waits_for=("n2",)), "n2": NodeCondition(), "n3": NodeCondition(forwards_to="n1")}
+    state = ClusterState(nodes, tuple(nodes), link_faults=[LinkFault([("n1", "n2")], delays_writes=True)])
+    assert list(lateness_obstacles(state, "eu", ["n3"])) == [Obstacle(ObstacleKind.DEGRADED_LINK, ("n3", "n1", "n2"))]
 
 
 def test_slow_links_are_not_blamed_for_a_refusal_and_no_node_is_singled_out():

@@ -32,6 +32,11 @@ def test_only_the_latest_of_many_faults_are_shown() -> None:
     assert [active.began for active in found] == [3 * S, 4 * S]
 
 
+def test_the_first_leader_is_not_said_to_take_over() -> None:
+    assert [reign.node for reign in played().service.cluster.takeovers] == ["n1"]
+    assert SurroundingEvents(played(), 0).takeover_steps(0, 9 * S) == []
+
+
 def test_fault_that_began_after_a_refusal_is_not_shown() -> None:
     item = item_of(played(), None)
     story = diagram_of(played(), replace(item, operations=item.operations[:1]))

@@ -14,7 +14,7 @@ from capgame.week import Week
 from capgame.week.editions import EDITIONS
 from capgame.week.narration import describe_called_debt
 from capgame.week.night_account import measure_night, night_item_views
-from capgame.week.troubles import NightPlan, dusk_us
+from capgame.week.troubles import NIGHT_US, NightPlan, dusk_us
 
 pytestmark = pytest.mark.slow
 
@@ -109,6 +109,7 @@ def test_log_replay_is_the_price_of_a_restart_that_follows_a_loan(monkeypatch):
 def test_runaway_query_is_one_cause_on_both_primaries(monkeypatch):
     week = play(week_of(monkeypatch, "query"), "promote {beside}")
     assert [active.target for active in week.session.nemesis.begun] == ["n1", "n2"]
+    assert week.session.nemesis.begun[1].ended > dusk_us(0) + NIGHT_US, "the query must outlast the night"
     measured = measure(week)
     (query,) = named(measured, FaultCause)
     assert query.at_us == 2 * SECOND_US
