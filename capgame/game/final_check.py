@@ -93,22 +93,29 @@ class FinalCopies:
         )
 
     def _complete(self, key: str, answers: Mapping[str, State]) -> KeyCopies:
-        """Add what the silent nodes store. Without a leader, an answer speaks only for one copy."""
+        """Return the key's copies: the `answers` to the final reads, and what the nodes that gave none store."""
         silent = [name for name in self._probe.nodes if name not in answers]
-        own = {name: value for name in silent if (value := self._probe.value(name, key)) is not None}
-        if (self._lacks_leader or not answers) and (salvaged := self._salvage(key, {**answers, **own})):
-            return salvaged
-        if not answers and len(own) < len(self._names):
+        stored = {name: value for name in silent if (value := self._probe.value(name, key)) is not None}
+        known = {**answers, **stored}
+        if self._lacks_leader or not answers:  # without a leader, an answer speaks only for one copy
+            salvaged = self._salvage(key, known)
+            if salvaged is not None:
+                return salvaged
+        if not answers and len(stored) < len(self._names):
             return KeyCopies({}, unreadable=self._names)
-        values = dict(sorted({**answers, **own}.items()))
+        values = dict(sorted(known.items()))
         if self._is_down or (self._has_leaders and not answers):
             return KeyCopies(values, may_lag=self._names)
-        owing = [name for name in silent if name not in self._may_lag and self._probe.nodes[name].leaderless]
-        may_lag = tuple(name for name in own if name in self._may_lag)
-        return KeyCopies(values, may_lag, tuple(name for name in owing if name not in own))
+        must_agree = [name for name in silent if name not in self._may_lag and self._probe.nodes[name].leaderless]
+        may_lag = tuple(name for name in stored if name in self._may_lag)
+        unreadable = tuple(name for name in must_agree if name not in stored)
+        return KeyCopies(values, may_lag, unreadable)
 
     def _salvage(self, key: str, shown: Mapping[str, State]) -> KeyCopies | None:
-        """Disks may differ in uncommitted updates, so they can't stand in for copies that must agree and don't."""
+        """Return the key's copies as the disks have them, or None if a disk is unreadable or they can't be used.
+
+        Disks may differ in uncommitted updates, so they can't stand in for `shown` copies that must agree and don't.
+        """
         disks = self._probe.values(key, salvage=True)
         binding = [value for name, value in shown.items() if name not in self._may_lag and not self._has_leaders]
         if len(disks) < len(self._names) or self._service.workload.reader.differ(binding):

@@ -61,7 +61,7 @@ class Evidence:
     sightings: list[Sighting] = field(default_factory=list)
     declined_failovers: list[DeclinedFailover] = field(default_factory=list)
     latest_epoch: int = 0  # the highest in which any node has led or served
-    acknowledged: dict[Any, Any] = field(default_factory=dict)  # about the writes that any node acknowledged
+    acknowledged: dict[Any, Any] = field(default_factory=dict)  # each strategy's own record of earlier writes
     returned: dict[str, Any] = field(default_factory=dict)  # by key: the newest version that any read returned
     attempts: dict[int, int] = field(default_factory=dict)  # identity -> operation id, if attempts share no identity
     # (key, version) -> the version that it was made from, and the identity of the update, or 0 for a mere copy

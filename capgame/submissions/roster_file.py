@@ -102,24 +102,41 @@ def _find_columns(row: Row) -> dict[_Column, int]:
 
 
 def _find_header(rows: Sequence[Row]) -> Row | None:
-    """Return the row that has the column headings, or None.
-
-    Tell a header from a title such as `Students`, and from a row with the role `Student` or the surname `Last`.
-    """
+    """Return the row that has the column headings, or None."""
     top = rows[:TITLE_ROWS_MAX]
     for index, row in enumerate(top):
-        columns, width = _find_columns(row), _count_filled(row)
-        names_all = _Column.WHOLE in columns or len(columns) > 1 or (columns and width == 1 and not index)
-        if not names_all or any("@" in cell for cell in row.cells):
+        if not _may_be_header(row, is_first=index == 0):
             continue
         later = [other for other in top[index + 1 :] if other.cells != row.cells and _find_columns(other)]
-        has_index = not row.cells[0] and all(other.cells[0].isdigit() for other in later)
-        is_title = any(_count_filled(other) > width + has_index or width == 1 for other in later)
-        if any(_find_columns(other) == columns for other in later) and not is_title:
-            return None
-        if not is_title:
-            return row
+        if _is_title(row, later):
+            continue
+        columns = _find_columns(row)
+        if any(_find_columns(other) == columns for other in later):
+            return None  # a word that recurs in its column is data, such as the role `Student`
+        return row
     return None
+
+
+def _may_be_header(row: Row, *, is_first: bool) -> bool:
+    """Return whether the row has enough headings for a student's name, and no address."""
+    if any("@" in cell for cell in row.cells):
+        return False
+    columns = _find_columns(row)
+    if _Column.WHOLE in columns or len(columns) > 1:
+        return True
+    # A single heading such as `Last` may be a surname, unless it stands alone in the first row.
+    return bool(columns) and is_first and _count_filled(row) == 1
+
+
+def _is_title(row: Row, later: Sequence[Row]) -> bool:
+    """Return whether the row is a title such as `Students`, given the `later` rows that also contain a heading."""
+    width = _count_filled(row)
+    if width == 1:
+        return bool(later)
+    has_unnamed_index = not row.cells[0] and all(other.cells[0].isdigit() for other in later)
+    if has_unnamed_index:
+        width += 1
+    return any(_count_filled(other) > width for other in later)
 
 
 def _count_filled(row: Row) -> int:

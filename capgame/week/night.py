@@ -10,7 +10,7 @@ split into advances, or on whether anyone watches.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import product
@@ -320,24 +320,40 @@ class LiveNight:
         if self.now + TICK_US < NIGHT_US:
             self._schedule(self.now + TICK_US, self._tick)
         done = [record.move for record in session.operator.records if record.done]
-        queue_hints(session.profiles, [move.args[0] for move in done if move.verb == MoveKind.REPAIR])
-        by_hand = any(move.verb == MoveKind.PROMOTE for move in done)
-        if session.primary != self.aim.primary and not by_hand and "robot" not in dict(self.helped):
-            self.record_help("robot")
-        if (query := self._runaway_query) and query.target != session.primary and "watchdog" not in self._owned:
-            session.nemesis.lift(query)
-            origin = self.faults.origins[query]
-            self._runaway_query = self._add_fault(origin, {**RUNAWAY_QUERY, "slow": session.primary}, self.now + 1)
+        repaired = [move.args[0] for move in done if move.verb == MoveKind.REPAIR]
+        queue_hints(session.profiles, repaired)
+        self._credit_automatic_failover(done)
+        if "watchdog" not in self._owned:
+            self._move_runaway_query_to_primary()
         if "checks" in self._owned:
             self._check_health()
-        if "time" in self._owned and not self.now % SECOND_US:
+        if "time" in self._owned and self.now % SECOND_US == 0:
             for name in session.orders.cluster.machines:
                 self._act_automatically("time", f"clock {name}")
-        for active in session.nemesis.active:  # end corrected clock faults, or they would be shown all week
-            if (
-                active.fault.word == CLOCK_DEBT
-                and session.orders.cluster.machines[active.target].clock.wall == session.now
-            ):
+        self._end_corrected_clock_faults()
+
+    def _credit_automatic_failover(self, moves: Sequence[Move]) -> None:
+        """Record once that the robot helped, if the primary has changed and none of `moves` is a promotion."""
+        has_failed_over = self._session.primary != self.aim.primary
+        by_hand = any(move.verb == MoveKind.PROMOTE for move in moves)
+        if has_failed_over and not by_hand and "robot" not in dict(self.helped):
+            self.record_help("robot")
+
+    def _move_runaway_query_to_primary(self) -> None:
+        """After a failover, end the runaway query on the old primary and start it on the new one."""
+        query = self._runaway_query
+        if query is None or query.target == self._session.primary:
+            return
+        self._session.nemesis.lift(query)
+        origin = self.faults.origins[query]
+        self._runaway_query = self._add_fault(origin, {**RUNAWAY_QUERY, "slow": self._session.primary}, self.now + 1)
+
+    def _end_corrected_clock_faults(self) -> None:
+        """End each clock fault whose machine has the right time again. It would otherwise be shown all week."""
+        session = self._session
+        machines = session.orders.cluster.machines
+        for active in session.nemesis.active:
+            if active.fault.word == CLOCK_DEBT and machines[active.target].clock.wall == session.now:
                 session.nemesis.lift(active.fault)
 
     def _on_move_done(self, move: Move) -> None:

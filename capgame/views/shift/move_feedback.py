@@ -113,22 +113,45 @@ def _served_groups(session: Session, state: ObservedState, records: Sequence[Mov
 
 def _deserves_credit(session: Session, service: Service, record: MoveRecord, relief: Relief) -> bool:
     """Return whether the move alone explains the relief: no unrelated heal or takeover came at about that time."""
-    move, first = record.move, relief.served[0]
+    if can_hide_faults(session):
+        return False
     faults = session.nemesis.begun
-    lifted = [active for active in faults if _is_lifted_by(active, record)]  # that can help any node's customers
-    if can_hide_faults(session) or not (lifted or _bears_on(move, service, relief)):
+    lifted = [active for active in faults if _is_lifted_by(active, record)]
+    if not lifted and not _bears_on(record.move, service, relief):  # lifting a fault can help any node's customers
         return False
+    first = relief.served[0]
     # A move may fail requests itself while it is under way, and ending that is no help.
-    if any(_was_served(service, first, at) for at in (record.at, record.due)):
+    if _was_served(service, first, record.at) or _was_served(service, first, record.due):
         return False
-    changes = [active.ended for active in faults if active.ended is not None and active not in lifted]
-    changes += [active.fault.at + active.fault.for_us for active in lifted if active.fault.for_us is not None]
+    heals = _unrelated_heal_times(faults, lifted)
+    takeovers = _unrelated_takeover_times(service, record, has_lifted_fault=bool(lifted))
+    earliest = record.at - GROUP_WINDOW_US
+    latest = first.ended or first.at
+    return not any(earliest <= at <= latest for at in heals + takeovers)
+
+
+def _unrelated_heal_times(faults: Sequence[ActiveFault], lifted: Sequence[ActiveFault]) -> list[int]:
+    """Return when the faults ended, or, for those that a move has `lifted`, when they would have ended without it."""
+    times = []
+    for active in faults:
+        if active in lifted:
+            if active.fault.for_us is not None:
+                times.append(active.fault.at + active.fault.for_us)
+        elif active.ended is not None:
+            times.append(active.ended)
+    return times
+
+
+def _unrelated_takeover_times(service: Service, record: MoveRecord, *, has_lifted_fault: bool) -> list[int]:
+    """Return the times of the changes of leader that the move does not explain."""
+    move = record.move
+    times = []
     for takeover in service.cluster.takeovers[1:]:
         is_appointed = move.row.has_trait(MoveTrait.PICKS_LEADER) and takeover.node in move.args
-        may_cause = is_appointed or bool(lifted)  # a restored majority elects whom it likes
-        if not (may_cause and takeover.at >= record.due):
-            changes.append(takeover.at)
-    return not any(record.at - GROUP_WINDOW_US <= at <= (first.ended or first.at) for at in changes)
+        may_cause = is_appointed or has_lifted_fault  # a restored majority elects whom it likes
+        if takeover.at < record.due or not may_cause:
+            times.append(takeover.at)
+    return times
 
 
 def _is_lifted_by(active: ActiveFault, record: MoveRecord) -> bool:
