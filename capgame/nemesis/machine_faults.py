@@ -87,7 +87,7 @@ class MachineFaults:
                 if not self._faults_on(FaultKind.PAUSE, name):
                     self._target(name).resume()
             case FaultKind.LOAD:
-                assert entry.load is not None, "a load has begun"
+                assert entry.load is not None, "a load must begin before it ends"
                 entry.load.stop()
             case FaultKind.CLOCK:
                 clock = self.cluster.machines[name].clock

@@ -85,7 +85,7 @@ class ServerNode(Strategy):
     async def _ask_server(self, request: Request, local: bool) -> Reply:
         timeline = self.cluster.timeline
         task = timeline.current
-        assert task is not None, "only a task may wait"
+        assert task is not None, "_ask_server() must be awaited in a task"
         self._servers.submit(self, request, local, lambda reply: timeline.wake(task, reply))
         reply: Reply = await timeline.park()
         return reply

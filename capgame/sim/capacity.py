@@ -122,7 +122,7 @@ class ServiceQueue:
         """Deliver, queue, refuse or drop a message that has arrived for `home`."""
         node = home.node
         source, call_id, body = envelope
-        assert node is not None, "a machine that is down has no door"
+        assert node is not None, "the machine must be up to take a message"
         kind = type(body)
         if kind is Read or kind is Write:
             request = source, call_id

@@ -61,7 +61,7 @@ class Disk:
 
     def lay_down(self, name: Hashable, value: Any) -> None:
         """Store a value as if it had been there before the run. It needs no sync, and only a wipe removes it."""
-        assert not self._journal, "the run has begun"
+        assert not self._journal, "lay_down() must be called before the run"
         self._cells[name] = value
 
     def _restore(self, name: Hashable, old: Any) -> None:

@@ -47,7 +47,7 @@ class LiveTimeline(Timeline):
 
     async def park(self) -> Any:
         task = self.current
-        assert task is not None, "only a task parks"
+        assert task is not None, "park() must be awaited in a task"
         if task.cancelling:
             raise Cancelled
         next_task = self._pump(self._until)

@@ -163,7 +163,7 @@ class Machine:
         self.node.owner.held.append((self.node.receive if self.queue is None else self._enqueue, envelope))
 
     def _enqueue(self, envelope: Envelope) -> None:
-        assert self.queue is not None, "only a machine with a queue lets anybody wait"
+        assert self.queue is not None, "the machine must have a queue"
         self.queue.take(self, envelope)
 
 

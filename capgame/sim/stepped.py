@@ -51,7 +51,7 @@ class SteppedTimeline(Timeline):
     @types.coroutine
     def park(self) -> Generator[None, Any, Any]:
         task = self.current
-        assert task is not None, "only a task parks"
+        assert task is not None, "park() must be awaited in a task"
         if task.cancelling:
             raise Cancelled
         return (yield)

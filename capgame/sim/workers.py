@@ -147,7 +147,7 @@ class LockWorkers(ClientGroup):
         self.timeline.at(self.timeline.now + self._hold_us, RANK_TIMER, worker.owner, self._send_to_resource, worker)
 
     def _send_to_resource(self, worker: LockWorker) -> None:
-        assert worker.work is not None, "it holds a lock for something"
+        assert worker.work is not None, "a worker that holds a lock must have work"
         worker.held_up = False
         self._send(worker, self._resource, "job", worker.work.key, worker.token)
 
@@ -158,7 +158,7 @@ class LockWorkers(ClientGroup):
             self._complete(work, completion, Ok(worker.token, self._resource), why)
 
     def _release(self, worker: LockWorker) -> None:
-        assert worker.work is not None, "it holds a lock for something"
+        assert worker.work is not None, "a worker that holds a lock must have work"
         token, worker.token = worker.token, 0
         node = worker.node or self.next_node(worker.turn)
         if node is None:
@@ -186,7 +186,7 @@ class LockWorkers(ClientGroup):
             self._idle.append(worker)
 
     def _send(self, worker: LockWorker, node: str, f: str, key: str, value: Any) -> None:
-        assert worker.step is None, f"{worker.name} asks for one thing at a time"
+        assert worker.step is None, f"{worker.name} already has a request in flight"
         step = self._new_operation(worker, f, key, value, REPLY_TIMEOUT_US)
         step.asked = node
         if worker.work is not None and worker.work.completion is None and f != "release":

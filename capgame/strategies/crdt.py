@@ -84,7 +84,7 @@ class CrdtStates(KeyStates):
 
     def __init__(self, node: Strategy) -> None:
         shape = crdt_mapping_for(node.sequential, node.knob(TYPE) != "delta", node.knob(REGISTER))
-        assert shape is not None, "what it cannot keep is refused before the run"
+        assert shape is not None, "a data type without a CRDT must be rejected before the run"
         super().__init__(node.disk, shape.empty)
         self.node, self.shape = node, shape
         self.joins = self.passes_on = shape.joins

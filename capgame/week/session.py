@@ -110,7 +110,7 @@ class WeekSession(Session):
         for service in self.services:
             service.level = replace(service.level, cluster=cluster)
             for clients in service.clients.values():
-                assert isinstance(clients, RequestClients), "nobody works under locks"
+                assert isinstance(clients, RequestClients), "a week has no lock workers"
                 clients.spread()  # clients that left a dead machine would otherwise never return
 
     def set_internet(self, *, lossy: bool) -> None:

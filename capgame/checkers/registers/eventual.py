@@ -52,7 +52,7 @@ class EventualChecker:
             else register_anomalies.failed_write_message(op, write, self._context)
         )
         evidence = (op.id,) if write is None else (op.id, write.id)
-        assert op.ended is not None, "it is complete"
+        assert op.ended is not None, "the operation must be complete"
         return Anomaly(
             AnomalyKind.PHANTOM_READ,
             op.ended,

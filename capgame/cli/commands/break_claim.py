@@ -138,7 +138,7 @@ def _progress_text(result: AttackSearchResult) -> str:
 
 def _save_attack(puzzle: Puzzle, result: AttackSearchResult, file: str, loads: Sequence[str]) -> dict[str, Any]:
     """Write the successful attack as a level file, and return its description for `--json`."""
-    assert result.violation is not None, "nothing has broken it"
+    assert result.violation is not None, "only a successful attack can be saved"
     write_text(file, "--out", [script_to_level_text(puzzle, result.script, Path(file).stem)])
     load_flags = [word for path in loads for word in ("--load", path)]
     seeds = [puzzle.level.seed, *EXTRA_NIGHT_SEEDS]

@@ -88,7 +88,7 @@ def compute_bounds(
     begins = [segment.begins for segment in segments]
     classified = [(bisect_right(begins, op.at) - 1, (op.group, op.f, op.deadline_us)) for op in asked]
     counts: Counter[tuple[int, RequestClass]] = Counter(classified)
-    assert all(index >= 0 for index, _ in counts), "something was asked before the first segment begins"
+    assert all(index >= 0 for index, _ in counts), "a request precedes the first segment"
     with_reachability = zip(segments, compute_reachability(segments), strict=True)
     demands = [SegmentDemand(segment.wiped, reach, voters, witnesses, resource) for segment, reach in with_reachability]
     for (index, kind), count in counts.items():

@@ -54,7 +54,7 @@ def generate_case(strategy_id: str, seed: str) -> Level:
     # Permanent faults start after the others have ended; for a strategy that regroups, after it has recovered.
     permanent_at = until_us + (2 * SECOND_US + recovers_us if strategy.regroups else 0)
     faults += generate_permanent_faults(rng, setup, permanent_at, faults, len(wipes))
-    assert len(wipes) <= max_wipes(setup), "moves take their share of the disks that may be wiped"
+    assert len(wipes) <= max_wipes(setup), "the moves wipe more disks than the setup allows"
     duration_us = permanent_at + 2 * SECOND_US + recovers_us + RECOVERY_US
     case = replace(setup, faults=tuple(faults), duration_us=duration_us)
     return with_moves(case, moves)

@@ -54,7 +54,7 @@ class CommittedLog:
         """Commit and apply the entries up to `index`, and wake the waiting requests."""
         if index <= self.commit:
             return
-        assert index <= self.entries.last, "whatever is committed has come by here"
+        assert index <= self.entries.last, "a committed entry must be in this node's log"
         self.state_machine.follow(self.entries.after(self.commit, index - self.commit))
         self.commit = self.node.disk["commit"] = index
         self.node.signal()

@@ -122,7 +122,7 @@ class RewindHistory:
         session, point.session = point.session, None
         if session is None:
             self.prepare(point.moment, moves)
-            assert self._trailing_run is not None, "it has just arrived"
+            assert self._trailing_run is not None, "prepare() must leave a trailing run"
             session, self._trailing_run = self._trailing_run.session, None
         return session
 

@@ -130,7 +130,7 @@ def link_fault_views(session: Session, target: TargetKind, visibility: Visibilit
 
 
 def _cut_view(session: Session, active: ActiveFault, shown: Sequence[ActiveFault]) -> CutView:
-    assert active.shape is not None, "what befalls links has a shape"
+    assert active.shape is not None, "a link fault must have a shape"
     links = tuple(pair for pair in active.pairs if _is_between_nodes(pair))
     flapping = active.fault.flap is not None
     age_us = session.now - active.began

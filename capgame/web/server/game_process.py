@@ -90,7 +90,7 @@ def _exit_when_server_exits() -> None:
 
     def watch() -> None:
         server = multiprocessing.parent_process()
-        assert server is not None, "a game is a process of the server's"
+        assert server is not None, "a game must be a child process of the server"
         server.join()
         os._exit(1)
 
