@@ -17,7 +17,7 @@ class FaultCause:
     until_us: int
     fault: Fault
     target: str  # with placeholders such as `leader` resolved
-    leader: str = ""  # when it began
+    leader: str = ""  # the node that led when the fault began
     is_partition: bool = False  # it cut a link between two replicas
     slowed_nodes: tuple[str, ...] = ()
 
@@ -27,7 +27,7 @@ class MoveCause:
     """A move of the player's that took effect."""
 
     at_us: int  # when it was submitted
-    until_us: int  # when a later move undid or replaced it
+    until_us: int  # when it was done; a setting or an appointment lasts until it is replaced or the shift ends
     move: Move
     index: int  # among the accepted moves
 

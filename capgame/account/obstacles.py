@@ -104,7 +104,7 @@ class ClusterState:
     lacks_leader: bool = False
     elections: int = 0  # that were won within `LEADER_CHANGE_WINDOW_US`
     takes_locks: bool = False
-    absent_holder: tuple[str, Trouble] | None = None  # a stopped worker whose lock has not passed on yet
+    absent_holder: tuple[str, Trouble] | None = None  # a recently stopped worker, which may still hold a lock
 
     def is_cut(self, end: str, other: str) -> bool:
         """Return whether the link between two ends is cut in either direction."""

@@ -81,7 +81,7 @@ class Refusal:
 
 @dataclass(frozen=True, slots=True)
 class MechanismSeen:
-    """The run reached the rare state of one of `strategies/mechanisms.py` for these very requests."""
+    """The run reached a rare state of `strategies/mechanisms.py` for the requests involved, or for their key."""
 
     name: str
     nodes: tuple[str, ...]  # the commonest first

@@ -48,7 +48,10 @@ def severed_links(active: ActiveFault) -> tuple[tuple[str, str], ...]:
 
 
 def find_absent_holder(service: Service, newest_first: Iterable[ActiveFault]) -> tuple[str, Trouble] | None:
-    """Return the lock worker that one of these faults stopped most recently, until its lock passes to another."""
+    """Return the most recently stopped lock worker that is still down or paused, and which of those it is.
+
+    A fault counts only for as long as a lock could stay held. Whether the worker really holds one is not checked.
+    """
     workers = {worker.name: worker.owner for crew in service.worker_groups for worker in crew.everybody.values()}
     if not workers:
         return None

@@ -105,9 +105,9 @@ class ForkLog:
     ) -> set[int] | None:
         """Return the ids of the updates of these keys that a node reports having.
 
-        If it gives no report, return None where writes overwrite each other. For a collection, such as a cart, return
-        an empty set, since its final value shows which elements are missing. Its reports are logged for a rarer case:
-        an update that a concurrent one, or one of unknown outcome, may have undone.
+        Without a report, return None if writes overwrite each other, and otherwise an empty set. A collection, such as
+        a cart, rarely needs reports, since its final value shows which elements are missing. They matter only for an
+        update that a concurrent one, or one of unknown outcome, may have undone.
         """
         held: set[int] = set()
         for key in keys:

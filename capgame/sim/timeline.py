@@ -25,8 +25,8 @@ Rules:
 A *kernel* is a subclass that says how tasks are run. The one in `stepped.py` drives plain coroutines, and the one in
 `live.py` runs each task as a trio task. A strategy cannot tell them apart.
 
-Known limitation: a timer cannot be removed. It stays in the heap until it is due and then does nothing. `timeouts.py`
-keeps request timeouts, which rarely fire, out of the heap.
+Known limitation: a timer cannot be removed. It fires unless its owner has died, so its action must check whether it is
+still wanted. `timeouts.py` keeps request timeouts, which rarely fire, out of the heap.
 """
 
 from __future__ import annotations

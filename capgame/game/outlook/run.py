@@ -69,7 +69,7 @@ class Outlook:
     has_open_end: bool = False  # a fault has no announced end, so it is assumed to last
     assumes_steady_crowds: bool = False  # no crowd is forecast, so all are assumed to stay as they are
     failure: str = ""  # why the considered move is refused or fails
-    splits: bool = False  # just after that move, several nodes lead and take writes
+    splits: bool = False  # just after that move, several nodes act as leaders; see `_has_several_leaders`
 
 
 def can_replay_run(session: Session) -> bool:

@@ -10,11 +10,12 @@ With a lost write at a price of 7, and stale reads at 2:
     2                      4                  2 + 2           7
     5                      10                 2 + 2 + 2 + 1   10
 
-A lone loss thus costs the greater of its price and its reads' charges. A lost ticket sale can cost more: if the level
-charges for `no-seat`, its credit is lower by that price (`Judge._harmed_update`).
+A lone loss thus costs the greater of its price and the charges of the reads that show it. A lost ticket sale can cost
+more: if the level charges for `no-seat`, its credit is lower by that price (`Judge._harmed_update`).
 
 Rules:
-1. An update covers the reads of its key that began after it had completed, and that show its harm.
+1. An update covers the reads of its key that began after it had completed, and that show its harm. A read that also
+   missed an update which its replica showed later shows only lag (`CopyReader.lasting_errors`).
 2. It covers them, earliest first, until its credit is used up. The last read may be covered in part.
 3. Whether a read shows a harm depends on the history alone, and not on how the replicas end.
 

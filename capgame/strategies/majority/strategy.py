@@ -298,7 +298,7 @@ class Majority(Strategy):
         return newest
 
     async def store_at_majority(self, key: str, versioned: VersionedValue) -> None:
-        """Store a versioned value at a majority, including this node. Raise NoQuorum on a timeout."""
+        """Store a versioned value at a majority, counting this node. Raise NoQuorum on a timeout."""
         acks = await self.quorum(StoreRegister(key, versioned), need=self.majority, within=self.knob(TIMEOUT))
         if any_ack_predates_wipe(acks):  # that node may have recovered from peers that lacked this value
             await self.store_at_majority(key, versioned)
