@@ -79,7 +79,8 @@ async def test_the_smallest_screen_shows_every_strategy_and_replica_without_scro
             for card in cards:
                 await player.press(card.key)
                 text = player.text
-                assert f"[{card.name}]" in text, level.id
+                selected = f"[{card.name}]" if len(cards) > 1 else f" {card.name} "
+                assert selected in text, level.id
                 assert all(f" {other.name} " in text for other in cards if other is not card), level.id
                 assert all(node in text for region in level.cluster.regions for node in region.nodes), level.id
                 assert not player.app.screen.body.max_scroll_y, level.id
