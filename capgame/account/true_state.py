@@ -50,7 +50,7 @@ def severed_links(active: ActiveFault) -> tuple[tuple[str, str], ...]:
 def find_absent_holder(service: Service, newest_first: Iterable[ActiveFault]) -> tuple[str, Trouble] | None:
     """Return the most recently stopped lock worker that is still down or paused, and which of those it is.
 
-    A fault counts only for as long as a lock could stay held. Whether the worker really holds one is not checked.
+    A fault can stop a worker only as the `holder` of a lock, and counts for as long as that lock could stay held.
     """
     workers = {worker.name: worker.owner for crew in service.worker_groups for worker in crew.everybody.values()}
     if not workers:

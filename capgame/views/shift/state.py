@@ -158,7 +158,7 @@ class ObservedState:
     sees_wrong_answers: bool
     leader_changes: int  # within `LEADER_CHANGE_WINDOW_US`
     was_forced: bool  # the operator has forced some nodes to form a cluster of their own
-    absent_holder: NodeDown | None  # a stopped lock worker whose lock has not passed on yet
+    absent_holder: NodeDown | None  # a recently stopped lock worker, which may still hold its lock
     loss: ShiftLost | None
     broken_contract: str  # describes the first contract that is broken or at risk
     missing_data: str  # whether missing data that would lose the shift may still return
