@@ -66,7 +66,7 @@ class Comparison:
     gone: Set[Harm]
     recurring: Set[Harm]
     spared_outright: Set[Harm]  # spared in a group that has no substitutes, even if too few to count as gone
-    gain: float  # the shares of the limits that the rerun saves, less those that it adds; only for a full rerun
+    gain: float  # the net share of the limits that the rerun saves; meaningful only if it was played in full
     breaks_contract: bool  # that the run kept
     events: int
     repeated_errors: frozenset[str]  # those that the same request got in both runs

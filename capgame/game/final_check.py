@@ -112,9 +112,10 @@ class FinalCopies:
         return KeyCopies(values, may_lag, unreadable)
 
     def _salvage(self, key: str, shown: Mapping[str, State]) -> KeyCopies | None:
-        """Return the key's copies as the disks have them, or None if a disk is unreadable or they can't be used.
+        """Return the key's copies as the disks have them, or None if a disk is unreadable.
 
-        Disks may differ in uncommitted updates, so they can't stand in for `shown` copies that must agree and don't.
+        Also return None if `shown` copies that must agree differ. Disks can't stand in for those, because disks are
+        allowed to differ in uncommitted updates.
         """
         disks = self._probe.values(key, salvage=True)
         binding = [value for name, value in shown.items() if name not in self._may_lag and not self._has_leaders]

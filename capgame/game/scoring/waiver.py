@@ -14,8 +14,8 @@ A lone loss thus costs the greater of its price and the charges of the reads tha
 more: if the level charges for `no-seat`, its credit is lower by that price (`Judge._harmed_update`).
 
 Rules:
-1. An update covers the reads of its key that began after it had completed, and that show its harm. A read that also
-   missed an update which its replica showed later shows only lag (`CopyReader.lasting_errors`).
+1. An update covers the reads of its key that began after it had completed, and that show its harm. A read from a
+   replica that was also lagging, as its later answers reveal, is not covered (`CopyReader.lasting_errors`).
 2. It covers them, earliest first, until its credit is used up. The last read may be covered in part.
 3. Whether a read shows a harm depends on the history alone, and not on how the replicas end.
 
