@@ -52,6 +52,18 @@ async def form(player, key, *keys):
     return await settled(player)
 
 
+@pytest.mark.parametrize(
+    ("earlier", "focus", "expected"), [((), "", "n1"), ((WRITE, READ), "", "n3"), ((WRITE, READ), "n2", "n2")]
+)
+def test_the_form_offers_the_node_in_focus_or_else_the_last_one_asked(earlier, focus, expected):
+    text = QUIET
+    for request in earlier:
+        text = with_request(text, request)
+    rows = RequestForm(text, Session(PlaygroundState(text).config), focus).rows({})
+    defaults = {row.name: row.default for row in rows}
+    assert defaults["to"] == expected
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 async def test_a_request_runs_a_paused_clock_until_its_answer(tmp_path, size):

@@ -116,6 +116,16 @@ def test_a_route_gets_no_credit_for_another_regions_recovery(order):
     assert "route asia n1" in headline.sentence
 
 
+def test_a_route_gets_no_credit_for_what_an_election_restores():
+    text = (LEVEL % "crash: n1").replace("[raft, primary-backup, chain]", "{raft: {leader: n1, election-timeout: 3s}}")
+    level = load_text(text)
+    elected_s = round(run_until(level, 12 * S, offer="raft").cluster.takeovers[1].at / S, 1)
+    route = f"{elected_s - 1:.1f}s route eu n3"
+    _, headlines = watch(level, elected_s, elected_s + 4, offer="raft", moves=[route])
+    assert any("IS SERVED AGAIN" in headline.tag + headline.note for headline in headlines)
+    assert not any("✓" in headline.tag + headline.note for headline in headlines)
+
+
 def test_feedback_does_not_tell_whether_a_hidden_fault_has_ended():
     for lasts in (3, 20):
         level = load_text(LEVEL % f"for: {lasts}s, unseen: 20s, cut: n3 | n1 n2")
