@@ -18,7 +18,7 @@ To follow an operation, read `ask`, `_attempt`, `arrive` (which handles a reply,
 Rules:
 1. The load is open-loop: operations start at their arrival times, however slow the replies are.
 2. An arrival uses the longest-idle session in its region, or opens a new one. A session keeps to one local node and
-   moves to the next when that one does not reply. It never fails over to another region by itself.
+   moves to the next when that one does not reply. If its region has no replica, all replicas count as local.
 3. An operation is `ok` if any attempt succeeds, and `fail` if all are refused. Otherwise an update is `info`, and a
    read, which changes nothing, is `fail`.
 4. Each session is a Jepsen process. After an `info`, it goes on under a new process number.
