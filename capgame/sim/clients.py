@@ -18,7 +18,8 @@ To follow an operation, read `ask`, `_attempt`, `arrive` (which handles a reply,
 Rules:
 1. The load is open-loop: operations start at their arrival times, however slow the replies are.
 2. An arrival uses the longest-idle session in its region, or opens a new one. A session keeps to one local node and
-   moves to the next when that one does not reply. If its region has no replica, all replicas count as local.
+   moves to the next when that one does not reply. If its region has no replica, all replicas count as local. With
+   client failover, the local nodes are instead the nearest ones that answer (`client_failover.py`).
 3. An operation is `ok` if any attempt succeeds, and `fail` if all are refused. Otherwise an update is `info`, and a
    read, which changes nothing, is `fail`.
 4. Each session is a Jepsen process. After an `info`, it goes on under a new process number.
@@ -254,6 +255,8 @@ class RequestClients(ClientGroup):
         pending.attempts.append(call_id)
         self._calls[call_id] = pending
         self.links[node].carry(call_id, request, timeline.trace.words(request))
+        if self.failover is not None:
+            self.failover.note_request(node, op.deadline_us)
         if pending.left:
             self._deadlines.add(op.deadline_us, RequestAttempt(pending, call_id))
 
@@ -275,6 +278,8 @@ class RequestClients(ClientGroup):
     def arrive(self, envelope: tuple[str, int, Any]) -> None:
         """Handle a reply. It is ignored if the client has already given up."""
         node, call_id, reply = envelope
+        if self.failover is not None:
+            self.failover.note_reply(node)
         pending = self._calls.pop(-call_id, None)  # a reply carries the negative of its request's call id
         if pending is None:
             return

@@ -41,11 +41,32 @@ class Geography:
     resource: tuple[str, ...] = ()  # the server that locks protect; it has a machine but is not a member
     witnesses: tuple[str, ...] = ()  # nodes that vote but store no data
     monitor: MonitorConfig | None = None
+    client_failover: bool = False  # see `client_failover.py`
 
     @property
     def copies(self) -> tuple[str, ...]:
         """The nodes that store data."""
         return tuple(node for node in self.nodes if node not in (*self.witnesses, *self.resource))
+
+
+def replicas_by_distance(geography: Geography, region: str) -> list[tuple[str, ...]]:
+    """Return the replicas of each region that has any, nearest first for the clients in `region`.
+
+    Of equally near regions, the clients' own comes first, and the others keep the level's order.
+    """
+    replicas: dict[str, list[str]] = {}
+    for node in geography.copies:
+        replicas.setdefault(geography.nodes[node], []).append(node)
+    order = sorted(replicas, key=lambda other: (geography.client_rtt_us[region, other], other != region))
+    return [tuple(replicas[other]) for other in order]
+
+
+def home_replicas(geography: Geography, region: str) -> tuple[str, ...]:
+    """Return the replicas that the clients in `region` use while all is well."""
+    if geography.client_failover:
+        return replicas_by_distance(geography, region)[0]
+    local = tuple(node for node in geography.copies if geography.nodes[node] == region)
+    return local or geography.copies
 
 
 def monitor_endpoints(geography: Geography) -> tuple[str, ...]:
@@ -76,7 +97,7 @@ def dedicated_sites(geography: Geography) -> dict[str, str]:
     """Return the region of each site that has its own machine, by network name; "" if it is in no region."""
     monitor = geography.monitor
     sites = monitor.sites if monitor is not None else ()
-    regions = set(geography.nodes.values())
+    regions = {*geography.nodes.values(), *(region for region, _ in geography.rtt_us)}  # some may have no nodes
     site_regions = {
         site_endpoint(site, geography): site if site in regions else "" for site in sites if site not in geography.nodes
     }

@@ -3,7 +3,8 @@
 Rules:
 1. The load is open-loop: all arrivals are generated in advance, and replies do not affect them.
 2. Clients use their region's nodes round-robin. A drained node is skipped without moving other clients; if all are
-   drained, no request is sent. Only the operator can route a group to another region (`send_to`).
+   drained, no request is sent. Only the operator can route a group to another region (`send_to`), unless the level
+   has client failover (`client_failover.py`).
 3. Shed requests fail before they are sent, so no node sees them.
 """
 
@@ -15,7 +16,9 @@ from typing import Any, NamedTuple, Protocol
 
 from capgame.history.operation import Completion, Operation
 from capgame.i18n import Reason, ReasonCode
+from capgame.sim.client_failover import ClientFailover
 from capgame.sim.cluster import Cluster, client_endpoint
+from capgame.sim.geography import home_replicas
 from capgame.sim.requests import Ok
 from capgame.sim.rng import chance
 from capgame.sim.timeline import RANK_ARRIVAL
@@ -73,8 +76,9 @@ class ClientGroup(ABC):
         self.routed_at = 0  # when `route` last changed
         self.shed_ppm = 0  # share of requests that the operator sheds
         geography = cluster.geography
-        region = geography.groups[name]
-        self.home = tuple(node for node in geography.copies if geography.nodes[node] == region) or geography.copies
+        self.home = home_replicas(geography, geography.groups[name])
+        self.failover = ClientFailover(cluster, name) if geography.client_failover else None
+        self.candidate_nodes = geography.copies if geography.client_failover else self.home  # all that it may turn to
         self.links = cluster.links[client_endpoint(name)]
         self._machines = cluster.machines
         self._shed_draw = cluster.timeline.streams.draw(f"shed/{cluster.address}{name}")
@@ -120,25 +124,38 @@ class ClientGroup(ABC):
         """Decide at random whether to shed the next request."""
         return bool(self.shed_ppm) and chance(self._shed_draw, self.shed_ppm)
 
+    @property
+    def unrouted_nodes(self) -> tuple[str, ...]:
+        """The nodes that the group uses now unless it is routed: `home`, or those that it has failed over to."""
+        if self.failover is None:
+            return self.home
+        return self.failover.choose_replicas() or self.home
+
+    @property
+    def current_nodes(self) -> tuple[str, ...]:
+        """The routed node, or else `unrouted_nodes`."""
+        return (self.route,) if self.route else self.unrouted_nodes
+
     def next_node(self, turn: int) -> str | None:
-        """Return the routed node, else the first undrained local node from position `turn`, else None."""
+        """Return the routed node, else the first undrained node in use from position `turn`, else None."""
         if self.route is not None:
             return self.route
-        home, machines = self.home, self._machines
-        for offset in range(len(home)):
-            node = home[(turn + offset) % len(home)]
-            if not machines[node].drained:
+        nodes = self.unrouted_nodes
+        for offset in range(len(nodes)):
+            node = nodes[(turn + offset) % len(nodes)]
+            if not self._machines[node].drained:
                 return node
         return None
 
     def turn_after(self, asked: str | None, turn: int) -> int:
         """Return the round-robin position to use after the node `asked` failed to reply."""
-        return self.home.index(asked) + 1 if asked in self.home else turn + 1
+        nodes = self.unrouted_nodes
+        return nodes.index(asked) + 1 if asked in nodes else turn + 1
 
     @property
     def all_drained(self) -> str:
         """The failure reason for a request when all local nodes are drained."""
-        first, *others = self.home
+        first, *others = self.candidate_nodes
         if not others:
             return Reason(ReasonCode.DRAINED, node=first)
         return Reason(ReasonCode.ALL_DRAINED, nodes=first, node=" and ".join(others))

@@ -64,7 +64,7 @@ class Unsure(NamedTuple):
 
 @wire("Ping")
 class Ping(NamedTuple):
-    """A health check from the monitor, answered with `Vitals`."""
+    """A health check from the monitor or from clients, answered with `Vitals`."""
 
 
 @wire("Vitals", "role leads epoch newest last_term last share")

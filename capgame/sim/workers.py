@@ -197,12 +197,16 @@ class LockWorkers(ClientGroup):
         self._calls[worker.call] = worker
         request = Write(key, value, step.id, f)
         self.links[node].carry(worker.call, request, self.timeline.trace.words(request))
+        if self.failover is not None:
+            self.failover.note_request(node, REPLY_TIMEOUT_US)
         self.timeline.at(
             self.timeline.now + REPLY_TIMEOUT_US, RANK_TIMER, worker.owner, self._on_step_timeout, (worker, step)
         )
 
     def arrive(self, envelope: tuple[str, int, Any]) -> None:
         """Pass a reply to its worker, or hold it until a paused worker resumes."""
+        if self.failover is not None:
+            self.failover.note_reply(envelope[0])
         worker = self._calls.pop(-envelope[1], None)
         if worker is None or not worker.owner.alive:
             return

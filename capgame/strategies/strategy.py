@@ -13,7 +13,7 @@ from typing import Any, ClassVar, Literal, NamedTuple, overload
 from capgame.errors import SimulationError
 from capgame.i18n import Reason, ReasonCode, tr
 from capgame.sim.cluster import Cluster
-from capgame.sim.geography import Geography
+from capgame.sim.geography import Geography, home_replicas
 from capgame.sim.machine import Machine
 from capgame.sim.monitor import MonitorNode
 from capgame.sim.node import Node
@@ -375,8 +375,9 @@ class Strategy(Node):
     def good_day(cls, geography: Geography, knobs: Mapping[str, Any], group: str, f: str) -> BaselineLatency:
         """Return the mean fault-free latency of `f` ("read" or "write") for a client group."""
         region = geography.groups[group]
-        client_rtt_us = geography.client_rtt_us[region, region]
-        local_nodes = [node for node, node_region in geography.nodes.items() if node_region == region]
+        serving_region = geography.nodes[home_replicas(geography, region)[0]] if geography.client_failover else region
+        client_rtt_us = geography.client_rtt_us[region, serving_region]
+        local_nodes = [node for node, node_region in geography.nodes.items() if node_region == serving_region]
         latencies = [cls.asked(geography, knobs, node, f) for node in local_nodes]
         return mean_latency(
             [BaselineLatency(client_rtt_us + latency.road_us, latency.agreement_us) for latency in latencies]

@@ -6,6 +6,7 @@ from bisect import bisect_left, insort
 from typing import NamedTuple
 
 from capgame.sim.cluster import Cluster
+from capgame.sim.geography import home_replicas
 from capgame.sim.requests import Write
 from capgame.strategies.escrow.knobs import SHARES
 from capgame.strategies.gossip.messages import Delta
@@ -150,7 +151,7 @@ def initial_shares(node: Strategy) -> dict[str, int]:
 def divide_stock(cluster: Cluster) -> dict[str, int]:
     """Return each replica's initial share of a key's stock: by the weights in the `shares` knob, or else equal.
 
-    A region's share is divided equally among its replicas.
+    A region's share is divided equally among its replicas or, if it has none, among those that its customers use.
     """
     spec = cluster.sequential
     weights = SHARES.of(cluster.knobs)
@@ -161,6 +162,8 @@ def divide_stock(cluster: Cluster) -> dict[str, int]:
     shares = dict.fromkeys(nodes, 0)
     for name, piece in apportion(stock, dict(weights)).items():
         members = [member for member in nodes if name in (member, regions[member])]
+        if not members:
+            members = list(home_replicas(cluster.geography, name))
         for member, part in apportion(piece, dict.fromkeys(members, 1)).items():
             shares[member] += part
     return shares
