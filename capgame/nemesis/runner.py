@@ -8,6 +8,7 @@
 4. Faults that need the strategy (`transfer`, `stale-plan`) are attempted, and a rejection is recorded with its reason.
 5. Every change of reachability is kept in `changes`, for the availability bounds.
 6. A fault on one message is handed to `await_message`, and starts only when that message arrives.
+7. A fault that hits nothing, such as the outage of a region without nodes, never starts.
 """
 
 from __future__ import annotations
@@ -34,6 +35,7 @@ from capgame.nemesis.partitions.resolution import (
 from capgame.nemesis.partitions.shapes import CutShape, classify_cut
 from capgame.nemesis.partitions.syntax import Cut, OneWayCut, SymmetricCut, format_cut, format_link
 from capgame.nemesis.partitions.topology import Topology
+from capgame.nemesis.targets import hits_nothing
 from capgame.sim.cluster import Cluster
 from capgame.sim.timeline import RANK_FAULT, RANK_FAULT_END
 
@@ -177,7 +179,7 @@ class Nemesis:
 
     def skip_if_left_out(self, fault: Fault) -> bool:
         """Return whether a fault that is due must not start. It is counted, so that later ones draw the same sides."""
-        is_left_out = fault in self.left_out
+        is_left_out = fault in self.left_out or hits_nothing(fault, self.topology)
         self._skipped += is_left_out
         return is_left_out
 

@@ -1,7 +1,8 @@
 """Classifies a cut for the map: a wall between regions, a ring around one node, broken links, or arrows.
 
 Only nodes decide the shape. If n3 is alone in `eu`, `n3 | n1 n2` is a wall between the regions even though client
-traffic still crosses it, and showing that traffic is part of the lesson.
+traffic still crosses it, and showing that traffic is part of the lesson. A region without nodes is on the side that
+names it.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from capgame.nemesis.partitions.resolution import expand_sides
-from capgame.nemesis.partitions.syntax import Cut, OneWayCut, SymmetricCut
+from capgame.nemesis.partitions.syntax import Cut, CutSide, OneWayCut, SymmetricCut
 from capgame.nemesis.partitions.topology import Topology
 
 CutShapeKind = Literal["regions", "ring", "links", "one-way"]
@@ -36,22 +37,24 @@ def classify_cut(cut: Cut, topology: Topology) -> CutShape:
         case OneWayCut():
             return CutShape("one-way", expand_sides(cut, topology))
         case SymmetricCut():
-            return _classify_sides(expand_sides(cut, topology), topology)
+            return _classify_sides(cut, topology)
         case _:
             return CutShape("links")
 
 
-def _classify_sides(sides: tuple[Names, ...], topology: Topology) -> CutShape:
+def _classify_sides(cut: SymmetricCut, topology: Topology) -> CutShape:
+    sides = expand_sides(cut, topology)
     node_sides = [tuple(end for end in side if end in topology.nodes) for side in sides]
-    regions = [_whole_regions(nodes, topology) for nodes in node_sides]
+    regions = [_whole_regions(side, nodes, topology) for side, nodes in zip(cut.sides, node_sides, strict=True)]
     if all(regions):
         return CutShape("regions", tuple(regions))
     return _isolated_node_shape(node_sides, topology) or CutShape("links", sides)
 
 
-def _whole_regions(nodes: Names, topology: Topology) -> Names:
-    """Return the regions that consist of exactly these nodes, or nothing if the nodes cover a region only partly."""
-    touched = [name for name, inside in topology.regions.items() if set(inside) & set(nodes)]
+def _whole_regions(side: CutSide, nodes: Names, topology: Topology) -> Names:
+    """Return the regions of a side that has these nodes, or nothing if the nodes cover a region only partly."""
+    named = [name.text for name in side]
+    touched = [name for name, inside in topology.regions.items() if name in named or set(inside) & set(nodes)]
     complete = all(set(topology.regions[name]) <= set(nodes) for name in touched)
     return tuple(touched) if complete else ()
 

@@ -9,7 +9,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 OPS = "ops"  # the operator's console, as an endpoint of a cut
 CLIENT_PREFIX = "c:"
@@ -37,11 +37,16 @@ class Topology:
 
     @property
     def homes(self) -> dict[str, tuple[str, ...]]:
-        """The regions that have data nodes, each with those nodes."""
+        """The data nodes of each region, except one that has only the resource."""
         data_nodes = {
             name: tuple(node for node in nodes if node not in self.resource) for name, nodes in self.regions.items()
         }
-        return {name: nodes for name, nodes in data_nodes.items() if nodes}
+        return {name: nodes for name, nodes in data_nodes.items() if nodes or not self.regions[name]}
+
+    @property
+    def empty_regions(self) -> tuple[str, ...]:
+        """The regions without nodes."""
+        return tuple(name for name, nodes in self.regions.items() if not nodes)
 
     @property
     def nodes(self) -> tuple[str, ...]:
@@ -54,6 +59,11 @@ class Topology:
         fixed = (*self.regions, *self.nodes, *console)
         sites = (site for site in self.sites if site not in fixed)
         return (*self.regions, *self.nodes, *(CLIENT_PREFIX + group for group in self.groups), *console, *sites)
+
+    def without_empty_regions(self) -> Topology:
+        """Return the topology with a made-up node in each region that has none."""
+        regions = {name: nodes or (f"node in {name}",) for name, nodes in self.regions.items()}
+        return replace(self, regions=regions)
 
     def endpoints(self, name: str) -> tuple[str, ...]:
         """Return the link endpoints that a known name stands for."""

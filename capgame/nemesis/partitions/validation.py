@@ -2,7 +2,7 @@
 
 1. An unknown name is reported with its column and the closest known name.
 2. No endpoint, and no `*`, may be on two sides, because the links meant would be ambiguous.
-3. A cut must block at least one link, unlike `c:us | c:eu`.
+3. A cut must block at least one link, unlike `c:us | c:eu`. It is enough that it would if no region were empty.
 
 `leader` and `primary` are not known yet, so these rules apply only to the other names.
 """
@@ -36,7 +36,7 @@ def check_cut(cut: Cut, topology: Topology, text: str, thing: str = "cut") -> li
             *_repeated_endpoints(cut, topology, thing),
             *_too_few_nodes(cut, topology, thing),
         ]
-    if not problems and not has_placeholders(cut) and not resolve_links(cut, topology):
+    if not problems and not has_placeholders(cut) and not resolve_links(cut, topology.without_empty_regions()):
         problems = [Problem(thing, text, tr("faults.any-link"), tr("faults.both-sides"))]
     return problems
 
