@@ -183,6 +183,8 @@ def _needs_partition(item: Item, harms: Sequence[Harm]) -> bool:
     cuts = _needed_cuts(item)
     if not cuts or _is_outside_theorem(item):
         return False
+    if isinstance(item.reason, reasons.NoReplicaInReach):  # no strategy could have answered
+        return False
     not_late = [harm for harm in harms if harm.anomaly or harm.operation.completion is not OK]
     during = [harm for harm in not_late if any(cut.at_us <= harm.key.sent_us < cut.until_us for cut in cuts)]
     return 2 * len(during) > len(harms)

@@ -41,6 +41,7 @@ from capgame.history.operation import OK, Operation
 from capgame.i18n import tr
 from capgame.i18n.reasons import ReasonCode, as_reason, reason_code
 from capgame.runtime.user_errors import print_notice
+from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies.latency import majority_round_trip_us
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
 
@@ -158,6 +159,9 @@ def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Itera
         yield from _too_few_running(service, state)
         yield from _small_quorum(service, state, op, op.asked)
         obstacles = failure_obstacles(state, op.group, [op.asked], timed_out=not op.why)
+    is_isolated = all(state.is_cut(CLIENT_PREFIX + op.group, node) for node in service.cluster.copies)
+    if is_isolated and service.level.cluster.client_failover:
+        yield reasons.NoReplicaInReach()
     for obstacle in obstacles:
         if not (obstacle.stops_only_writes and op.f in READ_OPERATIONS):
             yield _as_reason(service, state, obstacle)
@@ -265,7 +269,7 @@ def _needs_fault_or_move(reason: Reason) -> bool:
     if isinstance(reason, reasons.Refusal):
         return reason_code(reason.error) in (*SWITCHES, ReasonCode.DISK_FULL)
     if not isinstance(reason, reasons.Blocked):
-        return isinstance(reason, reasons.TooFewReplicas)
+        return isinstance(reason, reasons.TooFewReplicas | reasons.NoReplicaInReach)
     if reason.obstacle.troubles:
         return any(trouble is not Trouble.BACKLOG for _, trouble in reason.obstacle.troubles)
     return reason.obstacle.kind not in (ObstacleKind.LEADER_CHANGES, ObstacleKind.NO_LEADER)

@@ -17,6 +17,11 @@ class Blocked:
 
 
 @dataclass(frozen=True, slots=True)
+class NoReplicaInReach:
+    """The customers would have failed over, but were cut off from every replica."""
+
+
+@dataclass(frozen=True, slots=True)
 class TooFewReplicas:
     """`node` could reach fewer replicas than it needed. Without a node, too few were running at all."""
 
@@ -116,6 +121,7 @@ Reason = (
     | ShareExhausted
     | OverlongJob
     | TooFar
+    | NoReplicaInReach
     | Late
     | Refusal
     | MechanismSeen

@@ -34,13 +34,13 @@ from capgame.runtime.pools.base import Pool
 from capgame.runtime.user_files import load_arguments
 from capgame.search.diagnosis import diagnose_faultless_losses, diagnose_result
 from capgame.search.frontier import (
-    DEFAULT_RUNS,
     DEFAULT_SEEDS,
     RUNS_MAX,
     FoundPlay,
     SearchedPlay,
     SearchResult,
     best_play_keys,
+    default_runs,
     expected_runs,
     proposed_keys,
     search_frontier,
@@ -61,7 +61,7 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
     Return 70 if a run crashed; the others are still reported. Return 1 if `--write` gives no clean level.
     `is_copy` says that the level has offers which its file lacks.
     """
-    budget = arguments.parse_count("--runs", options.runs, DEFAULT_RUNS, RUNS_MAX, tr("cli.in-digits"))
+    budget = arguments.parse_count("--runs", options.runs, default_runs(level), RUNS_MAX, tr("cli.in-digits"))
     seed_count = arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, SEEDS_MAX, tr("cli.in-digits"))
     original = _read_for_writing(level) if options.write else None
     is_preview = not (options.write or options.json or is_copy) and _can_write(level)
@@ -137,7 +137,7 @@ def _advise_more_runs(level: Level, result: SearchResult, options: argparse.Name
     has_win = isinstance(result.targets, Targets) or any(play.wins == len(play.nights) for play in result.plays)
     if has_win or result.exhausted or result.budget >= RUNS_MAX or not (level.moves.allow or level.plan_knobs):
         return
-    runs = min(RUNS_MAX, max(DEFAULT_RUNS, 4 * result.budget))
+    runs = min(RUNS_MAX, max(default_runs(level), 4 * result.budget))
     print(format_paragraph(tr("search.more-runs")))
     print(f"  {_search_command(options.level, options, runs=str(runs), writes=options.write)}", end="\n\n")
 

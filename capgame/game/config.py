@@ -10,17 +10,20 @@ from dataclasses import dataclass, replace
 
 from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem, suggest_name
+from capgame.game.placement import Design, resolve_design
 from capgame.i18n import tr
 from capgame.levels.catalogue import pinned_name
+from capgame.levels.layouts import with_layout
 from capgame.levels.level import Level, Product
 from capgame.levels.nights import draw_night
+from capgame.levels.placement import HEAD, PLACE, Placement, declared_knobs
 from capgame.levels.sections.offers import Offer
 from capgame.nemesis.partitions.topology import Topology
 from capgame.sim.capacity import Capacity, service_time_us
 from capgame.sim.clients import ClientBehavior
 from capgame.sim.geography import Geography
 from capgame.strategies import STRATEGIES
-from capgame.strategies.knob import KnobValue, find_capped_counts, parse_knob
+from capgame.strategies.knob import Knob, KnobValue, find_capped_counts, parse_knob
 from capgame.strategies.strategy import Strategy
 from capgame.values.seed import canonical_seed
 from capgame.values.sequential import READ_OPERATIONS
@@ -35,7 +38,8 @@ class RunConfig:
     """Everything needed to start a session.
 
     `level` already has the faults that `seed` draws. `seed` is kept as it was typed. `knobs` has a value for every knob
-    of the strategy.
+    of the strategy. With placement, `level` has the run's layout and `knobs` names nodes, as the simulator needs them.
+    `settings` has what the player chose.
     """
 
     level: Level
@@ -46,6 +50,17 @@ class RunConfig:
     product: str = ""  # the product's name, if the level has several
     share_ppm: int = WHOLE_PPM  # this product's share of the client traffic
     products: tuple[RunConfig, ...] = ()  # if the level has several products: one single-product configuration for each
+    design: Design | None = None  # if the level has placement
+
+    @property
+    def declared_knobs(self) -> dict[str, Knob]:
+        """The strategy's knobs, with those that the level's placement adds or replaces."""
+        return declared_knobs(self.strategy, self.level.placement)
+
+    @property
+    def settings(self) -> dict[str, KnobValue]:
+        """The value of each of `declared_knobs`."""
+        return self.knobs | self.design.settings if self.design else self.knobs
 
     @property
     def parts(self) -> tuple[RunConfig, ...]:
@@ -53,20 +68,26 @@ class RunConfig:
         return self.products or (self,)
 
     @property
+    def placement(self) -> Placement:
+        """The run's placement; empty if the level has none."""
+        return self.design.placement if self.design else ()
+
+    @property
     def listed_knobs(self) -> dict[str, KnobValue]:
-        """`knobs`, without the opt-in ones that neither the offer nor the level mentions."""
+        """`settings`, without the opt-in ones that neither the offer nor the level mentions."""
         used = {*dict(self.offer.presets), *self.level.plan_knobs, *self.level.moves.knobs}
-        declared = self.strategy.knobs
-        return {name: value for name, value in self.knobs.items() if name in used or not declared[name].opt_in}
+        declared = self.declared_knobs
+        return {name: value for name, value in self.settings.items() if name in used or not declared[name].opt_in}
 
     @property
     def knob_texts(self) -> dict[str, str]:
         """The formatted value of every listed knob, by its level-wide name (`bank.reads`)."""
-        return {
-            part.begins + name: part.strategy.knobs[name].show(value)
-            for part in self.parts
-            for name, value in part.listed_knobs.items()
-        }
+        texts = {}
+        for part in self.parts:
+            declared = part.declared_knobs
+            for name, value in part.listed_knobs.items():
+                texts[part.begins + name] = declared[name].show(value)
+        return texts
 
     @property
     def begins(self) -> str:
@@ -86,11 +107,7 @@ class RunConfig:
 
 
 def build_topology(level: Level) -> Topology:
-    regions = {region.name: region.nodes for region in level.cluster.regions}
-    groups = tuple(region.name for region in level.cluster.regions if region.clients)
-    monitor = level.cluster.monitor
-    sites = monitor.sites if monitor is not None else ()
-    return Topology(regions, groups, level.cluster.ops, sites, level.cluster.resource)
+    return level.cluster.topology
 
 
 def level_features(level: Level) -> tuple[str, ...]:
@@ -136,6 +153,7 @@ def build_geography(level: Level) -> Geography:
         shards=dict(cluster.shards),
         prefer=cluster.prefer,
         chain=tuple(name for name in cluster.chain if name not in cluster.witnesses),
+        client_failover=cluster.client_failover,
     )
 
 
@@ -158,6 +176,8 @@ def configure_run(
     canonical_seed(seed, "seed")
     level = draw_night(level, seed)
     config = RunConfig(level, chosen, STRATEGIES[chosen.strategy], {}, seed)
+    if level.placement is not None:
+        return _configure_placement(config, knobs or {})
     if not level.products:
         return replace(config, knobs=_resolve_knobs(level, chosen, knobs or {}))
     products = tuple(_configure_product(level, product, chosen, knobs or {}, seed) for product in level.products)
@@ -173,6 +193,17 @@ def capped_knobs(level: Level, offer: str, knobs: Mapping[str, str]) -> list[Pro
         capped = find_capped_counts(part.strategy.knobs, texts)
         problems += [replace(problem, thing=part.begins + problem.thing) for problem in capped]
     return [problem for problem in problems if problem.thing in knobs]
+
+
+def _configure_placement(config: RunConfig, chosen: Mapping[str, str]) -> RunConfig:
+    """Return the configuration with its knobs set, its machines placed, and a node for each role."""
+    values = _resolve_knobs(config.level, config.offer, chosen)
+    design = resolve_design(config.level, config.strategy, values, chosen)
+    for role in design.roles:
+        values[role] = design.node_for(role)
+    knobs = {name: values[name] for name in config.strategy.knobs}
+    level = with_layout(config.level, design.placement, design.node_for(HEAD))
+    return replace(config, level=level, knobs=knobs, design=design)
 
 
 def _configure_product(level: Level, product: Product, chosen: Offer, knobs: Mapping[str, str], seed: str) -> RunConfig:
@@ -251,7 +282,9 @@ def _find_combined_offer(level: Level, text: str) -> Offer:
 
 def _resolve_knobs(level: Level, offer: Offer, chosen: Mapping[str, str]) -> dict[str, KnobValue]:
     """Return every knob's value: the default, overridden in turn by the monitor, the offer and the user."""
-    declared = STRATEGIES[offer.strategy].knobs
+    declared = declared_knobs(STRATEGIES[offer.strategy], level.placement)
+    if PLACE in chosen and PLACE not in declared:
+        raise BadInput(Problem("knob", PLACE, tr("console.open-in-plan", id=level.id), tr("placement.turn-on")))
     regions = build_topology(level).homes
     values = {name: knob.parse(knob.default) for name, knob in declared.items()}
     values |= {name: value for name, value in _monitor_presets(level).items() if name in declared}

@@ -18,7 +18,7 @@ from capgame.game.service import Service
 from capgame.levels.level import Level
 from capgame.nemesis.message_target import CLIENT, MessageTarget
 from capgame.sim.causality import SentMessage
-from capgame.sim.requests import CLIENT_PREFIX
+from capgame.sim.requests import CLIENT_PREFIX, Ping
 from capgame.sim.stream import StreamAck
 from capgame.strategies.progress import ELECTION_KINDS, MessageKind
 from capgame.values.units import TENTH_US
@@ -78,7 +78,7 @@ def cause_times(level: Level) -> list[int]:
 
 
 def kind_of(service: Service, message: SentMessage) -> MessageKind:
-    if message.source.startswith(CLIENT_PREFIX):
+    if message.source.startswith(CLIENT_PREFIX) and not isinstance(message.payload, Ping):
         return MessageKind.REQUEST
     return message_kind(service.inspector, message.payload)
 

@@ -17,17 +17,17 @@ def plan_settings(config: RunConfig) -> dict[str, tuple[str, ...]]:
         part.begins + name: knob_settings(config, part.begins + name)
         for part in config.parts
         for name in part.level.plan_knobs
-        if name in part.strategy.knobs
+        if name in part.declared_knobs
     }
 
 
 def knob_settings(config: RunConfig, name: str) -> tuple[str, ...]:
     """Return a knob's settings in order, including its current value. The level's `show.settings` may list them."""
     part = next(part for part in config.parts if name.startswith(part.begins))
-    knob = part.strategy.knobs[name.removeprefix(part.begins)]
+    knob = part.declared_knobs[name.removeprefix(part.begins)]
     listed = config.level.show.setting(name) if config.level.show else None
     texts = listed.values if listed and listed.values else _default_settings(part, knob)
-    current = part.knobs[knob.name]
+    current = part.settings[knob.name]
     values = list(dict.fromkeys(map(knob.parse, texts)))
     if current not in values and current != "":  # an empty node name leaves the choice to the strategy
         values.append(current)
@@ -65,6 +65,8 @@ def _default_settings(part: RunConfig, knob: Knob) -> tuple[str, ...]:
         return _round_steps(initial_stock(part))
     geography = build_geography(part.level)
     regions = list(dict.fromkeys(geography.nodes[node] for node in geography.copies))
+    if part.level.placement is not None:  # so that the steps don't change as machines move
+        regions = list(part.level.placement.regions)
     if isinstance(knob, Shares) and len(regions) > 1:
         return _regional_shares(regions)
     return knob.steps(part.level.cluster.nodes)

@@ -140,7 +140,7 @@ def enumerate_play_points(level: Level, play: Play, knobs: Mapping[str, str], se
 def _offer_knobs(level: Level, offer: str) -> dict[str, Knob]:
     """Return an offer's knobs by their level-wide names."""
     parts = configure_run(level, offer=offer).parts
-    return {f"{part.begins}{name}": knob for part in parts for name, knob in part.strategy.knobs.items()}
+    return {f"{part.begins}{name}": knob for part in parts for name, knob in part.declared_knobs.items()}
 
 
 def _play_script(level: Level, choices: RunChoices) -> HeadlessRun:

@@ -8,7 +8,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import Generic, TypeVar
@@ -19,6 +19,7 @@ from capgame.levels.paging import page_times
 from capgame.levels.sections.cluster import RateStep
 from capgame.levels.sections.forecast import Announcement, CrowdStep, Precision
 from capgame.nemesis.faults import Fault, start_ranges
+from capgame.nemesis.targets import hits_nothing
 from capgame.nemesis.variation import FaultVariation, TimeRange
 from capgame.runtime.identity_cache import cached_by_identity
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US
@@ -107,9 +108,20 @@ def standing_forecast(level: Level, rung: int) -> tuple[Forecast, FaultSchedule[
         for cause in causes
         if _crowds(level, exact, [cause]) == tonight and _could_announce_the_same(level, covered, cause)
     )
-    entries = sorted(_announced_faults(level, covered, causes), key=lambda entry: entry[1].begins.low)
+    entries = _announced_faults(level, covered, causes)
     forecast = Forecast((), _crowds(level, made, causes), causes, _expected_requests(level, made, causes))
-    return forecast, FaultSchedule(tuple(entry for entry in entries if entry[0]))
+    return forecast, fault_schedule(level, entries)
+
+
+def fault_schedule(level: Level, entries: Iterable[tuple[range, AnnouncedFault]]) -> FaultSchedule[AnnouncedFault]:
+    """Return the entries in order, without those that are never shown or that are known to hit nothing."""
+    topology = level.cluster.topology
+    shown = []
+    for times, fault in sorted(entries, key=lambda entry: entry[1].begins.low):
+        is_harmless = all(variant.target and hits_nothing(variant, topology) for variant in fault.variants)
+        if times and not is_harmless:
+            shown.append((times, fault))
+    return FaultSchedule(tuple(shown))
 
 
 def is_foretold(level: Level, fault: Fault, now: int) -> bool:

@@ -21,7 +21,7 @@ def compute_level_hash(level: Level) -> str:
 
     Fields at their default are left out, so adding a key to the format does not change the hashes of existing levels.
     """
-    file_keys = {wire_fields(Level)[name] for name in declared_keys(Level)}
+    file_keys = {wire_fields(Level)[name] for name in (*declared_keys(Level), "placement")}
     hashed = {key: value for key, value in _hashed_fields(as_written(level)).items() if key in file_keys}
     text = json.dumps(_to_json_value(hashed), sort_keys=True, separators=(",", ":"), ensure_ascii=True)
     return hashlib.sha256(text.encode()).hexdigest()[:16]

@@ -18,6 +18,7 @@ from capgame.levels.sections.cluster import RateStep
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.levels.told import player_knowledge
 from capgame.nemesis.faults import Fault
+from capgame.nemesis.targets import hits_nothing
 from capgame.nemesis.variation import TimeRange
 
 
@@ -89,7 +90,7 @@ def _expected_faults(tonight: Level, announced: Sequence[AnnouncedFault], now: i
     faults = []
     has_open_end = False
     for fault in tonight.faults:  # in this order, because it decides between faults that start at the same instant
-        if _is_over(fault, now):
+        if _is_over(fault, now) or (fault.at <= now and hits_nothing(fault, tonight.cluster.topology)):
             faults.append(fault)
         elif entry := _find_announcement(fault, unmatched, now):
             unmatched.remove(entry)

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Container
 from dataclasses import dataclass, field
-from typing import Annotated
+from typing import Annotated, Any, Self
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import NO_SPLIT_BRAIN
 from capgame.errors import Problem
 from capgame.i18n import LevelWords, tr_lazy
 from capgame.levels.packs import Branch
+from capgame.levels.placement import PlacementRules, placement_knobs
 from capgame.levels.schema.json_schema import fault_schema
 from capgame.levels.schema.keys import ConvertedFrom, FileKey, Shorthand, ValueType
 from capgame.levels.schema.value_types import (
@@ -51,6 +52,8 @@ from capgame.levels.sections.rules import (
 from capgame.levels.sections.unit import UNIT_SCHEMA, UnitSpec, expand_units
 from capgame.levels.sections.workload import WORKLOAD_EXAMPLE, WorkloadSpec, read_workload, workload_schema
 from capgame.nemesis.faults import Fault
+from capgame.nemesis.targets import hits_nothing
+from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US, format_duration
 from capgame.values.wire import wire
 
@@ -109,7 +112,7 @@ class AllCausesScript:
     "Level",
     "capgame id title act number teaches story cluster offers workload deadline_us duration_us seed causes faults"
     " pages requests moves plan_knobs score products plays lesson hints debrief show chair cause written hash "
-    "source path shipped campaign warnings forecast branch units",
+    "source path shipped campaign warnings forecast branch units placement",
 )
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Level:
@@ -234,8 +237,8 @@ class Level:
     ]
     plan_knobs: Annotated[
         tuple[str, ...],
-        ConvertedFrom(PlanRules, lambda plan: plan.knobs),
-        FileKey("plan", tr_lazy("reference.what-may-be-set"), takes=tr_lazy("reference.keys")),
+        ConvertedFrom(PlanRules, lambda plan: plan),  # `of_file` takes it apart
+        FileKey("plan", tr_lazy("reference.what-may-be-set"), takes=tr_lazy("reference.keys"), default=PlanRules()),
     ] = ()
     score: Annotated[
         ScoreRules, FileKey("score", tr_lazy("reference.the-promises-the-prices"), example="{uptime: 93%}")
@@ -301,12 +304,31 @@ class Level:
         Shorthand(expand_units, UNIT_SCHEMA),
         FileKey("unit", tr_lazy("unit.key"), takes="`room`, `{one: loaf, many: loaves}`", hashed=False),
     ] = ()
+    placement: PlacementRules | None = None  # from `plan.place`; in a run's level, `cluster` has that run's layout
+
+    @classmethod
+    def of_file(cls, **keys: Any) -> Self:
+        """Build a level from its file's keys. A plan with placement opens the knobs that placement adds."""
+        plan: PlanRules = keys.pop("plan_knobs")
+        added: dict[str, object] = {}
+        for offer in keys["offers"]:
+            added |= placement_knobs(STRATEGIES[offer.strategy], plan.placement)
+        others = (name for name in plan.knobs if name not in added)
+        return cls(**keys, plan_knobs=(*added, *others), placement=plan.placement)
 
     @property
     def words(self) -> LevelWords:
         """The units and the place names that messages about this level use."""
         units = tuple(unit.resolve(self.workload.kind) for unit in self.units)
         return LevelWords(units, tuple(self.debrief.nouns.places.items()))
+
+    @property
+    def effective_faults(self) -> tuple[Fault, ...]:
+        """`faults`, without those that hit nothing because a region is empty."""
+        if not self.cluster.client_failover:
+            return self.faults
+        topology = self.cluster.topology
+        return tuple(fault for fault in self.faults if not hits_nothing(fault, topology))
 
     @property
     def is_attack(self) -> bool:

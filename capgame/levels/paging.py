@@ -3,11 +3,13 @@
 A fault pages 2 s after it starts, or after its `page` delay. A fault with `warn` pages only at its warning. A level may
 also list pages of its own. Messages for the same instant form one page, and if the author wrote any of them, the
 generated ones are dropped so that the page tells one story.
+
+A fault that hits nothing is silent. Its page keeps its number, so that `page 2` is the same time under any placement.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from capgame.levels.level import Level
@@ -30,12 +32,16 @@ class PageCall:
 
 def page_calls(level: Level) -> tuple[PageCall, ...]:
     """Return the pages that ring before the shift ends, in time order."""
+    return _page_calls(level, level.effective_faults)
+
+
+def _page_calls(level: Level, faults: Sequence[Fault]) -> tuple[PageCall, ...]:
     authored: dict[int, list[str]] = {}
     authored_in_faults: dict[int, list[str]] = {}
     generated: dict[int, list[tuple[str, Fault | None]]] = {}
     for page in level.pages:
         authored.setdefault(page.at, []).append(page.say)
-    for fault in level.faults:
+    for fault in faults:
         if (at := fault_page_time(fault)) is None:
             continue
         if fault.warn_us is not None:
@@ -62,8 +68,8 @@ def fault_page_time(fault: Fault) -> int | None:
 
 
 def page_times(level: Level) -> tuple[int, ...]:
-    """Return the times of the night's pages in microseconds. `page 1 + 4s` counts from the first."""
-    return tuple(page.at for page in page_calls(level))
+    """Return the times of the night's pages in microseconds, silent ones too. `page 1 + 4s` counts from the first."""
+    return tuple(page.at for page in _page_calls(level, level.faults))
 
 
 def may_hide_fault(level: Level, at: int) -> bool:
@@ -88,5 +94,5 @@ def _hidden_periods(level: Level) -> Iterator[tuple[int, int]]:
 
 def console_opens_at(level: Level) -> int:
     """Return when the console starts to accept moves: at the first page with `from: page`, otherwise at 0."""
-    calls = page_calls(level) if level.moves.from_page else ()
-    return calls[0].at if calls else 0
+    times = page_times(level) if level.moves.from_page else ()
+    return times[0] if times else 0

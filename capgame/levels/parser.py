@@ -13,6 +13,7 @@ from capgame.levels.validation.cross_checks import check_third_stars
 from capgame.levels.validation.endings import check_endings
 from capgame.levels.validation.message_faults import check_message_faults
 from capgame.levels.validation.nouns import check_nouns
+from capgame.levels.validation.placement import check_excluded_keys, check_placement
 from capgame.levels.validation.plays import check_plays
 from capgame.levels.validation.products import read_products
 from capgame.levels.validation.requests import check_requests
@@ -50,6 +51,7 @@ def _parse_document(document: YamlDocument, data: bytes, name: str) -> tuple[Lev
 
 
 def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:
+    check_excluded_keys(tree, name)
     level = read_products(tree, name) if PRODUCTS_KEY in tree else validate_level(tree, name)
     level = replace(level, source=decode_text(data), path=name)
     level = draw_night(replace(level, hash=compute_level_hash(level)))
@@ -62,6 +64,7 @@ def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:
 def _check_whole_level(level: Level, tree: YamlMapping, name: str) -> None:
     """Run the checks that need a valid level, and raise BadInput with the problems of all of them."""
     checks = (
+        check_placement,
         _check_own_plays,
         check_third_stars,
         check_endings,

@@ -4,6 +4,7 @@
 |---|---|
 | `nodes: [n1, n2]`, and likewise a fault's machines, a request's `value` and a `shares` knob | `nodes: n1 n2` |
 | `nodes: n1, n2` | `nodes: n1 n2` |
+| a play's `place: [us:1, eu:2]` or `place: {us: 1, eu: 2}` | `place: us:1 eu:2` |
 | `cut: [[n1], [n2, n3]]` | `cut: n1 | n2 n3` |
 | `if: [dead, slow]` | `if: dead or slow` |
 | `strategies: [raft, crdt]`, `strategies: raft` | `strategies: {raft: {}, crdt: {}}` |
@@ -23,6 +24,8 @@ from functools import partial
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.level import Level
+from capgame.levels.placement import PLACE
+from capgame.levels.schema.declared_names import has_placement
 from capgame.levels.schema.keys import declared_keys
 from capgame.levels.schema.suggestions import suggest_known_key
 from capgame.levels.schema.vocabulary import (
@@ -67,7 +70,7 @@ def normalize_level(document: YamlDocument) -> YamlMapping:
     holders = [key for key in document.keys_with_anchors if key.startswith(ANCHOR_KEY_PREFIX)]
     tree = make_mapping({key: node for key, node in document.items() if key not in holders}, document)
     tree = _rewrite(tree, ("cluster.regions.*.nodes", "requests.*.value"), partial(_join, " "))
-    tree = _rewrite(tree, ("cluster.regions.*.nodes",), _commas_to_spaces)
+    tree = _rewrite(tree, ("cluster.regions.*.nodes",), _normalize_nodes)
     tree = _rewrite(tree, _FAULT_PATHS, normalize_fault)
     tree = _rewrite(tree, ("faults.*.if", "pages.*.if"), partial(_join, " or "))
     tree = _rewrite(tree, _SCORE_PATHS, partial(_rename_keys, SCORE_SYNONYMS))
@@ -83,6 +86,8 @@ def normalize_plays(tree: YamlMapping, level: YamlMapping) -> YamlMapping:
         if isinstance(offers, YamlMapping)
         for name, offer in offers.items()
     ]
+    if has_placement(level):
+        tree = _rewrite(tree, (f"plays.*.knobs.{PLACE}",), _normalize_placement)
     return _rewrite(tree, ("plays.*.knobs",), partial(_normalize_knobs, strategies))
 
 
@@ -166,10 +171,18 @@ def _join(separator: str, node: YamlNode) -> YamlNode:
     return join_scalars(items, separator, node.mark) if items else node
 
 
-def _commas_to_spaces(node: YamlNode) -> YamlNode:
+def _normalize_nodes(node: YamlNode) -> YamlNode:
+    if isinstance(node, YamlSequence) and not node:
+        return make_scalar("", node.mark)
     if isinstance(node, YamlScalar) and "," in node:
         return make_scalar(node.replace(",", " "), node.mark, node.steady)
     return node
+
+
+def _normalize_placement(node: YamlNode) -> YamlNode:
+    if isinstance(node, YamlMapping) and all(isinstance(count, YamlScalar) for count in node.values()):
+        return make_scalar(" ".join(f"{region}:{count}" for region, count in node.items()), node.mark)
+    return _join(" ", node)
 
 
 def _rename_keys(synonyms: dict[str, str], node: YamlNode) -> YamlNode:

@@ -14,6 +14,7 @@ from capgame.levels.forecast import (
     AnnouncedFault,
     FaultSchedule,
     Forecast,
+    fault_schedule,
     outline_fault,
     pages_rung,
     standing_forecast,
@@ -62,8 +63,7 @@ def _known_faults(level: Level, rung: int, seen_us: int) -> FaultSchedule[Announ
             shown_then = (other for shown, other in entries if times.start in shown)
             if not any(other == told or other.may_be(fault) for other in shown_then):
                 entries.append((times, told))
-    ever_shown = [(times, told) for times, told in entries if times]
-    return FaultSchedule(tuple(sorted(ever_shown, key=lambda entry: entry[1].begins.low)))
+    return fault_schedule(level, entries)
 
 
 def _stop_showing(entries: list[tuple[range, AnnouncedFault]], fault: Fault, at: int) -> None:

@@ -16,6 +16,7 @@ from capgame.game.operator.rules import check_move, offered_moves, supports_verb
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
+from capgame.levels.placement import PLACE, format_placement
 from capgame.levels.reference_plays import best_play_name
 from capgame.levels.sections.plays import Play
 from capgame.lint.findings import LintFinding, finding_for_run
@@ -39,12 +40,13 @@ def best_plays(level: Level) -> dict[str, Play]:
 
 
 def simple_trials(level: Level, offer: str) -> list[RunChoices]:
-    """Return the offer's idle trial, and one trial for each single move at each page."""
+    """Return the offer's idle trial, one for each single move at each page, and one for each other placement."""
     idle = make_trial(level, offer=offer)
     numeric_knobs = offered_moves(configure_run(level, offer=offer)).examples
     tunes = [Move(MoveKind.TUNE, (knob, value)) for knob, values in numeric_knobs.items() for value in values]
     moves = [*useful_first_moves(level, offer), *(tunes if MoveKind.TUNE in level.moves.allow else ())]
-    return [idle, *(replace(idle, moves=(replace(move, at=at).line,)) for at in page_times(level) for move in moves)]
+    moved = (replace(idle, moves=(replace(move, at=at).line,)) for at in page_times(level) for move in moves)
+    return [idle, *moved, *_placed_trials(level, offer)]
 
 
 def choice_trials(level: Level, known: TrialOutcomes) -> Iterable[RunChoices]:
@@ -84,6 +86,13 @@ def judge_choice(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]
             return
 
 
+def _placed_trials(level: Level, offer: str) -> list[RunChoices]:
+    if level.placement is None:
+        return []
+    others = (placement for placement in level.placement.placements() if placement != level.placement.start)
+    return [make_trial(level, offer=offer, knobs={PLACE: format_placement(placement)}) for placement in others]
+
+
 def _best_trials(level: Level) -> list[RunChoices]:
     return [trial_of_play(level, play) for play in best_plays(level).values()]
 
@@ -107,4 +116,5 @@ def _offer_accepts_move(level: Level, offer: str, text: str) -> bool:
 
 
 def _format_moves(trial: RunChoices) -> str:
-    return ", ".join(trial.moves) or tr("lint.choice-no-moves")
+    settings = (f"{name}={value}" for name, value in trial.knobs)
+    return ", ".join((*settings, *trial.moves)) or tr("lint.choice-no-moves")

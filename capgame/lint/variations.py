@@ -13,6 +13,7 @@ from itertools import islice
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.levels.forecast import forecast_at, is_foretold
+from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
 from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, resolve_play, seeds_with_cause
 from capgame.levels.paging import console_opens_at, fault_page_time, page_times
@@ -51,13 +52,13 @@ def latest_page_time(level: Level, at: int, seed: str = "") -> int | None:
 
 def is_forewarned(level: Level, at: int, seed: str = "") -> bool:
     """Return whether the forecast at this time has a fault or a crowd that a move could answer."""
-    forecast = forecast_at(draw_night(level, seed), at)
+    forecast = forecast_at(night_before_placement(level, seed), at)
     return bool(forecast.faults or forecast.crowds)
 
 
 def precedes_surprise(level: Level, at: int, seed: str = "") -> bool:
     """Return whether an unannounced fault comes next, sooner than any announced fault or change of a crowd."""
-    night = draw_night(level, seed)
+    night = night_before_placement(level, seed)
     forecast = forecast_at(night, at)
     expected = [fault.begins.low for fault in forecast.faults]
     expected += [step.begins for steps in forecast.crowds.values() for step in steps if step.begins > at]
@@ -88,7 +89,7 @@ def delayed_moves(level: Level, play: Play, *, plans_ahead: bool = False) -> lis
     moved: list[Move] = []
     for at, move in timed_moves(level, play):
         page = latest_page_time(level, at, play.seed)
-        if page is not None and plans_ahead and _can_be_planned(draw_night(level, play.seed), page, move):
+        if page is not None and plans_ahead and _can_be_planned(night_before_placement(level, play.seed), page, move):
             page = None
         if page is not None:
             delays.setdefault(page, max(0, page + REACTION_TIME_US - at))

@@ -44,7 +44,7 @@ NEW_PLAYGROUND = {"customers": "0/s"}
 STARTING_KNOBS = {"quorum": {"sloppy": "off"}}
 CLUSTER_FIELDS = ("machines", "apart", "customers")
 RESOURCE_NODE = "shop"  # the node that the lock workload's jobs run on
-_MACHINE_COUNTS = re.compile(r"[1-9](\+[1-9]){0,3}")
+_MACHINE_COUNTS = re.compile(r"(?=.*[1-9])[0-9](\+[0-9]){0,3}")  # some region has a machine
 DEFAULT_PARAMETER_VALUE = "8"  # for required parameters, such as the number of keys
 READ_PERCENT = 60  # share of read-only operations
 # The generic mix does not suit these: some strategies lack compare-and-set, and with few locks most are taken. Seats

@@ -83,6 +83,8 @@ def _level_problems(level: Level, spec: Backend) -> Iterator[Problem]:
         "cluster.witnesses": cluster.witnesses,
         "cluster.monitor": cluster.monitor,
         "cluster.fog": cluster.fog,
+        "plan.place": level.placement,
+        "cluster.client-failover": cluster.client_failover and level.placement is None,
     }
     yield from (_unsupported(spec, "level", key) for key, present in features.items() if present)
     workload = level.workload

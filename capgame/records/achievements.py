@@ -136,7 +136,7 @@ ACHIEVEMENTS: tuple[Achievement, ...] = (
     ),
     Achievement("two-ways", lambda run: run.is_won and len(run.won_with) > 1),
     Achievement("by-a-hair", lambda run: run.is_won and run.left < NARROW_BUDGET_SHARE),
-    Achievement("everybody", lambda run: run.is_won and bool(run.level.faults) and run.served == 1.0),
+    Achievement("everybody", lambda run: run.is_won and bool(run.level.effective_faults) and run.served == 1.0),
     Achievement("honest", lambda run: run.all_stars and not run.result.anomalies and _chose_risky_strategy(run)),
     Achievement(
         "same-night",
@@ -175,7 +175,7 @@ def _served_minority(run: RunEvidence) -> bool:
 
     The cut is required because that bound can also be low just from slowness or distance.
     """
-    cut = any(fault.cuts_links for fault in run.level.faults)
+    cut = any(fault.cuts_links for fault in run.level.effective_faults)
     return cut and run.served > (run.result.uptime.ceilings.majority or 1.0)
 
 

@@ -20,7 +20,12 @@ _LIMIT, _SPILL_MIN, _END = 100, 104, 120
 def report_table(captured: CapturedRun) -> ResultTable:
     """Return the game's rows, named for a reader who is not the player."""
     view, result = captured.trade_off, captured.result
-    table = result_table(view, offer_views(captured.level, result), rewound=bool(captured.went_back))
+    table = result_table(
+        view,
+        offer_views(captured.level, result),
+        rewound=bool(captured.went_back),
+        is_revealed=result.won and result.stars == 3,
+    )
     names = tr("overview.row-run", offer=view.yours.name), tr("overview.row-idle", count=len(result.moves_done))
     return replace(table, runs=tuple(replace(row, name=name) for row, name in zip(table.runs, names, strict=False)))
 

@@ -18,6 +18,7 @@ from capgame.search.frontier import (
     SearchedPlay,
     SearchResult,
     best_play_keys,
+    default_runs,
     expected_runs,
     search_frontier,
 )
@@ -33,7 +34,7 @@ from capgame.search.writing import require_editable, with_play
 from capgame.strategies.user_strategies import load_strategies
 
 
-def main(language: str, budget: str, *strategy_files: str) -> None:
+def main(language: str, move_runs: str, *strategy_files: str) -> None:
     """Search the level on standard input, and print the progress and result as JSON lines: [done, status, text]."""
     set_language(language)
     best = ["", ""]  # its description, and the text with it
@@ -48,7 +49,7 @@ def main(language: str, budget: str, *strategy_files: str) -> None:
             send(False, best[0], best[1])
 
         def send_progress(runs: int) -> None:
-            most = expected_runs(level, int(budget), DEFAULT_SEEDS)
+            most = expected_runs(level, budget, DEFAULT_SEEDS)
             send(False, f"{min(99, 100 * runs // most)}% · {best[0]}", best[1])
 
         try:
@@ -56,11 +57,12 @@ def main(language: str, budget: str, *strategy_files: str) -> None:
                 load_strategies(path)
             level = load_text(sys.stdin.buffer.read().decode())
             require_editable(level)
+            budget = default_runs(level, int(move_runs))
             with ProcessPool(max(1, (os.cpu_count() or 2) - 1)) as pool:
                 result = search_frontier(
                     level,
                     pool,
-                    budget=int(budget),
+                    budget=budget,
                     on_progress=send_progress,
                     on_best=send_best,
                     writes=True,

@@ -1,6 +1,7 @@
 """Chooses the plays to try: a beam search over the planner's variations, which can stop after any round.
 
 1. The opening gives every offer the same chance: its knobs, and each response at the start of each fault.
+   With placement, it starts from the offer's best designs (`designs.py`), and any later round may move a machine.
 2. After that, a round varies an offer's three best plays with different moves, and one play of the frontier,
    because the level's promises may not be the right ones yet. The best offer has the turn until it stops improving: one
    that needs three responses looks poor beside one that needs none.
@@ -24,6 +25,7 @@ from itertools import islice, zip_longest
 from typing import NamedTuple
 
 from capgame.lint.promises import STAR_STEP
+from capgame.search.designs import best_designs, design_batches, design_runs
 from capgame.search.planner import Planner, Prospect, Variation
 from capgame.trials.anchors import find_anchors
 from capgame.trials.outcome import TrialOutcome, spent_share, uncapped_score
@@ -37,6 +39,8 @@ NEW_LEADER_PROPOSALS = 24
 PATIENCE = 25  # this many proposals without a clear gain halve an offer's claim to the next round
 CLEAR_GAIN = 5  # in points
 OPENING_SHARE = 0.3  # of the budget, at most
+DESIGN_SHARE = 0.7  # of the budget, at most
+OPENED_DESIGNS = 3  # of each offer
 ATTENTION_POINTS = 2  # what a point of attention must earn to be worth spending
 NOTABLE_GAIN = 0.003  # in uptime or correctness; any move shifts later events a little, and the result with them
 
@@ -61,7 +65,7 @@ class Explorer:
         self._tried: set[Candidate] = set()  # also those that crashed or cannot be played
         self._parents: dict[Candidate, Hashable] = {}  # the plays worth varying, with their outlines
         self._finished: set[Candidate] = set()  # those without an untried variation
-        self._gains: dict[tuple[str, Hashable], float] = {}  # by offer and change
+        self._gains: dict[Hashable, float] = {}  # by `_change_key`
         self._records: dict[str, float] = {}  # each offer's value at its last clear gain
         self._stalled = Counter[str]()  # its proposals since the round of that gain
         self._accepted: dict[Candidate, Candidate] = {}  # each play that ran, and the same without its refused moves
@@ -86,8 +90,15 @@ class Explorer:
         self._tried.update(first)
         opening = int(OPENING_SHARE * (budget - self._runner.runs))
         self._measure(first, self._runner.runs + len(first))
-        self._parents = {play: self._planner.outline(play) for play in self.measured}
-        unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in self.measured]
+        parents = list(self.measured)
+        if self._space.placement_rules is not None:
+            yield from self._design_rounds(budget)
+            opening = int(OPENING_SHARE * (budget - self._runner.runs))
+            parents = [play for play in parents if play.moves]
+            for offer in self._space.level.offers:
+                parents += best_designs(offer.name, self.measured, OPENED_DESIGNS)
+        self._parents = {play: self._planner.outline(play) for play in parents}
+        unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in parents]
         openings = _interleave(self._untried(play, Prospect.HIGH) for play in self._parents)
         batch = [*unchanged, *self._take(openings, opening)]
         number = 0
@@ -97,6 +108,20 @@ class Explorer:
             number += 1
             batch = self._propose(number)
         self.exhausted = not batch
+
+    def _design_rounds(self, budget: int) -> Iterator[int]:
+        """Try each offer's designs without moves. Yield the number of runs after each round."""
+        wanted = design_runs(self._space.level)
+        affordable = DESIGN_SHARE * max(0, budget - self._runner.runs)
+        share = min(1, affordable / sum(wanted.values()))
+        searches = [
+            design_batches(self._space, offer, int(share * runs), self.measured) for offer, runs in wanted.items()
+        ]
+        for batches in zip_longest(*searches):
+            plays = [play for batch in batches if batch for play in batch]
+            self._tried.update(plays)
+            self._measure(plays, budget)
+            yield self._runner.runs
 
     @property
     def plays(self) -> dict[Candidate, TrialOutcome]:
@@ -125,7 +150,7 @@ class Explorer:
         usual = (self._undone_at_heals(play) for parent, play in pairs if self._value(play) > self._value(parent))
         self._measure(filter(self._space.is_playable, usual), budget)
         for (parent, variation), (_, play) in zip(ran, pairs, strict=True):
-            self._gains[play.offer, variation.change] = self._value(play) - self._value(parent)
+            self._gains[self._change_key(parent, variation)] = self._value(play) - self._value(parent)
             is_appointment = any(move.row.appoints and move not in parent.moves for move in play.moves)
             if self._is_progress(play, parent) or (is_appointment and self._planner.changes_later_faults(play)):
                 self._parents[play] = self._planner.outline(play)
@@ -190,10 +215,14 @@ class Explorer:
             proposal
             for play in filter(self._planner.changes_later_faults, best)
             for proposal in self._untried(play, Prospect.HIGH)
-            if self._gains.get((play.offer, proposal.variation.change), Prospect.HIGH) >= Prospect.HIGH
+            if self._gains.get(self._change_key(play, proposal.variation), Prospect.HIGH) >= Prospect.HIGH
         )
         batch += self._take(likely, NEW_LEADER_PROPOSALS)
         return batch if batch or not shares else self._propose(round_number)
+
+    def _change_key(self, parent: Candidate, variation: Variation) -> Hashable:
+        """Return what changes share if they should gain about as much. A node's worth depends on where it is."""
+        return parent.offer, self._space.placement(parent), variation.change
 
     def _has_untried(self, play: Candidate) -> bool:
         return play not in self._finished
@@ -205,7 +234,7 @@ class Explorer:
         """Yield other plans and adjustments in turn, each kind by its expected gain, and those that failed last."""
 
         def expected(variation: Variation) -> float:
-            return self._gains.get((parent.offer, variation.change), variation.prospect)
+            return self._gains.get(self._change_key(parent, variation), variation.prospect)
 
         kinds = [
             [

@@ -22,6 +22,7 @@ from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.paging import page_times
+from capgame.levels.placement import PLACE
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.yaml.layout import read_layout
 from capgame.lint.findings import LintFinding, schema_findings
@@ -30,6 +31,7 @@ from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.promises import THIRD_STAR_MIN, Promises, weak_promises
 from capgame.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
 from capgame.runtime.pools.base import Pool
+from capgame.search.designs import design_runs
 from capgame.search.explorer import Explorer, unbeaten
 from capgame.search.saved_runs import NO_SAVED_RUNS, SavedRuns
 from capgame.search.targets import Obstacle, Targets, best_play, propose_targets
@@ -125,12 +127,17 @@ class _Proposal:
     text: str = ""
 
 
+def default_runs(level: Level, move_runs: int = DEFAULT_RUNS) -> int:
+    """Return the search's default budget. A level's designs don't use up the runs that its moves need."""
+    return move_runs + sum(design_runs(level).values())
+
+
 def search_frontier(
     level: Level,
     pool: Pool,
     *,
     seed: str = "",
-    budget: int = DEFAULT_RUNS,
+    budget: int | None = None,
     seed_count: int = DEFAULT_SEEDS,
     on_progress: Callable[[int], None] = lambda _runs: None,
     on_best: Callable[[SearchedPlay], None] = lambda _play: None,
@@ -139,9 +146,10 @@ def search_frontier(
 ) -> SearchResult:
     """Find a level's best plays, and propose promises and stars that fit them. Raises BadInput for an invalid seed.
 
-    The search makes at most `budget` runs, but at least one for each offer.
+    The search makes at most `budget` runs (default: `default_runs`), but at least one for each offer.
     With `writes`, the author's promises and plays stay, and the result has the new text.
     """
+    budget = default_runs(level) if budget is None else budget
     seed = configure_run(level, seed=seed).seed
     others = [other for other in sweep_seeds(level, seed_count) if canonical_seed(other) != canonical_seed(seed)]
     seeds = (seed, *others)[:seed_count]
@@ -448,7 +456,8 @@ def _learn_from(findings: Sequence[LintFinding], level: Level, tuner: Tuner) -> 
     for finding in findings:
         if run := finding.better_run:
             moves = tuple(f"{format_page_instant(move.at_us, page_times(level))} {move.text}" for move in run.moves)
-            tuner.confirm([RunChoices(run.offer, moves=moves)])
+            knobs = ((PLACE, run.knobs[PLACE]),) if level.placement else ()
+            tuner.confirm([RunChoices(run.offer, knobs=knobs, moves=moves)])
         if finding.unwanted_win and (trick := TrialOutcome(finding.unwanted_win)) not in tuner.tricks:
             tuner.tricks.append(trick)
     return known != (len(tuner.plays), len(tuner.tricks))

@@ -59,9 +59,13 @@ class Planner:
                     yield Variation(play.with_moves([*play.moves, timed]), (move, timed), Prospect.MEDIUM)
 
     def adjustments(self, parent: Candidate) -> Iterator[Variation]:
-        """Yield the play with one knob, time or amount changed."""
+        """Yield the play with one machine, knob, time or amount changed."""
         play = _without_compensation(parent)
+        for design in self._space.other_designs(play):
+            yield Variation(design, (play.knobs, design.knobs), Prospect.MEDIUM)
         for name, own in self._space.planned_values(play).items():
+            if name in self._space.design_knobs(play.offer):
+                continue
             dial = self._space.knob_dial(play, name)
             for value in _settings_around(list(dial), own):
                 yield Variation(dial[value], (name, own, value), Prospect.HIGH)
@@ -106,7 +110,9 @@ class Planner:
             )
             for move in _without_compensation(play).moves
         )
-        return play.offer, *sorted(moves)
+        # A response may save a placement that is poor without one, so each stays a starting point.
+        placement = () if play.moves else self._space.placement(play)
+        return play.offer, placement, *sorted(moves)
 
     def changes_later_faults(self, play: Candidate) -> bool:
         """Return whether a later fault meets another leader than it would without the play's moves."""

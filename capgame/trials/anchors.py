@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 
 from capgame.game.headless import RunChoices
 from capgame.levels.forecast import forecast_at
+from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
 from capgame.levels.paging import page_times
@@ -29,7 +30,7 @@ class Anchors:
 
 
 def find_anchors(level: Level, seed: str) -> Anchors:
-    night = draw_night(level, seed)
+    night = night_before_placement(level, seed)
     pages, end = response_starts(night), level.duration_us
     starts = [max(pages[0], fault.at) for fault in night.faults]
     middles = (

@@ -10,10 +10,13 @@ from capgame.errors import BadInput
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.operator.rules import offered_moves, supports_verb
+from capgame.game.placement import with_placement
 from capgame.game.settings import amounts_of, knob_settings, plan_settings
+from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
+from capgame.levels.placement import PLACE, Placement, format_placement, number_nodes, role_knob_names
 from capgame.moves import Move, MoveKind
 from capgame.moves.attention import Attention
 from capgame.moves.validation import enumerate_moves
@@ -51,9 +54,10 @@ class PlaySpace:
         self.level = level
         self._seed = seed
         self.pages = [at for at in page_times(draw_night(level, seed)) if at < level.duration_us]
-        self.instants = _whole_seconds_after(response_starts(draw_night(level, seed)), level.duration_us)
+        self.instants = _whole_seconds_after(response_starts(night_before_placement(level, seed)), level.duration_us)
         self._configs = {offer.name: configure_run(level, offer=offer.name, seed=seed) for offer in level.offers}
         self._plans = {name: plan_settings(config) for name, config in self._configs.items()}
+        self.placement_rules = level.placement if PLACE in level.plan_knobs else None  # None if machines can't move
         self.first_moves = cache(self._list_first_moves)
 
     def instants_for(self, move: Move) -> list[int]:
@@ -91,10 +95,14 @@ class PlaySpace:
     def planned_values(self, candidate: Candidate) -> dict[str, str]:
         """Return the value of each knob that the plan opens."""
         values = self._configs[candidate.offer].knob_texts | dict(candidate.knobs)
+        if self.placement_rules is not None:  # a preset leader may have had to move
+            values = configure_run(self.level, offer=candidate.offer, knobs=dict(candidate.knobs)).knob_texts
         return {name: values.get(name, "") for name in self._plans[candidate.offer]}
 
     def knob_dial(self, candidate: Candidate, name: str) -> dict[str, Candidate]:
         """Return the candidate at each setting of a knob, in order. Its own value is among them."""
+        if name in self.design_knobs(candidate.offer):
+            return self._design_dial(candidate, name)
         values, own = self._plans[candidate.offer][name], self.planned_values(candidate)[name]
         if own not in values:
             values = (
@@ -104,10 +112,48 @@ class PlaySpace:
         defaults = self._configs[candidate.offer].knob_texts
         return {value: _with_knob(candidate, name, value, defaults) for value in values}
 
+    def design_knobs(self, offer: str) -> list[str]:
+        """Return the knobs that place an offer's machines and its first leader; none if the plan has no placement."""
+        if self.placement_rules is None:
+            return []
+        return [PLACE, *role_knob_names(self._configs[offer].strategy)]
+
+    def placement(self, candidate: Candidate) -> Placement:
+        """Return the candidate's placement; empty if the plan has none."""
+        return self.placement_rules.placement_in(dict(candidate.knobs)) if self.placement_rules else ()
+
+    def with_placement(self, candidate: Candidate, placement: Placement) -> Candidate:
+        """Return the candidate with another placement. Its moves name the same nodes, wherever those are now."""
+        config = self._configs[candidate.offer]
+        knobs = with_placement(config.strategy, dict(candidate.knobs), placement)
+        return _with_knobs(candidate, knobs, config.knob_texts)
+
+    def other_designs(self, candidate: Candidate) -> list[Candidate]:
+        """Return the candidate with one machine or its first leader moved. Its moves stay with their regions."""
+        before = self.placement(candidate)
+        others = []
+        for name in self.design_knobs(candidate.offer):
+            for other in self._design_dial(candidate, name).values():
+                moves = (_in_same_regions(move, before, self.placement(other)) for move in candidate.moves)
+                others.append(other.with_moves(list(dict.fromkeys(filter(None, moves)))))
+        return [other for other in others if other.knobs != candidate.knobs]
+
+    def _design_dial(self, candidate: Candidate, name: str) -> dict[str, Candidate]:
+        """Return the candidate with each move of one machine, or with a role in each region that has a machine."""
+        assert self.placement_rules is not None, "the plan must have placement"
+        placement = self.placement(candidate)
+        own = {self.planned_values(candidate)[name]: candidate}
+        if name == PLACE:
+            neighbours = self.placement_rules.neighbours(placement).values()
+            return own | {format_placement(other): self.with_placement(candidate, other) for other in neighbours}
+        defaults = self._configs[candidate.offer].knob_texts
+        return {region: _with_knob(candidate, name, region, defaults) for region, count in placement if count} | own
+
     def with_offer(self, candidate: Candidate, offer: str) -> Candidate:
-        """Return another offer at its presets, with those of the candidate's moves that it supports."""
+        """Return another offer at its presets, with the candidate's placement and the moves that it supports."""
         moves = (move for move in candidate.moves if supports_verb(self._configs[offer], move.verb))
-        return Candidate(offer, (), tuple(move for move in moves if self.is_legal(Candidate(offer, (), (move,)))))
+        other = Candidate(offer, (), tuple(move for move in moves if self.is_legal(Candidate(offer, (), (move,)))))
+        return self.with_placement(other, self.placement(candidate)) if self.placement_rules else other
 
     def alternatives(self, offer: str, move: Move) -> Iterator[Move]:
         """Yield the moves that could replace one. Those that take the same amounts keep its amount."""
@@ -188,8 +234,25 @@ def _whole_seconds_after(starts: Sequence[int], end_us: int) -> list[int]:
 
 
 def _with_knob(candidate: Candidate, name: str, value: str, defaults: Mapping[str, str]) -> Candidate:
-    knobs = dict(candidate.knobs) | {name: value}
+    return _with_knobs(candidate, dict(candidate.knobs) | {name: value}, defaults)
+
+
+def _with_knobs(candidate: Candidate, knobs: Mapping[str, str], defaults: Mapping[str, str]) -> Candidate:
     return replace(candidate, knobs=tuple(sorted(item for item in knobs.items() if item[1] != defaults.get(item[0]))))
+
+
+def _in_same_regions(move: Move, before: Placement, after: Placement) -> Move | None:
+    """Return the move with each node replaced by its counterpart in the same region; None if that region is empty."""
+    new_nodes = number_nodes(after)
+    counterparts = {}
+    for region, nodes in number_nodes(before).items():
+        remaining = new_nodes[region]
+        for index, node in enumerate(nodes):
+            if remaining:
+                counterparts[node] = remaining[min(index, len(remaining) - 1)]
+            elif node in move.args:
+                return None
+    return replace(move, args=tuple(counterparts.get(argument, argument) for argument in move.args))
 
 
 def useful_first_moves(level: Level, offer: str) -> list[Move]:

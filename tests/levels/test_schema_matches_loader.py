@@ -35,7 +35,7 @@ ROWS: Rows = {
     "number": (["1", "99"], ["0", "100", "1.5"]),
     "teaches": (["All.", "12", ""], []),
     "story": (["Once.", "yes", ""], []),
-    "cluster.regions.us.nodes": (["n1 n2"], ['""', " ".join(f"n{n}" for n in range(16)).join('""')]),
+    "cluster.regions.us.nodes": (["n1 n2"], [" ".join(f"n{n}" for n in range(16)).join('""')]),
     "cluster.regions.us.clients": (
         ["4/s", "0.5/s", "{0s: 1/s, 1m: 5/s}", "2000/s"],
         ["4", "2001/s", "{0s: 1}", "{0: 1/s}"],
@@ -54,6 +54,7 @@ ROWS: Rows = {
     "cluster.monitor.at": (["us"], []),
     "cluster.monitor.auto": (["on", "off", "'on'"], ["maybe", "1"]),
     "cluster.monitor.detect": (["3s", "1m30s"], ["3", "1:30", "0s"]),
+    "cluster.client-failover": (["on", "off"], ["nearest"]),
     "cluster.fog": (["on", "off"], ["thick"]),
     "strategies.raft.pre-vote": (["on", "off"], ["often"]),
     "strategies.raft.election-timeout": (["1s", "500ms"], ["1", "1us", "1h"]),
@@ -143,6 +144,10 @@ ROWS: Rows = {
     "chair.holds": (["4", "99"], ["0", "100"]),
     "chair.remedy": (["raft"], []),
     "chair.afterwards": (["Ah.", ""], []),
+}
+PLACEMENT: Rows = {
+    "cluster.regions.eu.nodes": (["n3", '""', "[]"], []),
+    "plan.place": (["on", "off", "{max: 2}", "{max: {eu: 1}}"], ["3", "{eu: 1}", "{max: 10}", "{max: {eu: few}}"]),
 }
 FIXED = {"workload": "{kind: register, keys: 8, reads: 70%}", "faults[0].cut": "n3 | n1", "faults[1].crash": "n2"}
 
@@ -280,10 +285,18 @@ def test_schema_and_loader_agree_on_products() -> None:
         assert by_loader(wrong), now
 
 
+@pytest.mark.slow
+def test_schema_and_loader_agree_on_placement() -> None:
+    """It has a level of its own, because it excludes the keys that name nodes."""
+    bare = {"capgame": "1", "id": "x", "strategies.raft": "{}", "workload": FIXED["workload"], "score.uptime": "90%"}
+    bare |= {"cluster.regions.us": "{nodes: n1 n2, clients: 1/s}"}
+    check(PLACEMENT, bare | {key: right[0] for key, (right, _) in PLACEMENT.items()})
+
+
 def test_cases_cover_every_key_of_the_reference() -> None:
     tried = {
         re.sub(r"(regions|words|causes|settings)\.(us|cut|election-timeout)", r"\1.*", key).replace("[0]", "[]")
-        for key in (*ROWS, *ELSEWHERE, *FIXED)
+        for key in (*ROWS, *ELSEWHERE, *PLACEMENT, *FIXED)
     }
     keys = [row.path for row in reference_rows()]
     leaves = [key for key in keys if not any(other.startswith((f"{key}.", f"{key}[")) for other in keys)]

@@ -132,7 +132,6 @@ def test_the_hash_of_a_level_that_spells_out_the_defaults_is_the_released_one():
         ("cut: n3 | n1 n2", "cut: [n3, n1]"),
         ("cut: n3 | n1 n2", "cut: [[n3, n1]]"),
         ("cut: n3 | n1 n2", "cut: [[n3], []]"),
-        ("nodes: n1 n2", "nodes: []"),
         ("nodes: n1 n2", "nodes: [[n1, n2]]"),
         ("transfer: n2", "transfer: [n1, n2]"),
         ("value: 12 15", "value: [1, 2, 3]"),

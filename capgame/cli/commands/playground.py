@@ -69,11 +69,11 @@ def open_shared_playground(options: argparse.Namespace, code: str, name: str = "
 
 def _run_on_servers(options: argparse.Namespace, backend: str, text: str, ink: str) -> int:
     """Open the playground on real servers. Anything unsupported or missing is reported first."""
-    from capgame.playground.fault_list import reduce_to_one_cause
+    from capgame.playground.opening import playground_text
     from capgame.playground.state import PlaygroundState
 
     if options.level:
-        text = _with_supported_offer_first(reduce_to_one_cause(text), backend)
+        text = _with_supported_offer_first(playground_text(text), backend)
     else:
         strategy = PlaygroundState(text).level.offers[0].strategy if text else find_backend(backend).strategy
         text = cluster_form.level_text_from_form({"strategy": strategy, "length": REAL_SHIFT_LENGTH})

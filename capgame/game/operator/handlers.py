@@ -325,7 +325,7 @@ def _route_target(node: str) -> str | None:
 
 def _uses_only(clients: ClientGroup, node: str | None) -> bool:
     """Return whether the clients already use only this node: they were routed to it, or it is their only home node."""
-    return clients.route == node or (clients.route is None and clients.home == (node,))
+    return clients.route == node or (clients.route is None and clients.candidate_nodes == (node,))
 
 
 def _default_read_mode(service: Service) -> str:

@@ -38,7 +38,7 @@ REPLAY = Move(MoveKind.RECONCILE, (ALL_KEYS, REPLAY_POLICY))
 
 def clean_up_steps(session: Session, since: int) -> Iterator[int]:
     """Clean up after each heal later than `since`. Yield the times to which the caller must advance the session."""
-    times = [at + CLEAN_UP_DELAY_US for at in heal_times(session.level.faults) if at > since]
+    times = [at + CLEAN_UP_DELAY_US for at in heal_times(session.level.effective_faults) if at > since]
     times = [at for at in times if at < session.duration]
     for at in times:
         yield max(at, session.now)

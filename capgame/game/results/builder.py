@@ -95,7 +95,7 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
         name=service.name,
         offer=config.offer.name,
         strategy=config.strategy.id,
-        knobs={name: config.strategy.knobs[name].show(value) for name, value in config.listed_knobs.items()},
+        knobs={name: config.declared_knobs[name].show(value) for name, value in config.listed_knobs.items()},
         outcome=tally.outcome(ended),
         stars=tally.stars,
         score=tally.score,

@@ -17,13 +17,16 @@ from capgame.levels.editing.cursor import CursorContext, PathStep
 from capgame.levels.editing.reference import translate_description
 from capgame.levels.expectations import PROBE_FUNCTIONS, SUGGESTED_PATHS
 from capgame.levels.level import Level
+from capgame.levels.placement import HEAD, PLACE, format_placement
 from capgame.levels.schema.json_schema import JsonSchema
 from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, SCORE_SYNONYMS, SWITCH_SPELLINGS
+from capgame.levels.sections.placement import LIMIT_KEY
 from capgame.moves import VERBS
 from capgame.nemesis.kinds import FAULTS
 from capgame.strategies import STRATEGIES
 
 SYNONYMS = {**FAULT_SYNONYMS, **SCORE_SYNONYMS}
+KEYS_WITH_PLACES = ("moves", "witness", "resource", "prefer", "chain", "leader", "primary", HEAD)
 SYMBOLIC_TARGETS = ("leader", "primary", "majority", "halves")  # fault targets that are not node names
 
 
@@ -127,6 +130,8 @@ def _suggest_free_form_keys(
         yield from schema.get("propertyNames", {}).get("enum", ())
     if path == ("strategies",):
         yield from STRATEGIES
+    elif path == ("plan", PLACE, LIMIT_KEY) and level is not None:
+        yield from (region.name for region in level.cluster.regions)
     elif path[-1:] in (("rtt",), ("client-rtt",)):
         names = [region.name for region in level.cluster.regions] if level else []
         yield from ("inside", *("~".join(pair) for pair in combinations(names, 2)))
@@ -160,7 +165,16 @@ def _suggest_level_names(path: tuple[PathStep, ...], level: Level | None) -> Ite
         return
     if keys[-1] == "strategy":
         yield from (offer.name for offer in level.offers)
-    elif keys[-1] in FAULTS or keys[-1] in ("moves", "witness", "resource", "prefer", "chain", "leader", "primary"):
+    elif level.placement is not None and keys[-2:] == ["knobs", PLACE]:
+        yield format_placement(level.placement.start)
+    elif keys[-1] in FAULTS or keys[-1] in KEYS_WITH_PLACES:
+        yield from _suggest_places(keys[-1], level)
+
+
+def _suggest_places(key: str, level: Level) -> Iterator[str]:
+    """Yield the nodes, regions and roles for a key. With placement, only a move may name a node."""
+    if level.placement is None or key == "moves":
         yield from level.cluster.nodes
-        yield from (region.name for region in level.cluster.regions)
-        yield from SYMBOLIC_TARGETS if keys[-1] in FAULTS else ()
+    yield from (region.name for region in level.cluster.regions)
+    if key in FAULTS:
+        yield from SYMBOLIC_TARGETS

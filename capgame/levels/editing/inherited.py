@@ -106,7 +106,12 @@ def _word_pairs(original: object, value: object) -> Iterator[_WordPair]:
     elif isinstance(original, list) and isinstance(value, list) and len(original) == len(value):
         for old, new in zip(original, value, strict=True):
             yield from _word_pairs(old, new)
-    elif isinstance(original, str) and isinstance(value, str) and len(original.split()) == len(value.split()):
-        yield from zip(original.split(), value.split(), strict=True)
+    elif isinstance(original, str) and isinstance(value, str) and len(_words(original)) == len(_words(value)):
+        yield from zip(_words(original), _words(value), strict=True)
     else:
         yield repr(original), repr(value)
+
+
+def _words(text: str) -> list[str]:
+    """Split at spaces and colons, so that the region in `west:2` is a word."""
+    return text.replace(":", " : ").split()

@@ -27,6 +27,8 @@ def cluster_advice(tree: YamlMapping, node: YamlNode, path: tuple[int | str, ...
         case ("cluster", "regions", region) if count := parse_whole_number(str(node), 1, _MAX_SPELLED_OUT):
             example["nodes"] = " ".join(f"{region}{number}" for number in range(1, count + 1))
             example["clients"] = _EXAMPLE_RATE
+        case ("cluster", "regions", _) if node:
+            example["nodes"] = node
     return tr("loader.write", example=format_flow(example)) if example else ""
 
 

@@ -11,12 +11,14 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from capgame.errors import BadInput
+from capgame.levels.placement import PLACE, PlacementRules, declared_knobs
 from capgame.levels.schema.suggestions import suggest_known_key
-from capgame.levels.schema.vocabulary import DURATION_DEFAULT_US
+from capgame.levels.schema.vocabulary import DURATION_DEFAULT_US, SWITCH_SPELLINGS
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
 from capgame.moves import VERBS
 from capgame.nemesis.partitions.topology import Topology
 from capgame.strategies import STRATEGIES
+from capgame.strategies.knob import Knob
 from capgame.values.sequential import CAS
 from capgame.values.units import parse_duration
 from capgame.workloads import WORKLOADS
@@ -35,6 +37,16 @@ class DeclaredNames:
     directory: bool  # whether another product can store leases, with any of its offers
     causes: tuple[str, ...] = ()
     workload: str = ""  # its kind, as written
+    placement: PlacementRules | None = None  # without its limits, which `validation/placement.py` checks
+
+    def knobs_of(self, strategy: str) -> dict[str, Knob]:
+        """Return the knobs that a strategy has in this level."""
+        return declared_knobs(STRATEGIES[strategy], self.placement)
+
+    @property
+    def needs_client_failover(self) -> bool:
+        """Whether a region has no nodes, or may have none."""
+        return self.placement is not None or bool(self.topology.empty_regions)
 
     @property
     def nodes(self) -> tuple[str, ...]:
@@ -52,8 +64,10 @@ class DeclaredNames:
 
 def collect_names(tree: YamlMapping, others: Iterable[YamlMapping] = ()) -> DeclaredNames:
     """Collect the declared names, skipping malformed parts. `others` are the views of the level's other products."""
+    topology = _collect_topology(_as_mapping(tree.get("cluster")))
+    layout = tuple((str(region), len(nodes)) for region, nodes in topology.regions.items())
     return DeclaredNames(
-        topology=_collect_topology(_as_mapping(tree.get("cluster"))),
+        topology=topology,
         offers=_collect_offers(tree),
         verbs=_collect_verbs(tree.get("moves")),
         tunable=_collect_knobs(tree, "moves"),
@@ -62,7 +76,15 @@ def collect_names(tree: YamlMapping, others: Iterable[YamlMapping] = ()) -> Decl
         directory=any(map(_can_store_leases, others)),
         causes=tuple(map(str, _as_mapping(tree.get("causes")))),
         workload=_as_string(_as_mapping(tree.get("workload")).get("kind")),
+        placement=PlacementRules(layout) if has_placement(tree) else None,
     )
+
+
+def has_placement(tree: YamlMapping) -> bool:
+    """Return whether a level has `plan.place`, with any value but `off`."""
+    plan = _as_mapping(tree.get("plan"))
+    value = _as_string(plan.get(PLACE))
+    return PLACE in plan and SWITCH_SPELLINGS.get(value, value) != "off"
 
 
 def misplaced_names(tree: YamlMapping, names: DeclaredNames) -> set[str]:

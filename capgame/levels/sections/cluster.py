@@ -10,7 +10,7 @@ from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector, validation_error
 from capgame.levels.schema.json_schema import (
-    NON_NULL_SCALAR_SCHEMA,
+    ANY_SCALAR_SCHEMA,
     POSITIVE_RATE_SCHEMA,
     RATE_SCHEMA,
     or_list_schema,
@@ -32,7 +32,7 @@ from capgame.levels.schema.value_types import (
 )
 from capgame.levels.yaml.tree import YamlMapping, YamlNode
 from capgame.nemesis.partitions.parser import NAME_PATTERN
-from capgame.nemesis.partitions.topology import OPS, RESERVED_NAMES
+from capgame.nemesis.partitions.topology import OPS, RESERVED_NAMES, Topology
 from capgame.sim.capacity import DEFAULT_QUEUE_US
 from capgame.sim.geography import MonitorConfig
 from capgame.strategies import STRATEGIES
@@ -116,7 +116,7 @@ class RateStep:
 
 def read_nodes(text: str) -> tuple[str, ...]:
     nodes = tuple(text.split())
-    if not 1 <= len(nodes) <= NODES_MAX:
+    if len(nodes) > NODES_MAX:
         expected = tr("loader.some-nodes", nodes_max=NODES_MAX)
         raise BadInput(Problem("", text, expected, tr("loader.example", example="n1 n2")))
     return nodes
@@ -208,7 +208,7 @@ NodeListField = Annotated[tuple[NodeField, ...], *DISTINCT_ITEMS]
 RttTableField = Annotated[dict[tuple[str, str], int], ConvertedFrom(dict[str, DurationField], expand_rtt_table)]
 
 NODES_SCHEMA = or_list_schema(
-    {**NON_NULL_SCALAR_SCHEMA, "pattern": rf"^\s*\S+(\s+\S+){{0,{NODES_MAX - 1}}}\s*$"}, maxItems=NODES_MAX
+    {**ANY_SCALAR_SCHEMA, "pattern": rf"^\s*(\S+(\s+\S+){{0,{NODES_MAX - 1}}}\s*)?$"}, minItems=0, maxItems=NODES_MAX
 )
 
 
@@ -221,7 +221,7 @@ class RegionSpec:
     nodes: Annotated[
         tuple[str, ...],
         scalar_type(read_nodes, NODES_SCHEMA),
-        FileKey("nodes", tr_lazy("reference.its-machines-words-with"), takes="`[n1, n2]`, `n1 n2`", example="n1 n2"),
+        FileKey("nodes", tr_lazy("reference.its-machines-words-with"), takes="`[n1, n2]`, `n1 n2`", default=()),
     ]
     clients: Annotated[
         tuple[RateStep, ...],  # empty if the region has no clients
@@ -244,7 +244,7 @@ class RegionSpec:
 @wire(
     "Cluster",
     "regions rtt_us client_rtt_us jitter_ppm ops capacity_milli queue_us service_us lag_us resource witnesses "
-    "monitor fog shards prefer chain",
+    "monitor fog shards prefer chain client_failover",
 )
 @dataclass(frozen=True, slots=True)
 class ClusterSpec:
@@ -357,6 +357,17 @@ class ClusterSpec:
             unset=tr_lazy("reference.that-of-the-nodes"),
         ),
     ] = ()
+    client_failover: Annotated[
+        SwitchField,
+        FileKey("client-failover", tr_lazy("placement.failover-key"), unset=tr_lazy("placement.failover-unset")),
+    ] = False
+
+    @property
+    def topology(self) -> Topology:
+        regions = {region.name: region.nodes for region in self.regions}
+        groups = tuple(region.name for region in self.regions if region.clients)
+        sites = self.monitor.sites if self.monitor is not None else ()
+        return Topology(regions, groups, self.ops, sites, self.resource)
 
     @property
     def nodes(self) -> tuple[str, ...]:

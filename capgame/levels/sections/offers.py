@@ -11,9 +11,11 @@ from typing import TYPE_CHECKING
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.placement import HEAD, PLACE
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector
 from capgame.levels.schema.json_schema import (
+    ANY_SCALAR_SCHEMA,
     NON_NULL_SCALAR_SCHEMA,
     JsonSchema,
     any_of_schema,
@@ -98,7 +100,7 @@ def check_knobs(
     own_keys: tuple[str, ...] = (),
 ) -> None:
     """Record a problem for each unknown knob and invalid value. `home` holds the knobs, and may have `own_keys`."""
-    declared = STRATEGIES[strategy].knobs
+    declared = names.knobs_of(strategy)
     for knob, value in knobs.items():
         if knob in declared:
             notes.within(f".{knob}").attempt(value, partial(_check_knob_value, declared, str(knob), names))
@@ -127,7 +129,9 @@ def sorted_knob_texts(knobs: dict[str, YamlNode]) -> tuple[tuple[str, str], ...]
 def read_offered_knob(text: str, names: DeclaredNames) -> str:
     """Parse the name of a knob that at least one offered strategy has."""
     strategies = [strategy for strategy in names.offers.values() if strategy in STRATEGIES]
-    known = {name: knob for strategy in strategies for name, knob in STRATEGIES[strategy].knobs.items()}
+    known = {name: knob for strategy in strategies for name, knob in names.knobs_of(strategy).items()}
+    if text == PLACE and text not in known:
+        raise BadInput(Problem("", text, tr("loader.an-offered-knob"), tr("placement.turn-on")))
     read_choice(text, known, tr("loader.an-offered-knob"))
     if (
         known[text].needs == DIRECTORY_REQUIREMENT
@@ -142,7 +146,7 @@ def read_live_knob(text: str, names: DeclaredNames) -> str:
     """Parse the name of an offered knob that can be changed during a shift."""
     read_offered_knob(text, names)
     strategies = [strategy for strategy in names.offers.values() if strategy in STRATEGIES]
-    knobs = [knob for strategy in strategies for knob in STRATEGIES[strategy].knobs.values()]
+    knobs = [knob for strategy in strategies for knob in names.knobs_of(strategy).values()]
     live = dict.fromkeys(knob.name for knob in knobs if knob.live)
     return read_choice(text, live, tr("loader.a-live-knob"))
 
@@ -170,7 +174,13 @@ def _read_unlock(text: str) -> str:
 
 @cache
 def all_knob_schemas() -> dict[str, JsonSchema]:
-    return knob_schemas_by_name(knob for strategy in STRATEGIES.values() for knob in strategy.knobs.values())
+    counts = any_of_schema(or_list_schema(NON_NULL_SCALAR_SCHEMA), {"type": "object"})
+    of_placement = {
+        PLACE: {**counts, "description": register_schema_message(tr_lazy("placement.place-help"))},
+        HEAD: {**ANY_SCALAR_SCHEMA, "description": register_schema_message(tr_lazy("placement.role-help"))},
+    }
+    schemas = knob_schemas_by_name(knob for strategy in STRATEGIES.values() for knob in strategy.knobs.values())
+    return schemas | of_placement
 
 
 def knob_name_schema() -> JsonSchema:
@@ -197,7 +207,7 @@ def offers_schema() -> JsonSchema:
                 "description": register_schema_message(tr_lazy("reference.the-strategy-that-it")),
             },
             "unlock": enum_schema(UNLOCK_CONDITIONS),
-            **all_knob_schemas(),
+            **{name: schema for name, schema in all_knob_schemas().items() if name != PLACE},
         }
     )
     offers = {"type": "object", "minProperties": 1, "additionalProperties": any_of_schema(offer, {"type": "null"})}

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Annotated
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.expectations import PROBE_FUNCTIONS, Expectation
+from capgame.levels.placement import PLACE, format_placement, placement_knobs
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector
 from capgame.levels.schema.json_schema import ANY_SCALAR_SCHEMA
@@ -64,14 +65,19 @@ def read_play_knobs(node: YamlNode, info: ValidationInfo) -> tuple[tuple[str, st
         notes.close()
         return ()
     strategy = _strategy_of_play(info, names)
+    planned = names.planned
     if strategy:
         check_knobs(strategy, dict(node), node, names, notes)
+        planned += tuple(placement_knobs(STRATEGIES[strategy], names.placement))
     for knob in node:
-        if knob not in names.planned and not notes.found:
-            problem = Problem("", knob, tr("loader.a-planned-knob"), suggest_name(knob, names.planned))
+        if knob not in planned and not notes.found:
+            problem = Problem("", knob, tr("loader.a-planned-knob"), suggest_name(knob, planned))
             notes.note(node.key_marks[knob], problem)
     notes.close()
-    return sorted_knob_texts(dict(node))
+    texts = dict(sorted_knob_texts(dict(node)))
+    if strategy and names.placement is not None and PLACE in texts:
+        texts[PLACE] = format_placement(names.placement.parse(texts[PLACE]))
+    return tuple(texts.items())
 
 
 def read_play_move(node: YamlNode, info: ValidationInfo) -> str:

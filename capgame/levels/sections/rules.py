@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Annotated, Self
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.errors import BadInput, Problem, list_choices
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.placement import PLACE, PlacementRules
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector, validation_error
 from capgame.levels.schema.json_schema import (
@@ -59,6 +60,7 @@ from capgame.levels.sections.offers import (
     read_offered_knob,
     sorted_knob_texts,
 )
+from capgame.levels.sections.placement import PLACE_SCHEMA, read_placement_rules
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
 from capgame.moves import VERBS, MoveKind
 from capgame.nemesis.variation import StartTime, parse_start_time
@@ -152,9 +154,8 @@ def read_lesson_without(node: YamlNode, info: ValidationInfo) -> tuple[str, ...]
             )
     elif isinstance(node, YamlScalar) and node in names.verbs:
         notes.note(node.mark, Problem("", node, tr("loader.verbs-or-plan"), tr("loader.write", example=f"[{node}]")))
-    elif (
-        notes.attempt(node, lambda text: read_choice(text, (PLAN_KEYWORD,), tr("loader.verbs-or-plan")))
-        and not names.planned
+    elif notes.attempt(node, lambda text: read_choice(text, (PLAN_KEYWORD,), tr("loader.verbs-or-plan"))) and not (
+        names.planned or names.placement
     ):
         notes.note(node.mark, Problem("", PLAN_KEYWORD, tr("loader.no-plan"), tr("loader.plan-advice")))
     notes.close()
@@ -282,15 +283,20 @@ class MoveRules:
     ] = None
 
 
-@wire("Plan", "knobs")
+@wire("Plan", "knobs placement")
 @dataclass(frozen=True, slots=True)
 class PlanRules:
-    """The knobs that the player may set before the shift."""
+    """What the player may set before the shift."""
 
     knobs: Annotated[
         tuple[Annotated[str, scalar_type_with_names(read_offered_knob, knob_name_schema)], ...],
         FileKey("knobs", tr_lazy("reference.they-are-open-in"), takes=tr_lazy("reference.a-list-of-knobs")),
     ] = ()
+    placement: Annotated[
+        PlacementRules | None,
+        ValueType(read_placement_rules, PLACE_SCHEMA),
+        FileKey(PLACE, tr_lazy("placement.place-key"), takes="`on`, `{max: 2}`, `{max: {eu: 1}}`", unset="off"),
+    ] = None
 
 
 @wire("ScoreRules", "model uptime_ppm truth_ppm prices weights contracts stars")

@@ -57,6 +57,8 @@ def check_across_keys(tree: YamlMapping, names: DeclaredNames, name: str) -> lis
             *_check_capacity_or_service(cluster),
             *_check_fog_has_monitor(cluster),
             *_check_has_replica(cluster, names),
+            *_check_has_node(cluster),
+            *_check_client_failover(cluster, names),
         ]
     return [locate_problem(mark, problem, name) for mark, problem in problems]
 
@@ -139,6 +141,29 @@ def _check_has_replica(cluster: YamlMapping, names: DeclaredNames) -> Iterator[M
     if names.nodes and all(node in without_data for node in names.nodes):
         problem = Problem("cluster", "", tr("loader.no-replica"), tr("loader.no-replica-advice"), missing=True)
         yield cluster.key_marks[next(iter(lists))], problem
+
+
+def _check_has_node(cluster: YamlMapping) -> Iterator[MarkedProblem]:
+    """Require a node in some region. A malformed region may be meant to have one, and has its own error."""
+    regions = cluster.get("regions")
+    if isinstance(regions, YamlMapping) and regions and all(map(_is_empty_region, regions.values())):
+        advice = tr("loader.add", example="nodes: n1 n2")
+        problem = Problem("cluster.regions", "", tr("placement.no-nodes"), advice, missing=True)
+        yield cluster.key_marks["regions"], problem
+
+
+def _is_empty_region(region: YamlNode) -> bool:
+    if not isinstance(region, YamlMapping):
+        return region == ""
+    return region.keys() <= {"nodes", "clients"} and not str(region.get("nodes", "")).split()
+
+
+def _check_client_failover(cluster: YamlMapping, names: DeclaredNames) -> Iterator[MarkedProblem]:
+    """Reject `client-failover: off` where a region may have no replica of its own."""
+    value = str(cluster.get("client-failover"))
+    if SWITCH_SPELLINGS.get(value, value) == "off" and names.needs_client_failover:
+        problem = Problem("cluster.client-failover", value, tr("placement.needs-failover"), tr("loader.remove-it"))
+        yield cluster["client-failover"].mark, problem
 
 
 def _check_fog_has_monitor(cluster: YamlMapping) -> Iterator[MarkedProblem]:

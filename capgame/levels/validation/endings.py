@@ -9,6 +9,7 @@ from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
 from capgame.levels.expectations import Expectation
 from capgame.levels.level import Level
+from capgame.levels.placement import declared_knobs
 from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.sections.rules import Ending
 from capgame.levels.validation.claims import check_claims
@@ -54,7 +55,7 @@ def _knob_problems(level: Level, name: str, value: str) -> tuple[Problem, ...]:
     offers = next((entry.offers for entry in level.products if entry.name == product), level.offers)
     homes = {region.name: region.nodes for region in level.cluster.regions}
     problems: tuple[Problem, ...] = ()
-    for declared in (STRATEGIES[offer.strategy].knobs for offer in offers):
+    for declared in (declared_knobs(STRATEGIES[offer.strategy], level.placement) for offer in offers):
         if knob not in declared:
             continue
         try:

@@ -14,6 +14,7 @@ from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.levels.validation.claims import check_claim_names
+from capgame.levels.validation.placement import check_play_placements
 from capgame.levels.yaml.tree import YamlMapping
 from capgame.values.page_instants import parse_leading_instant, starts_with_page_instant
 from capgame.values.units import format_duration
@@ -24,6 +25,7 @@ def check_plays(level: Level, plays: tuple[Play, ...], tree: YamlMapping, name: 
 
     `tree` and `name` belong to the file that contains the plays.
     """
+    check_play_placements(level, plays, tree, name)
     problems = []
     for index, play in enumerate(plays):
         if play.cause and play.seed:

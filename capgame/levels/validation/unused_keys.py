@@ -18,13 +18,17 @@ from capgame.levels.forecast import covers_a_fault
 from capgame.levels.level import Level, Product
 from capgame.levels.nights import as_written, force_cause
 from capgame.levels.paging import page_times
+from capgame.levels.placement import declared_knobs
 from capgame.levels.schema.diagnostics import KeyPath, format_key_path
 from capgame.levels.schema.vocabulary import TOLD_KEYS
 from capgame.levels.sections.display import WORKLOADS_BY_VALUE_LABEL
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlSequence, format_position
 from capgame.moves import VERBS, MoveKind
+from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FaultKind
+from capgame.nemesis.partitions.syntax import WILDCARD
 from capgame.nemesis.partitions.topology import ROLE_NAMES
+from capgame.nemesis.targets import hits_nothing, target_names
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import find_capped_counts
 from capgame.strategies.strategy import Strategy
@@ -188,7 +192,7 @@ def _unused_in_offers(level: Level, product: Product) -> Iterator[UnusedKey]:
     }
     for offer in product.offers:
         for knob, _ in offer.presets:
-            if key := lacking.get(STRATEGIES[offer.strategy].knobs[knob].needs):
+            if key := lacking.get(declared_knobs(STRATEGIES[offer.strategy], level.placement)[knob].needs):
                 yield UnusedKey(("strategies", offer.name, knob), tr("unused.without", key=key))
         for problem in find_capped_counts(STRATEGIES[offer.strategy].knobs, dict(offer.presets)):
             yield UnusedKey(("strategies", offer.name, problem.thing), problem.expected, Notice)
@@ -233,12 +237,24 @@ def _unused_in_faults(level: Level) -> Iterator[UnusedKey]:
             yield UnusedKey(
                 ("faults", index, fault.word), tr("authoring.no-leader", node=level.cluster.nodes[0]), Notice
             )
+        if level.placement is None and not fault.chance and hits_nothing(fault, level.cluster.topology):
+            yield UnusedKey(("faults", index, fault.word), tr("placement.hits-nothing"), Notice)
+        elif level.cluster.client_failover and _cuts_region_from_nodes(fault, level):
+            yield UnusedKey(("faults", index, fault.word), tr("placement.wildcard"), Notice)
         if fault.spec.loads and not _has_queues(level):
             yield UnusedKey(("faults", index, fault.word), tr("unused.without", key="cluster.capacity"))
         if fault.word == FaultKind.STALE_PLAN and MoveKind.PROMOTE not in verbs:
             yield UnusedKey(("faults", index, fault.word), tr("unused.no-failover"))
         if fault.word == FaultKind.TRANSFER and MoveKind.TRANSFER not in verbs:
             yield UnusedKey(("faults", index, fault.word), tr("unused.verb", verb=MoveKind.TRANSFER))
+
+
+def _cuts_region_from_nodes(fault: Fault, level: Level) -> bool:
+    """Return whether a cut is like `eu | *`, which leaves the other regions' customers connected to `eu`."""
+    names = target_names(fault) if fault.cuts_links else []
+    topology = level.cluster.topology
+    names_region = any(name in topology.regions for name in names)
+    return WILDCARD in names and names_region and any(group not in names for group in topology.groups)
 
 
 def _unused_in_moves(level: Level) -> Iterator[UnusedKey]:

@@ -25,10 +25,11 @@ def validate_level(tree: YamlMapping, name: str, others: Iterable[YamlMapping] =
     """
     names = collect_names(tree, others)
     level = validate_tree(Level, tree, names, name, check_across_keys(tree, names, name))
+    has_failover = level.cluster.client_failover or names.needs_client_failover
     return replace(
         level,
         title=level.title or title_from_id(level.id),
-        cluster=level.cluster.with_default_rtts(),
+        cluster=replace(level.cluster.with_default_rtts(), client_failover=has_failover),
         score=replace(level.score, model=level.score.model or WORKLOADS[level.workload.kind].models[0]),
         plays=locate_plays(level.plays, tree, name),
     )

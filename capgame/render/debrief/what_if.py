@@ -59,7 +59,8 @@ def question(what_if: WhatIf) -> str:
         return tr("whatif.no-move-left")
     if decision.kind is DecisionKind.SETTING and not describe_setting(what_if.level, decision.name, ""):
         knobs = plan_knobs(what_if.choices(what_if.play).config(what_if.level))
-        return next(knob.sentence for knob in knobs if knob.name == decision.name)
+        sentences = {knob.name: knob.sentence for knob in knobs}
+        return sentences.get(decision.name) or tr("whatif.ask-leader")  # the first leader's region has no slider
     return tr(f"whatif.ask-{decision.kind.value}")
 
 
@@ -201,6 +202,7 @@ def selected_result(what_if: WhatIf, measured: Measurements) -> StyledText:
     notes = [
         tr("whatif.over", share=f"{math.ceil(100 * point.overspent):,}%") if point.overspent else "",
         describe_hidden_loss(point),
+        *what_if.relocations,
         *(tr("whatif.refused", move=move, why=why) for move, why in point.refused_moves),
     ]
     parts += [Span(note, "wrong") for note in notes if note]

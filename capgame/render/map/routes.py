@@ -34,7 +34,10 @@ def draw_routes(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None:
     """Draw each group's routes to the nodes that it uses, in the colour of the group's health."""
     for group in view.groups:
         if group.region in layout.customers:
-            routes = [route_corners(layout, group.region, node) for node in group.asks.split() if node in layout.chips]
+            nodes = [node for node in group.asks.split() if node in layout.chips]
+            if group.cut_off and not group.routed:  # a pipe through the wall would say that its customers can cross
+                nodes = [node for node in nodes if layout.region_of[node] == group.region]
+            routes = [route_corners(layout, group.region, node) for node in nodes]
             _draw_pipes(canvas, layout, routes, group_colour(canvas, group), _HEAVY_PIPES)
 
 

@@ -43,6 +43,7 @@ class FaultBar(NamedTuple):
     is_growing: bool = False  # it ends at the present, so its label goes ahead of it
     selected: bool = False
     target: ClickTarget | None = None
+    expands: bool = True  # when it is selected, it has its whole label
 
 
 def bar_columns(axis: TimeAxis, begins: int, ends: int | None) -> range:
@@ -105,7 +106,7 @@ def _place_labels(
             continue
         run = range(xs[0], xs[-1] + 1)
         after = range(run.stop, next((x for x in range(run.stop, axis.right) if x in on_top), axis.right))
-        if bar.selected:
+        if bar.selected and bar.expands:
             placed.append((*_place_selected(axis, bar), bar))
             continue
         present = [other for other in unnamed if run[len(run) // 2] in other.columns]

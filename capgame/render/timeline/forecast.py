@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from capgame.views.briefing.details import BriefingView
 
 NAME_WIDTH_MAX = 12
+FAULT_TARGET = "forecast-fault"  # the kind of a click target that has a fault's index
 _OPEN_END_MARGIN = len("╱  ???")  # around the label of a fault whose end is not announced
 
 
@@ -61,13 +62,22 @@ def draw_forecast_lanes(canvas: Canvas, forecast: ForecastView, top: int = 0, fa
         canvas.put(0, y, name, canvas.palette.muted)
         canvas.put(axis.left, y, "·" * axis.columns, canvas.palette.faint)
     if forecast.faults:
-        draw_fault_lane(canvas, top, axis, [coming_bar(axis, fault, axis.left) for fault in forecast.faults])
+        draw_fault_lane(canvas, top, axis, _fault_bars(axis, forecast))
     elif fault_note:
         canvas.put(axis.left + 2, top, clip(f" {fault_note} ", axis.columns - 4), canvas.palette.muted)
     for y, (_, steps) in enumerate(forecast.crowds, top + has_faults):
         draw_load_lane(canvas, y, axis, steps, peak_of(forecast.crowds))
     draw_axis(canvas, top + len(names), axis, forecast_times(forecast, 0))
     return top + len(names) + 1
+
+
+def _fault_bars(axis: TimeAxis, forecast: ForecastView) -> list[FaultBar]:
+    bars = []
+    for index, fault in enumerate(forecast.faults):
+        target = (FAULT_TARGET, str(index)) if forecast.is_selectable else None
+        bar = coming_bar(axis, fault, axis.left)
+        bars.append(bar._replace(selected=index == forecast.selected, target=target, expands=False))
+    return bars
 
 
 def coming_bar(axis: TimeAxis, fault: ComingFault, first_x: int) -> FaultBar:

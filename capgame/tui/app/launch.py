@@ -138,11 +138,11 @@ def launch_editor(file: OpenFile, *, saves: str | None = None, ink: str = "", fo
 
 def launch_playground(text: str, *, saves: str | None = None, ink: str = "") -> int:
     """Run the playground on a level's text and return the exit code. With empty text, on a new cluster."""
-    from capgame.playground.fault_list import reduce_to_one_cause
+    from capgame.playground.opening import playground_text
     from capgame.playground.state import PlaygroundState
     from capgame.tui.playground.start import open_new_playground, open_playground
 
-    first = partial(open_playground, state=PlaygroundState(reduce_to_one_cause(text))) if text else open_new_playground
+    first = partial(open_playground, state=PlaygroundState(playground_text(text))) if text else open_new_playground
     return run_app(_make_app(saves, ink, first_screen=first))
 
 

@@ -363,7 +363,14 @@ class Navigator:
         """Save the plan and start a shift, on a new night unless the message names one."""
         if (shift := self.running_shift) is not None and not (self._watching or self._borrowed):
             config, abandoned = shift.config, shift.attempt.intended_moves
-            self._attempts.record(self.campaign.level, config.seed, config.offer.name, abandoned, shift.view.now)
+            self._attempts.record(
+                self.campaign.level,
+                config.seed,
+                config.offer.name,
+                abandoned,
+                shift.view.now,
+                placement=config.placement,
+            )
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
         self.campaign.save_plan()
@@ -567,7 +574,11 @@ class Navigator:
         if not (message.watched or self._borrowed):
             finished = None if message.left else result
             until_us = campaign.level.duration_us if result.stopped_us is None else result.stopped_us
-            self._attempts.record(campaign.level, result.seed, result.offer, message.moves, until_us, finished)
+            rules = campaign.level.placement
+            placement = rules.placement_in(result.knobs) if rules else ()
+            self._attempts.record(
+                campaign.level, result.seed, result.offer, message.moves, until_us, finished, placement=placement
+            )
         abandoned = message.played.race.rival_run if message.played else None
         opponent = campaign.opponent
         analysis = DebriefAnalysis(
@@ -575,6 +586,7 @@ class Navigator:
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
             went_back=message.went_back, earlier=earlier, last_try=last_try,
             abandoned=abandoned.choices if abandoned else None,
+            designs=self._attempts.designs(campaign.level, result.seed),
             opponent=opponent if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
         )  # fmt: skip
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once

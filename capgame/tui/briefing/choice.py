@@ -9,6 +9,7 @@ from functools import partial
 from textual.app import ComposeResult
 
 from capgame.i18n import join_names, tr
+from capgame.render.briefing.design_map import DesignCursor, draw_design_map
 from capgame.render.briefing.start_map import draw_start_map
 from capgame.render.canvas import Canvas, Span
 from capgame.render.flow import StyledText
@@ -17,13 +18,16 @@ from capgame.render.state import RenderState
 from capgame.render.text import wrap, wrap_whole_sentences
 from capgame.render.timeline.forecast import draw_forecast, draw_forecast_lanes, forecast_height
 from capgame.tui.briefing.strategy_row import StrategyRow
-from capgame.tui.widgets.drawing import Draw, Drawing
+from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text, facts, heading
 from capgame.values.units import WHOLE_PPM
 from capgame.views.briefing.chooser import ChooserView, ProductChoice
+from capgame.views.briefing.design import DesignView
 from capgame.views.briefing.details import BriefingView, changing_crowds
 from capgame.views.briefing.limits import LimitsView
+from capgame.views.briefing.start import StartView
+from capgame.views.forecast.view import ForecastView
 
 STORY_LINES_MAX = 3  # the details have the rest
 STORY_WIDTH_MAX = 120
@@ -31,13 +35,15 @@ CROWD_ROWS_MAX = 2  # more would crowd out the map, and are left to the details
 
 
 class ChoicePage(Group):
-    """The page of one product. `show` fills in what depends on the selection."""
+    """The page of one product. The `show_*` methods fill in what depends on the selection."""
 
     def __init__(self, story: str, product: ProductChoice) -> None:
         super().__init__()
         self._story, self._limits = story, product.limits
         self._map, self._forecast = Drawing(lambda _: 0, id="map"), Drawing(lambda _: 0, id="forecast")
         self._mapped: tuple[object, ...] = ()  # what the map was last drawn from
+        self._timeline: ForecastView | None = None
+        self.set_class(product.start is None, "-design")
         self._heading, self._notes = Text(id="choose"), Text(id="notes")
         self._rows = [StrategyRow(offer.name) for offer in product.cards]
 
@@ -46,36 +52,47 @@ class ChoicePage(Group):
         yield Drawing(partial(_draw_story, story=self._story), id="story")
         yield from (self._map, self._forecast, self._heading, *self._rows, self._notes)
 
-    def show(
-        self, product: ProductChoice, view: ChooserView, brief: BriefingView, state: RenderState, knob_index: int,
-        *, nudge: bool,
-    ) -> None:  # fmt: skip
+    def show_start(self, start: StartView, state: RenderState, view: ChooserView, brief: BriefingView) -> None:
+        """Show the shift's map as it will start, and the timeline."""
+        if self._mapped != (start, brief.regions, state):
+            self._mapped = start, brief.regions, state
+            self._map.update(partial(draw_start_map, start=start, brief=brief, state=state))
+        self._show_timeline(_timeline(view, brief))
+
+    def show_design(self, design: DesignView, cursor: DesignCursor, view: ChooserView, brief: BriefingView) -> None:
+        """Show the map on which the player places the machines, and the timeline with the fault that it draws."""
+        self._map.update(partial(draw_design_map, view=design, cursor=cursor))
+        timeline = _timeline(view, brief)
+        self._show_timeline(timeline and replace(timeline, is_selectable=True, selected=design.fault_index))
+
+    def _show_timeline(self, timeline: ForecastView | None) -> None:
+        self._forecast.display = timeline is not None
+        if timeline is not None and timeline != self._timeline:
+            draw = draw_forecast_lanes if timeline.is_only_told else draw_forecast
+            self._forecast.update(partial(draw, forecast=timeline))
+        self._timeline = timeline
+
+    def show_offers(
+        self, product: ProductChoice, view: ChooserView, brief: BriefingView, knob_index: int, *, nudge: bool
+    ) -> None:
         """With `nudge`, point out that nothing is selected yet."""
         count = len(product.cards)
         reminder = Span(f" {tr('chooser.choose-first', keys=f'1–{count}')} ", "background", True, "you")
         title = tr("chooser.choose" if count > 1 else "chooser.only-one")
         self._heading.update(heading(title, reminder if nudge else product.legend))
-        if self._mapped != (product.start, brief.regions, state):
-            self._mapped = product.start, brief.regions, state
-            self._map.update(partial(draw_start_map, start=product.start, brief=brief, state=state))
-        timeline = _timeline(view, brief)
-        self._forecast.display = timeline is not None
-        if timeline is not None:
-            self._forecast.update(timeline)
         for row, offer in zip(self._rows, product.cards, strict=True):
             row.show(offer, product.cards, brief.knobs if offer.selected else offer.knobs, knob_index)
         self._notes.update(facts(_note_rows(view, product.limits)))
 
 
-def _timeline(view: ChooserView, brief: BriefingView) -> Draw | None:
-    """Return how to draw the forecast or, without one, the story's faults and the crowds that will change."""
+def _timeline(view: ChooserView, brief: BriefingView) -> ForecastView | None:
+    """Return the forecast or, without one, the story's faults and the crowds that will change."""
     forecast, changing = view.forecast, changing_crowds(brief)
     if forecast and forecast_height(forecast) and not forecast.is_only_told:
-        return partial(draw_forecast, forecast=forecast)
+        return forecast
     faults = forecast.faults if forecast else ()
     crowds = changing.crowds if len(changing.crowds) + bool(faults) <= CROWD_ROWS_MAX else ()
-    lanes = replace(changing, faults=faults, crowds=crowds)
-    return partial(draw_forecast_lanes, forecast=lanes) if faults or crowds else None
+    return replace(changing, faults=faults, crowds=crowds, is_only_told=True) if faults or crowds else None
 
 
 def _draw_meters(canvas: Canvas, limits: LimitsView) -> int:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from capgame.game.config import RunConfig, find_offer
+from capgame.game.config import RunConfig, configure_run, find_offer
 from capgame.tui.progress.campaign import Campaign
 from capgame.views.briefing.cards import find_matching_offer, offer_names_by_product
 from capgame.views.briefing.chooser import ChooserView, ProductChoice, config_for_product
 from capgame.views.briefing.details import BriefingView
+
+MAP_ROW = -1  # the `knob_index` at which the arrows select a region of the map
 
 
 class PlanEditor:
@@ -20,9 +22,11 @@ class PlanEditor:
         self._picks = (
             offer_names_by_product(find_offer(self._level, campaign.selected_offer)) if campaign.selected_offer else {}
         )
-        self.knob_index = 0  # the selected knob
+        self.first_row = MAP_ROW if self._level.placement else 0
+        self.knob_index = self.first_row  # the selected knob
         self.chooser: ChooserView = campaign.chooser(self._picks)
         self.briefing: BriefingView = campaign.briefing()
+        self.config = self._configure()
         for product in self.chooser.products:
             if len(product.cards) == 1 and product.selected is None:
                 self.choose(product.name, product.cards[0].name)
@@ -34,7 +38,12 @@ class PlanEditor:
 
     def refresh(self) -> None:
         self.chooser, self.briefing = self._campaign.chooser(self._picks), self._campaign.briefing()
-        self.knob_index = max(0, min(self.knob_index, len(self.briefing.knobs) - 1))
+        self.config = self._configure()
+        self.knob_index = max(self.first_row, min(self.knob_index, len(self.briefing.knobs) - 1))
+
+    def _configure(self) -> RunConfig:
+        offer = self._campaign.offer
+        return configure_run(self._campaign.level, offer=offer, knobs=self._campaign.knobs(offer))
 
     def prepare_maps(self, product: ProductChoice) -> None:
         """Build the view of each offer ahead of its selection. Its map needs a cluster to be started, and is cached."""
@@ -46,7 +55,7 @@ class PlanEditor:
     def choose(self, product: str, offer: str) -> None:
         """Select an offer for a product and restore the knob values last used with it."""
         if self._picks.get(product) != offer:
-            self.knob_index = 0
+            self.knob_index = self.first_row
         self._picks[product] = offer
         if len(self._picks) == len(self.chooser.products):
             name = find_matching_offer(self._level, self._picks).name

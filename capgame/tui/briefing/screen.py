@@ -15,11 +15,14 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.forecast import reveals_night
 from capgame.levels.nights import hides_cause
 from capgame.render.actions import DETAILS, HINT, RETRY, SHARE, WATCH
+from capgame.render.briefing.design_map import ADD, LEAD, MACHINE, REMOVE, SELECT
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, join_styled
+from capgame.render.timeline.forecast import FAULT_TARGET
 from capgame.tui.briefing.choice import ChoicePage
+from capgame.tui.briefing.designing import DesignEditor
 from capgame.tui.briefing.details import PlanPage, ScenarioPage
-from capgame.tui.briefing.planning import PlanEditor
+from capgame.tui.briefing.planning import MAP_ROW, PlanEditor
 from capgame.tui.briefing.strategy_row import StrategyRow
 from capgame.tui.messages import GoHome, StartShift
 from capgame.tui.preferences.keys import bind
@@ -71,6 +74,10 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         ),
         Binding("left", "move_horizontally(-1)", tr_lazy("keys.turn-down"), show=False, id="plan.left"),
         Binding("right,l", "move_horizontally(1)", tr_lazy("keys.turn-up"), id="plan.right"),
+        Binding("minus", f"design('{REMOVE}')", tr_lazy("placement.key-remove"), show=False, id="plan.remove"),
+        Binding("plus,equals_sign", f"design('{ADD}')", tr_lazy("placement.key-add"), id="plan.add"),
+        Binding("c", f"design('{LEAD}')", tr_lazy("placement.key-lead"), id="plan.lead"),
+        Binding("f", "next_fault", tr_lazy("placement.key-fault"), id="plan.fault"),
         Binding("enter", "start", tr_lazy("keys.start"), id="plan.start"),
         Binding("p", "experiment", tr_lazy("keys.how-the-strategy-works"), id="plan.paper"),
         bind(DETAILS, "details", "plan.details"),
@@ -92,6 +99,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self.use_words(campaign.level.words)
         self._campaign = campaign
         self.plan = PlanEditor(campaign)
+        self.design = DesignEditor(campaign, self.plan) if campaign.level.placement else None
         self.page = Page.CHOICE
         self._best_plan = campaign.best_plan
         self._product_index = self.plan.undecided_product or 0
@@ -160,7 +168,42 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
             parts.append(self.hint_text(*SHARE))
         return join_styled("  ", parts)
 
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        is_designing = self.design is not None and self.page is Page.CHOICE
+        if action == "design":
+            return is_designing
+        if action == "next_fault":
+            return is_designing and bool(self.plan.chooser.scenes)
+        return super().check_action(action, parameters)
+
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if self.design is not None and self.page is Page.CHOICE:
+            return self._design_hint(binding, self.design)
+        return self._plan_hint(binding)
+
+    def _design_hint(self, binding: Binding, design: DesignEditor) -> tuple[str, str] | None:
+        """Return a hint for the map's keys. They take the place of the rarer ones, which the help lists."""
+        is_chosen = self.plan.undecided_product is None
+        match binding.id:
+            case "plan.offer1" if not is_chosen or self.is_wide:
+                return self._plan_hint(binding)
+            case "plan.right" if self.plan.briefing.knobs:
+                return "↑↓ ←→", tr("placement.hint-region" if design.cursor.has_focus else "chooser.set-key")
+            case "plan.right":
+                return "←→", tr("placement.hint-region")
+            case "plan.add":
+                return "- +", tr("placement.hint-machines")
+            case "plan.lead" if design.leader_knob:
+                return "c", tr("placement.hint-lead")
+            case "plan.fault":
+                return "f", tr("placement.hint-fault")
+            case "plan.start" | "plan.hint" | "plan.help":
+                return self._plan_hint(binding)
+            case "plan.details" if self.is_wide:
+                return self._plan_hint(binding)
+        return None
+
+    def _plan_hint(self, binding: Binding) -> tuple[str, str] | None:
         """Return a hint for the keys that matter now. A narrow screen shows the rarer ones with the details only."""
         count = len(self._product.cards)
         on_choice = self.page is Page.CHOICE
@@ -225,11 +268,10 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
 
     def _show(self) -> None:
         """Bring the widgets up to date with the plan and the page."""
-        plan, on_choice = self.plan, self.page is Page.CHOICE
+        on_choice = self.page is Page.CHOICE
         self._choice.display = on_choice
         if on_choice:
-            state = replace(self.render_state(), side_panel_hidden=True)
-            self._choice.show(self._product, plan.chooser, plan.briefing, state, plan.knob_index, nudge=self._nudge)
+            self._show_choice()
         else:
             self._mount_details()
         if self._details is not None:
@@ -237,6 +279,15 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._hint.display = self._is_hint_open
         self._hint.update(self._hint_text() if self._is_hint_open else "")
         self.repaint_frame()
+
+    def _show_choice(self) -> None:
+        plan = self.plan
+        if self.design is not None:
+            self._choice.show_design(self.design.view, self.design.cursor, plan.chooser, plan.briefing)
+        elif self._product.start is not None:
+            state = replace(self.render_state(), side_panel_hidden=True)
+            self._choice.show_start(self._product.start, state, plan.chooser, plan.briefing)
+        self._choice.show_offers(self._product, plan.chooser, plan.briefing, plan.knob_index, nudge=self._nudge)
 
     def _mount_details(self) -> None:
         if self._details is None and self.body.is_attached:
@@ -262,6 +313,8 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def _show_page(self, page: Page, product: int | None = None, *, nudge: bool = False) -> None:
         if page is not self.page:
             self.body.scroll_home(animate=False, immediate=True)
+            if self.design is not None:  # only the choice page has a map to select
+                self.plan.knob_index = MAP_ROW if page is Page.CHOICE else 0
         self.page, self._nudge, self._is_hint_open = page, nudge, False
         if product is None or product == self._product_index:
             self._show()
@@ -274,15 +327,21 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self.body.mount(self._choice)
 
     def _start_shift(self, *, seed: str = "", watch: bool = False) -> None:
-        """Start the shift, or show the first product that has no strategy yet."""
+        """Start the shift, or show what is still to be decided: a machine's place, or a product's strategy."""
         undecided = self.plan.undecided_product
-        if undecided is None:
+        if self.design is not None and not self.design.draft.check_complete():
+            self._show_page(Page.CHOICE)
+        elif undecided is None:
             self.post_message(StartShift(self._campaign.offer, seed=seed, watch=watch))
         else:
             self._show_page(Page.CHOICE, undecided, nudge=self._product.selected is None)
 
     def _select_offer(self, name: str) -> None:
         self.plan.choose(self._product.name, name)
+        if self.design is not None:
+            self.design.draft.problem = ""
+        if self.page is not Page.CHOICE:
+            self.plan.knob_index = max(0, self.plan.knob_index)
         self._show_page(Page.CHOICE if self.page is Page.CHOICE else Page.PLAN)
 
     def _select_next_offer(self, delta: int) -> None:
@@ -326,20 +385,36 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def action_move_vertically(self, delta: int) -> None:
         """Select another card or knob, or scroll the details. A card's knobs precede the next card."""
         on_choice = self.page is Page.CHOICE
-        if on_choice and not 0 <= self.plan.knob_index + delta < len(self.plan.briefing.knobs):
+        if on_choice and not self.plan.first_row <= self.plan.knob_index + delta < len(self.plan.briefing.knobs):
             self._select_next_offer(delta)
-        elif on_choice or self._shows_knobs:
+        elif on_choice:
+            self.plan.knob_index += delta
+            self._show()
+        elif self._shows_knobs:
             self.plan.select_knob(delta)
             self._show()
         else:
             self.body.scroll_lines(delta)
 
     def action_move_horizontally(self, delta: int) -> None:
-        """Change the selected knob. On the choice page of a level without knobs, select another card."""
-        if self.page is Page.CHOICE and not self.plan.chooser.knob_count:
+        """Select another region, or change the selected knob. With neither on the choice page, select another card."""
+        if self.design is not None and self.page is Page.CHOICE and self.plan.knob_index == MAP_ROW:
+            self.design.draft.select_next(delta)
+            self._show()
+        elif self.page is Page.CHOICE and not self.plan.chooser.knob_count:
             self._select_next_offer(delta)
         elif self.page is Page.CHOICE or self._shows_knobs:
             self.plan.step_knob(delta)
+            self._show()
+
+    def action_design(self, action: str, region: str = "") -> None:
+        if self.design is not None:
+            self.design.edit(action, region)
+            self._show()
+
+    def action_next_fault(self, fault_index: int | None = None) -> None:
+        if self.design is not None:
+            self.design.show_next_fault(fault_index)
             self._show()
 
     def action_page(self, delta: int) -> None:
@@ -368,11 +443,13 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._show()
 
     def action_back(self) -> None:
-        """Close a hint, then the details, then the briefing."""
+        """Close a hint, then the details, then what is open on the map, then the briefing."""
         if self._is_hint_open:
             self._show_page(self.page)
         elif self.page is not Page.CHOICE:
             self._show_page(Page.CHOICE)
+        elif self.design is not None and self.design.cancel():
+            self._show()
         else:
             self.post_message(GoHome())
 
@@ -389,7 +466,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._clicked_card = card is not None and event.chain != 2
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (the base class's)
-        """Set a knob or switch pages."""
+        """Set a knob, edit the design or switch pages."""
         kind, name = target
         if kind in {"knob", "step"}:
             index, _, value = name.partition(":")
@@ -398,6 +475,10 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
                 if value:
                     self.plan.set_knob(self.plan.briefing.knobs[int(index)].name, value)
             self._show_page(self.page)
+        elif kind in (SELECT, MACHINE, ADD, REMOVE, LEAD):
+            self.action_design(kind, name)
+        elif kind == FAULT_TARGET:
+            self.action_next_fault(int(name))
         elif kind == "page":
             self._show_page(Page[name])
         elif kind == "product":

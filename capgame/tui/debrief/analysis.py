@@ -63,6 +63,8 @@ if TYPE_CHECKING:
     from capgame.rewind.race import Opponent
     from capgame.views.case.view import CaseOption, CaseSource, CaseStep
 
+EARLIER_DESIGNS_MAX = 3  # rows beside that of the last try; more would push the account off a small screen
+
 
 class DebriefAnalysis:
     """Collects the results for one debrief. `report` and `trade_off` hold what can be shown so far.
@@ -70,7 +72,7 @@ class DebriefAnalysis:
     `best` is the best earlier win, and `unlocked` names the offers to show. If the player `left` early, `result` is
     what the run would have come to. `earlier` are the player's previous attempts, and `opponent` is a shared run of
     this night that they tried to beat. Without one, the rival is the `last_try` at this night, or else the run that
-    they `abandoned` by rewinding.
+    they `abandoned` by rewinding. `designs` has their best result with each design on this night.
     """
 
     def __init__(
@@ -89,6 +91,7 @@ class DebriefAnalysis:
         opponent: Opponent | None = None,
         last_try: RunResult | None = None,
         abandoned: RunChoices | None = None,
+        designs: Sequence[RunResult] = (),
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
@@ -117,11 +120,19 @@ class DebriefAnalysis:
         self._opponent, rival = opponent, opponent.result if opponent else last_try
         if rival is not None:
             self._view = replace(self._view, rival=play_point(level, rival, self._product))
+        self._view = replace(self._view, earlier_designs=self._other_designs(designs))
         self.outcome: Outcome | None = None  # None while the run is played again, or if that crashed
         self.other_causes: tuple[CauseOutcome, ...] | None = None
         self._is_advised = False
         # Every whole run of this night so far. The what-if adds its points.
         self.measured: dict[RunChoices, PlayPoint | None] = {yours.choices: yours} if result.stopped_us is None else {}
+
+    def _other_designs(self, results: Sequence[RunResult]) -> tuple[PlayPoint, ...]:
+        """Return the best of the results whose designs have no row yet."""
+        shown = [(play.result.offer, play.result.knobs) for play in (self._view.yours, self._view.rival) if play]
+        others = [result for result in results if (result.offer, result.knobs) not in shown]
+        others.sort(key=lambda result: -result.score)
+        return tuple(play_point(self.level, result, self._product) for result in others[:EARLIER_DESIGNS_MAX])
 
     @property
     def trade_off(self) -> TradeOffView:
@@ -140,7 +151,7 @@ class DebriefAnalysis:
     def table(self) -> ResultTable:
         """The strategies' rows appear together, so that none changes once it is shown."""
         offers = () if self._view.pending else self.report.offers
-        return result_table(self.trade_off, offers, rewound=self._went_back)
+        return result_table(self.trade_off, offers, rewound=self._went_back, is_revealed=self.is_revealed)
 
     @property
     def _rival_name(self) -> str:

@@ -14,6 +14,7 @@ from textual.binding import Binding
 from textual.widgets import OptionList
 
 from capgame.game.config import configure_run
+from capgame.game.headless import plan_knob_values
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
@@ -248,6 +249,7 @@ class DebriefScreen(WidgetScreen):
         labels = {
             "go_on": self._continue_label,
             "what_if": tr("result.key-reveal") if self._findings.hides_better_play else hint[1],
+            "plan": self._choose_again_label,
             "watch": tr("result.key-watch-play"),
             "servers": tr("servers.offer", backend=self._backend),
             "down": tr("keys.cause" if self.report.items else "keys.scroll"),
@@ -264,7 +266,10 @@ class DebriefScreen(WidgetScreen):
             return "go_on", "what_if", "watch", "help"
         enter_retries = self._returns_to_move and not self._hides_cause
         first_step = "retry" if enter_retries else "go_on"
-        return first_step, self._second_step, "what_if", "servers" if self._backend else "case", "details", "help"
+        extra = "servers" if self._backend else "case"
+        if self._has_placement and self._result.stars == 3:  # the second step is then not the way to the design
+            extra = "plan"
+        return first_step, self._second_step, "what_if", extra, "details", "help"
 
     @property
     def _second_step(self) -> str:
@@ -272,9 +277,19 @@ class DebriefScreen(WidgetScreen):
         if self._result.won and self._result.stars == 3:
             same_night = "same_night" if self._hides_cause else "retry"
             return same_night if self._result.moves and not self._findings.trade_off.distinction else "share"
+        if self._has_placement and not self._returns_to_choice:
+            return "plan"
         if self._is_spoiled or self._returns_to_choice:  # Enter leads back to the page or the choice
             return "retry"
         return "plan" if self._returns_to_move or needs_another_choice(self._findings.trade_off) else "retry"
+
+    @property
+    def _has_placement(self) -> bool:
+        return self._findings.level.placement is not None
+
+    @property
+    def _choose_again_label(self) -> str:
+        return tr("placement.key-redesign" if self._has_placement else "tradeoff.choose-again")
 
     @property
     def _hides_cause(self) -> bool:
@@ -305,7 +320,7 @@ class DebriefScreen(WidgetScreen):
         if self._selected_offer and (play := self._selected_play):
             return tr("result.key-play", offer=play.name)
         if self._returns_to_choice:
-            return tr("tradeoff.choose-again")
+            return self._choose_again_label
         if self._returns_to_move:
             return tr("tradeoff.back-to-page" if self._is_spoiled else "game.same-night")
         if not self._result.won:
@@ -346,6 +361,7 @@ class DebriefScreen(WidgetScreen):
         if self._in_playground:
             self.dismiss()
         elif offer := self._selected_offer:
+            self._adopt_selected_design()
             self._play_with(offer)
         elif self._returns_to_choice:
             self.action_choose_again()
@@ -363,9 +379,16 @@ class DebriefScreen(WidgetScreen):
         else:
             self.post_message(GoHome())
 
+    def _adopt_selected_design(self) -> None:
+        """Take over the design of the selected row, if the row shows it."""
+        play = self._selected_play
+        is_shown = self._findings.is_revealed or self._row < len(self._findings.table.runs)
+        if play is not None and play.design is not None and is_shown:
+            self.game.campaign.set_plan(play.choices.offer, plan_knob_values(play.result, self._findings.level))
+
     def action_choose_again(self) -> None:
-        """Stay on the night that the rows are about, unless the result has revealed its cause."""
-        if not self._is_spoiled and not self._findings.watched:
+        """Stay on the night that the rows are about, to revise a design or unless the result has revealed its cause."""
+        if self._has_placement or not (self._is_spoiled or self._findings.watched):
             self.game.campaign.request_level(self._findings.level, "", self._result.seed)
         self.action_brief(following=False)
 
@@ -396,7 +419,7 @@ class DebriefScreen(WidgetScreen):
     def _play_with(self, offer: str) -> None:
         """Play the same night with an offer. One with settings goes to the choice page first, which shows them."""
         level, campaign = self._findings.level, self.game.campaign
-        if plan_knobs(configure_run(level, offer=offer)):
+        if self._has_placement or plan_knobs(configure_run(level, offer=offer)):
             campaign.request_level(level, "", self._result.seed)
             campaign.set_plan(offer, campaign.knobs(offer))
             self.post_message(OpenBriefing())

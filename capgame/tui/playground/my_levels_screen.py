@@ -9,7 +9,7 @@ from capgame.errors import BadInput
 from capgame.i18n import NO_WORDS, tr, tr_lazy
 from capgame.levels.loader import load_file
 from capgame.playground.cleanup import describe_first_problem
-from capgame.playground.fault_list import reduce_to_one_cause
+from capgame.playground.opening import playground_text
 from capgame.playground.own_levels import OwnLevel, list_own_levels, unregister_own_level
 from capgame.playground.state import PlaygroundState
 from capgame.records.progress import Progress
@@ -108,8 +108,8 @@ class MyLevelsScreen(WidgetScreen):
         except BadInput as error:
             self.notify(describe_first_problem(error), severity="warning", markup=False)
             return
-        file = None if level.causes else self._selected_level.file
-        self.app.switch_screen(open_playground(self.game, PlaygroundState(reduce_to_one_cause(level.source)), file))
+        file = None if level.causes or level.placement else self._selected_level.file
+        self.app.switch_screen(open_playground(self.game, PlaygroundState(playground_text(level.source)), file))
 
     def action_unlist(self) -> None:
         if self._selected_level is not None:

@@ -23,7 +23,7 @@ from capgame.levels.level import has_traffic
 from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.drafts import DraftStore
-from capgame.playground.fault_list import reduce_to_one_cause
+from capgame.playground.opening import playground_text
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
@@ -279,7 +279,7 @@ class PlaygroundScreen(ShiftScreen):
         """Open an experiment as a new playground. This one is kept among the earlier ones."""
 
         def open_level(text: str) -> None:
-            state = PlaygroundState(reduce_to_one_cause(text))
+            state = PlaygroundState(playground_text(text))
             workshop = Workshop(state.text, DraftStore(self.game.progress.folder))
             self.app.switch_screen(PlaygroundScreen(workshop, new_run_at(self.game, state)))
 

@@ -13,7 +13,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from capgame.errors import BadInput
-from capgame.game.config import configure_run
+from capgame.game.config import configure_run, find_offer
+from capgame.game.placement import with_placement
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr, tr_prose
@@ -22,7 +23,9 @@ from capgame.levels.forecast import reveals_night
 from capgame.levels.index import KEY_SEPARATOR, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
+from capgame.levels.placement import Placement
 from capgame.records.progress import Progress
+from capgame.strategies import STRATEGIES
 from capgame.tui.progress.courses import check_old_best, read_course, write_course
 from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
@@ -75,6 +78,7 @@ class Campaign:
         self._nights = NightPicker(progress, {self.key: seed} if seed else {})
         self._offers = {self.key: offer} if offer else {}  # the last offer used, by level key
         self._knobs: dict[tuple[str, str], KnobValues] = {}  # the last values used, by level key and offer
+        self._placements: dict[str, Placement] = {}  # by level hash; all offers share one
         self._checked_texts: set[tuple[str, str]] = set()  # level keys and hashes
 
     @property
@@ -185,12 +189,27 @@ class Campaign:
         return self.selected_offer or self.level.offers[0].name
 
     def knobs(self, offer: str) -> KnobValues:
-        """Return the knob values last used with an offer."""
-        return self._knobs.get((self.key, offer), {})
+        """Return the knob values last used with an offer, and the current placement if the level has one."""
+        knobs = self._knobs.get((self.key, offer), {})
+        if self.level.placement is None:
+            return knobs
+        strategy = STRATEGIES[find_offer(self.level, offer).strategy]
+        return with_placement(strategy, knobs, self.placement)
+
+    @property
+    def placement(self) -> Placement:
+        """Where the player has put the level's machines; empty if it has no placement."""
+        rules = self.level.placement
+        return self._placements.get(self.level.hash, rules.start) if rules else ()
+
+    def place(self, placement: Placement) -> None:
+        self._placements[self.level.hash] = placement
 
     def set_plan(self, offer: str, knobs: KnobValues) -> None:
         self._offers[self.key] = offer
         self._knobs[self.key, offer] = dict(knobs)
+        if self.level.placement is not None:
+            self.place(self.level.placement.placement_in(knobs))
 
     def save_plan(self) -> None:
         """Write the current plan and level to the save file."""
@@ -228,7 +247,7 @@ class Campaign:
             )
         except (BadInput, TypeError, KeyError, ValueError, AttributeError):  # the save file may hold anything
             return False
-        return [part.knobs for part in saved_config.parts] == [part.knobs for part in current_config.parts]
+        return [part.settings for part in saved_config.parts] == [part.settings for part in current_config.parts]
 
     def save_course(self, result: RunResult, course: Sequence[ScoreSample]) -> None:
         """Save the run's score over time if it is the level's best run."""
@@ -353,6 +372,7 @@ class Campaign:
 
     def award_achievements(self, result: RunResult) -> tuple[Achievement, ...]:
         """Save and return the achievements newly earned by the run just recorded."""
+        from capgame.levels.layouts import as_placed
         from capgame.levels.nights import draw_night
         from capgame.records.achievements import RunEvidence, new_achievements
 
@@ -362,9 +382,9 @@ class Campaign:
         for candidate in self._levels_in(ON_CALL_CAMPAIGN):
             if candidate.shipped:
                 acts[candidate.act] = (*acts.get(candidate.act, ()), self.progress.best(candidate.id).stars)
+        night = as_placed(draw_night(level, result.seed), result.knobs)
         run = RunEvidence(
-            draw_night(level, result.seed), result, self.progress.tries(self.key), best.played, best.won,
-            frozenset(won_with), acts,
+            night, result, self.progress.tries(self.key), best.played, best.won, frozenset(won_with), acts,
         )  # fmt: skip
         earned = new_achievements(run, self.progress.deeds)
         self.progress.earn([achievement.id for achievement in earned], result, self.key)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Hashable
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
@@ -10,6 +11,7 @@ from capgame.values.seed import canonical_seed
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.level import Level
+    from capgame.levels.placement import Placement
     from capgame.rewind.past import RewindableRun
     from capgame.trials.snapshots import TimedMoves
 
@@ -21,6 +23,7 @@ class Retry:
     moves: TimedMoves = ()
     seen_us: int = 0  # how far the player has been into the night, with any strategy
     selected: int = 0  # the index of the move that they changed last
+    placement: Placement = ()  # under which the moves were made; empty if the level has none
 
 
 class LastAttempts:
@@ -28,6 +31,7 @@ class LastAttempts:
         self._plans: dict[tuple[str, str, str], Retry] = {}
         self._seen_us: dict[tuple[str, str], int] = {}
         self._results: dict[tuple[str, str], RunResult] = {}
+        self._designs: dict[tuple[str, str], dict[Hashable, RunResult]] = {}
 
     def retry(
         self, level: Level, night: str, offer: str, best: RewindableRun | None = None, *, from_best: bool = False
@@ -38,24 +42,43 @@ class LastAttempts:
         if best is not None and _key(level, best.config.seed) == key:
             seen_us = level.duration_us
             if best.config.offer.name == offer and (from_best or plan is None):
-                plan = Retry(tuple((at, replace(move, at=None)) for at, move in best.moves))
+                moves = tuple((at, replace(move, at=None)) for at, move in best.moves)
+                plan = Retry(moves, placement=best.config.placement)
         return replace(plan or Retry(), seen_us=seen_us)
 
     def result(self, level: Level, night: str) -> RunResult | None:
         """Return the last attempt that was played to its end, with any strategy."""
         return self._results.get(_key(level, night))
 
+    def designs(self, level: Level, night: str) -> list[RunResult]:
+        """Return the best result with each strategy and set of knobs; none if the level has no placement."""
+        return list(self._designs.get(_key(level, night), {}).values())
+
     def record(
-        self, level: Level, night: str, offer: str, moves: TimedMoves, until_us: int, result: RunResult | None = None
+        self,
+        level: Level,
+        night: str,
+        offer: str,
+        moves: TimedMoves,
+        until_us: int,
+        result: RunResult | None = None,
+        *,
+        placement: Placement = (),
     ) -> None:
         """An abandoned attempt has no result. It keeps the earlier moves if it has none."""
         key, before = _key(level, night), self.retry(level, night, offer)
         self._seen_us[key] = max(before.seen_us, min(until_us, level.duration_us))
         if result is not None:
             self._results[key] = result
+        if result is not None and placement:
+            designs = self._designs.setdefault(key, {})
+            design = offer, tuple(result.knobs.items())
+            if design not in designs or result.score >= designs[design].score:
+                designs[design] = result
         if result is not None or moves:
             changed = (index for index, move in enumerate(moves) if move not in before.moves)
-            self._plans[*key, offer] = Retry(moves, selected=next(changed, min(before.selected, len(moves) - 1)))
+            selected = next(changed, min(before.selected, len(moves) - 1))
+            self._plans[*key, offer] = Retry(moves, selected=selected, placement=placement)
 
 
 def _key(level: Level, night: str) -> tuple[str, str]:

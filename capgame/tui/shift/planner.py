@@ -17,17 +17,25 @@ from capgame.levels.told import player_knowledge
 from capgame.moves.plan import MovePlan, TimedMove, flags_after
 from capgame.moves.verbs import Move, Verb
 from capgame.tui.engine.attempt import ShiftAttempt
+from capgame.tui.progress.last_attempts import Retry
 from capgame.tui.shift.draft_time import nearest_time
 from capgame.values.units import format_instant
 from capgame.views.forecast.obstacles import Obstacle, find_obstacle
 from capgame.views.shift.decisions import no_decision_left, timing_matters
 from capgame.views.shift.plan import PlanView, plan_view
 from capgame.views.shift.view import ShiftView
+from capgame.views.wording.designs import describe_relocation
 
 
 class Planner:
-    def __init__(self, attempt: ShiftAttempt, selected: int | None = None) -> None:
-        self._attempt, self._selected = attempt, selected
+    def __init__(self, attempt: ShiftAttempt, retry: Retry) -> None:
+        self._attempt = attempt
+        placement = attempt.live.session.config.placement
+        self._relocations = {
+            move.text: describe_relocation(move, retry.placement, placement) for _, move in retry.moves
+        }
+        relocated = (index for index, (_, move) in enumerate(retry.moves) if self._relocations[move.text])
+        self._selected: int | None = next(relocated, retry.selected)  # so that its warning is read first
         self.dragged_us = 0  # how far from its time the selected move is being held
 
     @property
@@ -138,7 +146,7 @@ class Planner:
         if not (plan.moves or entered):
             return None
         attention = self._attempt.live.session.operator.attention
-        view = plan_view(plan, attention, selected, dict(self._obstacles(plan, shift)))
+        view = plan_view(plan, attention, selected, dict(self._obstacles(plan, shift)), self._relocations)
         return view if shift.shows(ScreenDetail.ATTENTION) else replace(view, attention="")
 
     def _obstacles(self, plan: MovePlan, shift: ShiftView) -> Iterator[tuple[int, Obstacle]]:

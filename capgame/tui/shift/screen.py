@@ -270,7 +270,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             holds_clock=lambda: options.stop_while_typing,
             focused_node=lambda: self._state.focused_node,
             on_change=self.repaint,
-            planner=Planner(self.attempt, self._retry.selected) if self._state.offers_help else None,
+            planner=Planner(self.attempt, self._retry) if self._state.offers_help else None,
         )
         self.renderer = ShiftRenderer(
             self.attempt, self._live_view, self.move_input, self._state, options, picture, lambda: self.game.appearance

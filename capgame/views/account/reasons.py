@@ -45,6 +45,8 @@ def _describe_reason(reason: Reason, start_us: int) -> str:
             need = tr(f"account.needs-{needed_for}", needed=needed)
             message_id = "account.few-reached" if node else "account.few-running"
             return tr(message_id, node=node, count=available, total=total, need=need)
+        case reasons.NoReplicaInReach():
+            return tr("account.no-replica-in-reach")
         case reasons.ShareExhausted():
             return _describe_share(reason)
         case reasons.Refusal(error):

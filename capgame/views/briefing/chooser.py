@@ -10,11 +10,10 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.game.config import RunConfig, build_geography, build_workload, configure_run, product_level
 from capgame.game.operator.rules import offered_moves
-from capgame.game.settings import plan_settings
 from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr, tr_prose
 from capgame.levels.forecast import BEFORE_SHIFT, as_announced
+from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
-from capgame.levels.nights import draw_night
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
 from capgame.moves import VERBS, MoveKind
@@ -29,6 +28,7 @@ from capgame.views.briefing.cards import (
     offer_names_by_product,
     strategy_card,
 )
+from capgame.views.briefing.fault_scenes import FaultScene, fault_scenes
 from capgame.views.briefing.limits import LimitsView, limits_view
 from capgame.views.briefing.plan import PlanKnob, knob_label, plan_knobs
 from capgame.views.briefing.start import StartView, start_view
@@ -70,7 +70,7 @@ class OfferCard:
 class ProductChoice:
     name: str  # empty in a level with one product
     limits: LimitsView
-    start: StartView
+    start: StartView | None  # None in a level with placement, which has a map of its own
     cards: tuple[OfferCard, ...]
     legend: str  # what the cards' CAP labels mean
     rules: str  # the exchange rate and the model, for the details
@@ -101,6 +101,7 @@ class ChooserView:
     attention: str = ""  # how many of the moves the player can afford; empty if their prices differ
     knob_count: int = 0  # the most that any offer has
     forecast: ForecastView | None = None
+    scenes: tuple[FaultScene, ...] = ()  # the forecast's faults, to be drawn on a design
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +115,7 @@ class LevelExperience:
 
 def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperience, night: str = "") -> ChooserView:
     """Build the chooser. `picks` maps each product that has a selection to the name of its offer."""
-    forecast = forecast_view(draw_night(level, night), BEFORE_SHIFT)
+    tonight = night_before_placement(level, night)
     written, level = level, as_announced(level, night)
     picked = find_matching_offer(level, picks)
     visible = [
@@ -128,7 +129,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
             name,
             _offer_cards(level, name, visible, picks, experience),
             limits_view(written, night, index),
-            start_view(written, picked.name, knob_values, index, is_picked=name in picks),
+            None if level.placement else start_view(written, picked.name, knob_values, index, is_picked=name in picks),
         )
         for index, name in enumerate(offer_names_by_product(picked))
     )
@@ -136,7 +137,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
     config = configure_run(level, offer=picked.name)
     offered = offered_moves(config)
     verbs, knobs = (offered.allow, tuple(offered.knobs)) if is_complete else (level.moves.allow, level.moves.knobs)
-    knob_counts = [len(plan_settings(configure_run(level, offer=offer.name))) for offer in visible]
+    knob_counts = [len(plan_knobs(configure_run(level, offer=offer.name))) for offer in visible]
     return ChooserView(
         tr_prose(level.story).strip(),
         products,
@@ -147,7 +148,8 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
         ),
         _describe_attention(level, verbs),
         max(knob_counts, default=0),
-        forecast,
+        forecast_view(tonight, BEFORE_SHIFT),
+        tuple(fault_scenes(tonight)) if level.placement else (),
     )
 
 
@@ -161,7 +163,7 @@ def config_for_product(level: Level, picks: Mapping[str, str], product: str, exp
 
 
 def _product_choice(
-    level: Level, name: str, cards: tuple[OfferCard, ...], limits: LimitsView, start: StartView
+    level: Level, name: str, cards: tuple[OfferCard, ...], limits: LimitsView, start: StartView | None
 ) -> ProductChoice:
     labels = [
         label for label in CapLabel if label is not CapLabel.UNKNOWN and any(c.card.label is label for c in cards)

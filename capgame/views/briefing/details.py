@@ -118,7 +118,7 @@ def briefing_view(
     config = configure_run(level, offer=offer, knobs=knobs, seed=night)
     known = as_announced(level, night)
     won = best is not None and best.stars > 0
-    level = as_written(level)  # the same on every night
+    level = as_written(config.level)  # the same on every night
     verbs = offered_moves(config).allow if picked else level.moves.allow
     new = [feature for feature in new if feature.sort is not FeatureKind.MOVE or feature.name in verbs]
     return BriefingView(

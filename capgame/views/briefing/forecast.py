@@ -1,7 +1,8 @@
 """Forecasts of how a plan behaves while a region is cut off or the leader is down.
 
 A forecast depends only on the plan, not on the level's faults, and assumes that the operator does nothing. Customers
-stay with their own region, and the fault has lasted long enough for elections to finish and leases to expire.
+stay with their own region unless the level has client failover. The fault has lasted long enough for elections to
+finish and leases to expire.
 
 Each strategy declares what one side of a partition can do (`when_cut`); a test checks that against simulations.
 """
@@ -50,7 +51,7 @@ def fault_forecasts(config: RunConfig) -> tuple[FaultForecast, ...]:
 
 
 def _scenarios(config: RunConfig) -> dict[str, FailureModesByGroup]:
-    regions = [region.name for region in config.level.cluster.regions if region.nodes]
+    regions = [region.name for region in config.level.cluster.regions if region.nodes or region.clients]
     if len(regions) == 2:  # cutting off either region is the same partition
         scenarios = {tr("plan.cut-between", one=regions[0], other=regions[1]): forecast_region_cut(config, regions[0])}
     else:
@@ -74,7 +75,7 @@ def forecast_region_cut(config: RunConfig, region: str) -> FailureModesByGroup:
 
 
 def forecast_node_down(config: RunConfig, node: str) -> FailureModesByGroup:
-    """Return each group's failure modes while the node is down. A group with no other local node gets no answers."""
+    """Return each group's failure modes while the node is down. A group with no other node to ask gets no answers."""
     geography = build_geography(config.level)
     left = tuple(other for other in geography.nodes if other != node)
     # A node that is down acknowledges nothing that the others could miss.
@@ -82,11 +83,15 @@ def forecast_node_down(config: RunConfig, node: str) -> FailureModesByGroup:
         FailureMode.NONE if mode is FailureMode.WRONG else mode for mode in _failure_modes(config, geography, left)
     )
     waits = FailureMode.UNANSWERED, FailureMode.UNANSWERED
+    if geography.client_failover:
+        return dict.fromkeys(geography.groups, (reads, writes))
     at_home = {geography.nodes[other] for other in left}
     return {group: (reads, writes) if group in at_home else waits for group in geography.groups}
 
 
 def _failure_modes(config: RunConfig, geography: Geography, side: tuple[str, ...]) -> tuple[FailureMode, FailureMode]:
+    if not side:
+        return FailureMode.UNANSWERED, FailureMode.UNANSWERED
     reads, writes = (config.strategy.when_cut(geography, config.knobs, side, f) for f in ("read", "write"))
     return reads, writes
 

@@ -17,6 +17,7 @@ from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.results.schema import RunResult, worst_product_index
 from capgame.i18n import tr, tr_prose
 from capgame.levels.level import Level
+from capgame.levels.placement import PLACE
 from capgame.values.sequential import READ_OPERATIONS, REMOVE
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.briefing.cards import offer_names_by_product
@@ -123,8 +124,11 @@ def _rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> Itera
     for offer in (offer for offer in level.offers if offer.name in unlocked):
         changed = [product for product, name in offer_names_by_product(offer).items() if name != picks[product]]
         if len(changed) == 1:
-            run = best_known_play(level, result.seed, changed[0], offer.name).run(level, traced=False)
-            yield ProductRun(run, list(picks).index(changed[0]))
+            if level.placement is None:
+                choices = best_known_play(level, result.seed, changed[0], offer.name)
+            else:  # the best known play would give its placement away
+                choices = RunChoices(offer.name, result.seed, ((PLACE, result.knobs[PLACE]),))
+            yield ProductRun(choices.run(level, traced=False), list(picks).index(changed[0]))
     if result.moves_done:
         idle = replace(RunChoices.of_result(result, level), moves=()).run(level, traced=False)
         if idle.result.score < result.score:

@@ -9,6 +9,7 @@ from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.i18n import as_reason
 from capgame.nemesis.runner import Nemesis
+from capgame.sim.geography import home_replicas
 from capgame.values.sequential import ACQUIRE
 from capgame.workloads.lock import WORK
 
@@ -43,7 +44,7 @@ class ClusterLayout:
         if node := op.asked or op.node:
             return node
         region = self._geography.groups.get(op.group)
-        return min(self._geography.copies, key=lambda node: self._geography.nodes[node] != region)
+        return (home_replicas(self._geography, region) if region else self._geography.copies)[0]
 
     def place_of(self, node: str) -> str:
         """Return a name that is equal for the nodes of one side."""

@@ -50,8 +50,8 @@ def _stayed_linearizable(config: RunConfig, judged: RunResult | ProductResult, m
         return True
     events = [
         *(move.verb for move in moves),
-        *(fault.word for fault in level.faults),
-        *(WIPE for fault in level.faults if fault.wipes_disk),
+        *(fault.word for fault in level.effective_faults),
+        *(WIPE for fault in level.effective_faults if fault.wipes_disk),
         *(["retry"] if level.workload.retry else []),
     ]
     settings = (config, *_tuned_settings(config, moves))

@@ -16,8 +16,9 @@ from capgame.game.headless import RunChoices, ScriptRunner, build_move_script
 from capgame.game.session import Session
 from capgame.levels.forecast import forecast_at
 from capgame.levels.known_night import with_known_crowds
+from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
-from capgame.levels.nights import draw_night, force_cause, freeze_night
+from capgame.levels.nights import force_cause, freeze_night
 from capgame.levels.paging import fault_page_time, page_times
 from capgame.levels.sections.cluster import RateStep
 from capgame.moves.verbs import Move
@@ -38,7 +39,7 @@ def changed_moves(own: RunChoices, other: RunChoices) -> tuple[Counter[Move], Co
 
 
 def follows_known_play(level: Level, own: RunChoices, other: RunChoices, known: Sequence[RunChoices]) -> bool:
-    night = draw_night(level, own.seed)
+    night = night_before_placement(level, own.seed)
     news = [*page_times(night), *(fault.at for fault in night.faults if not _is_known(night, fault, 0))]
     models = [move for play in known if play.offer == other.offer for move in timed_moves(play)]
 
@@ -72,9 +73,10 @@ def _similar_nights(level: Level, own: RunChoices, at: int) -> Iterator[Level]:
     session.close()
     names = (cause.name for cause in level.causes if cause.name in possible and cause.name != tonight.cause)
     expected = with_known_crowds(tonight, at)
-    for night in (expected, *(draw_night(force_cause(level, name), own.seed) for name in names)):
+    for night in (expected, *(night_before_placement(force_cause(level, name), own.seed) for name in names)):
         faults = tuple(fault for fault in night.faults if _is_known(night, fault, at))
-        if (night is not tonight or faults != night.faults) and _rates_until(night, at) == _rates_until(tonight, at):
+        knows_all = all(fault in faults for fault in night.effective_faults)
+        if (night is not tonight or not knows_all) and _rates_until(night, at) == _rates_until(tonight, at):
             yield freeze_night(replace(night, faults=faults))
 
 

@@ -65,11 +65,11 @@ def _ended_with(level: Level, result: RunResult, name: str, value: str) -> bool:
     """Return whether a knob had this value at the end of the shift, as preset, planned or tuned."""
     parts = RunChoices.of_result(result, level).config(level).parts
     config = next(part for part in parts if name.startswith(part.begins))
-    knob = config.strategy.knobs.get(name.removeprefix(config.begins))
+    knob = config.declared_knobs.get(name.removeprefix(config.begins))
     if knob is None:
         return False
     tuned = dict(filter(None, (played.move.knob_change for played in result.moves_done)))
-    final = knob.parse(tuned[name]) if name in tuned else config.knobs[knob.name]
+    final = knob.parse(tuned[name]) if name in tuned else config.settings[knob.name]
     try:
         return final == knob.parse(value)
     except BadInput:  # the value belongs to another strategy's knob of this name

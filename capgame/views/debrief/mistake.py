@@ -27,7 +27,6 @@ from capgame.views.debrief.what_if import Decision, DecisionKind, WhatIf
 EVENT_BUDGET = 450_000  # simulator events; about three seconds of computing
 MIN_RUNS, MAX_RUNS = 12, 24
 MAX_HINDSIGHT_CHECKS = 3
-_BEFORE_THE_SHIFT = (DecisionKind.STRATEGY, DecisionKind.SETTING)
 _ORDERED_DIALS = (DecisionKind.SETTING, DecisionKind.TIME, DecisionKind.AMOUNT)
 
 
@@ -66,7 +65,7 @@ def list_changes(
         what_if.select(row)
         stops = [stop for stop in what_if.stops if stop.play != what_if.play]
         changes = [Change(row, decision, what_if.choices(stop.play), stop.is_suggested) for stop in stops]
-        if decision.kind not in _BEFORE_THE_SHIFT:
+        if not decision.kind.is_before_shift:
             changes = [replace(change, is_foreseeable=is_foreseeable(change)) for change in changes]
         suggested.append([change for change in changes if change.is_suggested])
         rest = [change for change in changes if not change.is_suggested]
@@ -144,7 +143,7 @@ def _largest_gain(
 
 def decision_time(own: RunChoices, change: Change) -> int | None:
     """Return the first time at which a change alters the moves; None for one that is made before the shift."""
-    if change.decision.kind in _BEFORE_THE_SHIFT:
+    if change.decision.kind.is_before_shift:
         return None
     return min((move.at or 0 for move in chain(*changed_moves(own, change.choices))), default=None)
 
@@ -172,6 +171,8 @@ def _name_decision(level: Level, result: RunResult, own: PlayPoint, change: Chan
             return tr("whatif.name-product", product=decision.name)
         case DecisionKind.STRATEGY:
             return tr("whatif.name-strategy", offer=own.name)
+        case DecisionKind.PLACEMENT:
+            return tr("whatif.name-placement")
         case DecisionKind.SETTING:
             value = plan_knob_values(result, level).get(decision.name) or tr("whatif.unset")
             return tr("whatif.name-setting", setting=describe_knob(level, decision.name, value))

@@ -7,6 +7,7 @@ from capgame.account.reasons import DirtyReads
 from capgame.game.results.schema import RunResult, standing_anomalies
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
+from capgame.levels.layouts import as_placed
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.views.account.items import ItemView, item_views
 from capgame.views.debrief.ending import correctness_usage, describe_weights, weakest_product_level
@@ -20,7 +21,7 @@ from capgame.workloads import WORKLOADS
 def result_items(level: Level, result: RunResult, account: Account) -> tuple[ItemView, ...]:
     """Word the items in the units of the result's meters."""
     unit = correctness_usage(level, result).unit
-    return item_views(account, level, unit.price if unit else ONE)
+    return item_views(account, as_placed(level, result.knobs), unit.price if unit else ONE)
 
 
 @in_level_words

@@ -14,11 +14,13 @@ from capgame.game.config import configure_run, find_offer
 from capgame.game.crashes import RunCrash
 from capgame.game.decisions import describe_knob, describe_timed_move
 from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.placement import Design
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, resolve_play
+from capgame.levels.placement import PLACE, Placement, format_placement
 from capgame.levels.reference_plays import (
     REFERENCE_PLAY,
     best_play_name,
@@ -57,11 +59,16 @@ class PlayPoint(TrialOutcome):
     broken: tuple[str, ...]  # names of contracts
     other_losers: tuple[str, ...]  # the other products that lost
     product: str = ""
+    design: Design | None = None
 
     @property
     def judged(self) -> RunResult | ProductResult:
         """The result that has the product's budgets."""
         return next((entry for entry in self.result.products if entry.name == self.product), self.result)
+
+    @property
+    def placement(self) -> Placement:
+        return self.design.placement if self.design else ()
 
     @property
     def outcome(self) -> RunOutcome:
@@ -110,6 +117,7 @@ def play_point(level: Level, result: RunResult, product: str) -> PlayPoint:
         broken=tuple(name for name, state in judged.contracts.items() if state == "broken"),
         other_losers=tuple(name for name in losers if name != product),
         product=product,
+        design=config.design,
     )
 
 
@@ -180,15 +188,15 @@ def _with_exact_refund(play: RunChoices, measured: Measurements) -> Iterator[Run
 
 
 def _borrowed_plays(level: Level, play: RunChoices, offers: Sequence[str]) -> Iterator[RunChoices]:
-    """Yield each other offer with those of the play's moves that it has, without and then with its settings."""
+    """Yield each other offer with the play's placement and the moves that it has, then also with its settings."""
     space = PlaySpace(level, play.seed)
-    model = Candidate(play.offer, moves=timed_moves(play))
+    model = Candidate(play.offer, play.knobs, timed_moves(play))
     for offer in offers:
         if offer == play.offer:
             continue
         candidate = space.with_offer(model, offer)
-        borrowed = RunChoices(offer, play.seed, moves=tuple(move.line for move in candidate.moves))
-        yield borrowed
+        borrowed = RunChoices(offer, play.seed, candidate.knobs, tuple(move.line for move in candidate.moves))
+        yield canonical_choices(level, borrowed)
         settable = space.planned_values(candidate)
         knobs = tuple((name, value) for name, value in play.knobs if name in settable)
         if knobs and space.is_legal(Candidate(offer, knobs, candidate.moves)):
@@ -228,8 +236,9 @@ def plays_on_night(level: Level, plays: Iterable[Play], seed: str) -> Iterator[R
 
 
 def describe_play(level: Level, choices: RunChoices) -> list[str]:
-    """Return a play's changed settings and its moves."""
-    settings = [describe_knob(level, name, value) for name, value in choices.knobs]
+    """Return a play's placement, its changed settings and its moves."""
+    start = {PLACE: format_placement(level.placement.start)} if level.placement else {}
+    settings = [describe_knob(level, name, value) for name, value in (start | dict(choices.knobs)).items()]
     moves = [describe_timed_move(move.text, move.at or 0) for move in timed_moves(choices)]
     return [*settings, *moves] or [tr("screens.no-moves")]
 

@@ -10,6 +10,7 @@ from math import floor
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, tr, tr_term
 from capgame.levels.level import Level
+from capgame.levels.placement import PLACE
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.plays import PlayPoint
@@ -17,6 +18,7 @@ from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss
 from capgame.views.debrief.view import OfferView
 from capgame.views.shift.budget_usage import uptime_units
 from capgame.views.wording.correctness import displayed_budget, format_limit, format_total
+from capgame.views.wording.designs import design_label
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 
@@ -69,26 +71,37 @@ class ResultTable:
         return *self.runs, *self.others
 
 
-def result_table(view: TradeOffView, offers: Sequence[OfferView], *, rewound: bool = False) -> ResultTable:
-    """Return the player's run, the same without its moves, its rival, and each offer's best known play.
+def result_table(
+    view: TradeOffView, offers: Sequence[OfferView], *, rewound: bool = False, is_revealed: bool = False
+) -> ResultTable:
+    """Return the player's run, the same without its moves, its rival, earlier designs, and each offer's best play.
 
-    The player's own offer is listed only if its best play is clearly better, and has no row already.
+    The player's own offer is listed only if its best play is clearly better, and has no row already. The best
+    plays' placements are named only if `is_revealed`.
     """
     yours = view.yours
-    own = replace(play_row(tr("result.you", offer=yours.name), yours, yours), is_own=True)
+    own = replace(play_row(tr("result.you", offer=_name_with_design(yours)), yours, yours), is_own=True)
     runs = [replace(own, verdict=own.verdict.replace("★", "✧")) if rewound else own]
     if view.without_moves:
         name = tr("result.without-moves", count=len(yours.result.moves_done))
         runs.append(replace(play_row(name, view.without_moves, yours), label=CapLabel.UNKNOWN))
     if view.rival:
-        runs.append(play_row(tr("result.rival", name=view.rival_name, offer=view.rival.name), view.rival, yours))
+        runs.append(
+            play_row(tr("result.rival", name=view.rival_name, offer=_name_with_design(view.rival)), view.rival, yours)
+        )
+    for play in view.earlier_designs:
+        name = tr("placement.earlier", design=_name_with_design(play))
+        runs.append(play_row(name, play, yours))
     others = []
     for offer in offers:
         best = view.best_with(offer.name)
         if best and (not offer.chosen or _deserves_row(best, view)):
             name = f"{offer.name} ({tr('screens.new')})" if offer.newly_unlocked else offer.name
             row = replace(play_row(name, best, yours), key=offer.key, label=best.labels[0])
-            if view.level.moves.allow and not best.result.moves_done:
+            if best.design:
+                is_secret = PLACE in dict(best.choices.knobs) and not is_revealed  # the starting layout is no secret
+                row = replace(row, remark=_hidden_placement(best) if is_secret else design_label(best.design))
+            elif view.level.moves.allow and not best.result.moves_done:
                 row = replace(row, remark=tr("screens.no-moves"))
             others.append(row)
     return table_of_plays(view.config.level, yours, runs, others)
@@ -136,9 +149,18 @@ def play_row(name: str, play: PlayPoint, yours: PlayPoint) -> ResultRow:
     )
 
 
+def _name_with_design(play: PlayPoint) -> str:
+    return f"{play.name} {design_label(play.design)}" if play.design else play.name
+
+
+def _hidden_placement(play: PlayPoint) -> str:
+    """Return `?-?-?`, so that the row is not taken for the player's own placement."""
+    return "-".join("?" for _ in play.placement)
+
+
 def _deserves_row(best: PlayPoint, view: TradeOffView) -> bool:
     is_better = view.yours.outcome is RunOutcome.PENDING or best.clearly_outscores(view.yours)
-    return is_better and best not in (view.without_moves, view.rival)
+    return is_better and best not in (view.without_moves, view.rival, *view.earlier_designs)
 
 
 def _verdict(play: PlayPoint) -> str:

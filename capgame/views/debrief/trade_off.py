@@ -62,6 +62,7 @@ class TradeOffView:
     earlier: tuple[RecentRun, ...] = ()  # earlier attempts, on any night
     mistake: str = ""  # names the decision with most to gain
     distinction: Distinction | None = None  # the run matched or beat the best known play
+    earlier_designs: tuple[PlayPoint, ...] = ()  # the player's other designs on this night, best first
 
     @property
     def points(self) -> list[PlayPoint]:
@@ -80,7 +81,7 @@ class TradeOffView:
     @property
     def compared(self) -> list[PlayPoint]:
         """The whole runs behind the result's rows. The what-if adds none."""
-        plays = filter(None, (*self.others, self.without_moves, self.rival))
+        plays = filter(None, (*self.others, self.without_moves, self.rival, *self.earlier_designs))
         return [play for play in plays if play.outcome is not RunOutcome.PENDING]
 
     def best_with(self, offer: str) -> PlayPoint | None:
@@ -122,10 +123,11 @@ class TradeOffView:
 
     @property
     def advice(self) -> str:
-        """`better_play` in words, for where it is not drawn."""
+        """`better_play` in words, for where it is not drawn. Another placement is left for the player to find."""
         if (best := self.better_play) is None:
             return ""
-        return Statement(tr("whatif.better", play=self.describe(best)), RivalScore(best.choices, best.score))
+        play = self.describe(best, names_placement=False)
+        return Statement(tr("whatif.better", play=play), RivalScore(best.choices, best.score))
 
     def compared_play(self, selected: PlayPoint | None) -> PlayPoint | None:
         """Return the play for the second lane: the selected one, or else the best."""
@@ -154,9 +156,12 @@ class TradeOffView:
         needed = tr("tradeoff.or", first=join_names(others, ""), last=last) if others else last
         return tr("tradeoff.third-star", cause=tr_prose(cause.was), score=score, others=needed)
 
-    def describe(self, point: PlayPoint) -> str:
+    def describe(self, point: PlayPoint, *, names_placement: bool = True) -> str:
         """Return `crdt (freeze n3 at 0:22), won ★★★ 869`."""
-        decisions = tr("screens.semicolon").join(describe_play(self.level, point.choices))
+        if names_placement or point.placement == self.yours.placement:
+            decisions = tr("screens.semicolon").join(describe_play(self.level, point.choices))
+        else:
+            decisions = tr("placement.another-with-moves" if point.choices.moves else "placement.another")
         play = punctuate("{} ({})", point.choices.offer, decisions)
         return punctuate("{}, {}", play, format_outcome(point.outcome, point.stars, point.score))
 

@@ -6,6 +6,7 @@ from enum import Enum
 
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr
+from capgame.levels.placement import PLACE
 from capgame.levels.reference_plays import winning_plays
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.plays import PlayPoint
@@ -22,6 +23,9 @@ class Difference(Enum):
     MOVES = "moves"
     SETTING = "setting"
     SETTING_AND_MOVES = "setting-and-moves"
+    LEADER = "leader"
+    PLACEMENT = "placement"
+    PLACEMENT_AND_MORE = "placement-and-more"
     STRATEGY = "strategy"
     STRATEGY_AND_MORE = "strategy-and-more"
 
@@ -79,8 +83,16 @@ def needs_another_choice(view: TradeOffView) -> bool:
 
 def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
     own_moves, other_moves = _deciding_moves(own), _deciding_moves(other)
+    is_placed_alike = own.placement == other.placement
     if own.choices.offer != other.choices.offer:
-        return Difference.STRATEGY_AND_MORE if other_moves or other.choices.knobs else Difference.STRATEGY
+        settings = [name for name, _ in other.choices.knobs if not (other.design and name == PLACE)]
+        has_more = other_moves or settings or not is_placed_alike
+        return Difference.STRATEGY_AND_MORE if has_more else Difference.STRATEGY
+    is_otherwise_equal = own_moves == other_moves and _knobs_beside_design(own) == _knobs_beside_design(other)
+    if not is_placed_alike:
+        return Difference.PLACEMENT if is_otherwise_equal else Difference.PLACEMENT_AND_MORE
+    if own.design != other.design and is_otherwise_equal:
+        return Difference.LEADER
     if own.choices.knobs != other.choices.knobs:
         return Difference.SETTING if own_moves == other_moves else Difference.SETTING_AND_MOVES
     if not other_moves:
@@ -88,6 +100,11 @@ def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
     if not own_moves:
         return Difference.A_MOVE
     return Difference.TIMING if own_moves == other_moves else Difference.MOVES
+
+
+def _knobs_beside_design(play: PlayPoint) -> dict[str, str]:
+    in_design = play.design.settings if play.design else {}
+    return {name: value for name, value in play.choices.knobs if name not in in_design}
 
 
 def _has_run_all_known_plays(view: TradeOffView) -> bool:

@@ -17,6 +17,7 @@ from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import punctuate, tr, tr_prose, tr_term
 from capgame.levels.campaign import position_label
+from capgame.levels.layouts import as_placed
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night, varies_by_night
 from capgame.levels.sections.offers import Offer
@@ -187,6 +188,7 @@ def debrief_view(
     account = account or Account()
     if varies_by_night(level):
         level = draw_night(level, result.seed)
+    level = as_placed(level, result.knobs)
     end = describe_ending(level, result)
     first_win = result.won and best is None and not watched
     offers = offer_views(level, result, unlocked, fresh=first_win)
@@ -297,8 +299,8 @@ def _second_view(row: TimelineRow) -> SecondView:
 def _fault_spans(level: Level, result: RunResult) -> tuple[FaultSpan, ...]:
     topology = build_topology(level)
     # A result doesn't record who led when, so a tie between two sides goes to the first node's.
-    starts = [FaultStart(fault, fault.target, topology.nodes[0]) for fault in level.faults]
-    named = zip(level.faults, timeline_labels(starts, topology), strict=True)
+    starts = [FaultStart(fault, fault.target, topology.nodes[0]) for fault in level.effective_faults]
+    named = zip(level.effective_faults, timeline_labels(starts, topology), strict=True)
     spans = [
         FaultSpan(name, fault.spec.drawn_as, fault.at, _fault_end_us(fault, level, result), fault_tag(fault))
         for fault, name in named

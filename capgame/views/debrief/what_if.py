@@ -17,6 +17,7 @@ from capgame.game.headless import RunChoices
 from capgame.game.results.comparison import divergence_time
 from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
+from capgame.levels.placement import PLACE, Placement, format_counts
 from capgame.levels.reference_plays import offer_of_play
 from capgame.moves import Move
 from capgame.moves.plan import unmatched_moves
@@ -24,6 +25,7 @@ from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.briefing.cards import display_order, offer_names_by_product
 from capgame.views.debrief.plays import CLOSE_POINTS, Measurements, best_known_play, timed_moves
+from capgame.views.wording.designs import describe_relocation
 
 TIME_STOPS = 11  # with "none", they fill 80 columns
 MEASURED_MAX = 60  # of the stops nearest to the selected one; a dial of further moves can have hundreds
@@ -31,11 +33,16 @@ MEASURED_MAX = 60  # of the stops nearest to the selected one; a dial of further
 
 class DecisionKind(Enum):
     STRATEGY = "strategy"
+    PLACEMENT = "placement"
     SETTING = "setting"
     MOVE = "move"
     TIME = "time"
     AMOUNT = "amount"
     NEW_MOVE = "new-move"
+
+    @property
+    def is_before_shift(self) -> bool:
+        return self in (DecisionKind.STRATEGY, DecisionKind.PLACEMENT, DecisionKind.SETTING)
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +60,7 @@ class Stop:
     label: tuple[str, ...]
     play: Candidate
     is_suggested: bool = field(default=False, compare=False)  # a best known play decides like this
+    is_whole_play: bool = field(default=False, compare=False)  # it brings its own settings and moves
 
 
 class WhatIf:
@@ -89,7 +97,7 @@ class WhatIf:
     @property
     def decided_us(self) -> int:
         """When the selected decision is made. For a move that is left out, when the play parts from the player's."""
-        if self.decision.kind in (DecisionKind.STRATEGY, DecisionKind.SETTING):
+        if self.decision.kind.is_before_shift:
             return 0
         for move in self.play.moves[self.decision.slot :][:1]:
             if move.at is not None:
@@ -98,17 +106,34 @@ class WhatIf:
         own, other = (tuple((move.at or 0, move) for move in script) for script in scripts)
         return self._space.instants[0] if own == other else divergence_time(own, other, self.level.duration_us)
 
+    @property
+    def relocations(self) -> list[str]:
+        """Where the nodes of the play's moves are now, if a machine has moved since the moves were chosen."""
+        notes = (
+            describe_relocation(move, self._moves_placement, self._space.placement(self.play))
+            for move in _as_played(self.play).moves
+        )
+        return list(dict.fromkeys(filter(None, notes)))
+
+    @property
+    def _moves_placement(self) -> Placement:
+        """The placement of the play that the what-if started from, or of the known play that has replaced it."""
+        return self._space.placement(self.play if self.stops[self.position].is_whole_play else self._origin)
+
     def choices(self, play: Candidate) -> RunChoices:
         return RunChoices(play.offer, self.own.seed, play.knobs, tuple(move.line for move in _as_played(play).moves))
 
     def start_from(self, choices: RunChoices, row: int | None = None) -> None:
         """Show a play. Without a `row`, the dial is on its first setting, or else its first time or its strategy."""
         play = _candidate(choices)
+        self._origin = play
         decisions = list(self._decisions_of(play))
         dials = (index for index, decision in enumerate(decisions) if _is_worth_opening(play, decision))
         self._open_dial(play, next(dials, 0 if len(self._offers) > 1 else len(decisions) - 1) if row is None else row)
 
     def select(self, row: int) -> None:
+        if self.stops[self.position].is_whole_play:
+            self._origin = self.play
         self._open_dial(self.play, row % len(self.decisions))
 
     def turn_to(self, position: int) -> None:
@@ -169,7 +194,8 @@ class WhatIf:
             text = punctuate("{}: {}", product, offer) if product else tr("whatif.row-strategy", offer=offer)
             yield Decision(DecisionKind.STRATEGY, text, product)
         for knob, value in self._space.planned_values(play).items():
-            yield Decision(DecisionKind.SETTING, describe_knob(self.level, knob, value or tr("whatif.unset")), knob)
+            kind = DecisionKind.PLACEMENT if knob == PLACE and self.level.placement else DecisionKind.SETTING
+            yield Decision(kind, describe_knob(self.level, knob, value or tr("whatif.unset")), knob)
         for slot, move in enumerate(play.moves):
             yield Decision(DecisionKind.MOVE, tr("whatif.row-move", move=move.text), slot=slot)
             yield Decision(DecisionKind.TIME, tr("whatif.row-time", at=_format_time(move.at)), slot=slot)
@@ -182,6 +208,8 @@ class WhatIf:
         match decision.kind:
             case DecisionKind.STRATEGY:
                 return self._strategy_stops(play, decision.name)
+            case DecisionKind.PLACEMENT:
+                return self._placement_stops(play)
             case DecisionKind.SETTING:
                 return self._setting_stops(play, decision.name)
             case DecisionKind.MOVE:
@@ -205,8 +233,9 @@ class WhatIf:
             same = play if offer == play.offer else self._space.with_offer(_as_played(play), offer)
             yield Stop((name, tr("whatif.your-moves" if _as_played(same).moves else "screens.no-moves")), same, True)
             known = self._best_play(offer, product)
-            if known.offer == offer and (known.moves or known.knobs) and known != self.choices(same):
-                yield Stop((name, tr("whatif.known-play")), _candidate(known), True)
+            has_decisions = known.moves or known.knobs or self.level.placement
+            if known.offer == offer and has_decisions and known != self.choices(same):
+                yield Stop((name, tr("whatif.known-play")), _candidate(known), True, is_whole_play=True)
 
     def _best_play(self, offer: str, product: str) -> RunChoices:
         """Return the level's best play for an offer, unless another has scored more on this night."""
@@ -225,6 +254,21 @@ class WhatIf:
         is_known = any(offer_of_play(self.level, known) == play.offer for known in self.level.plays)
         guides = (_candidate(choices) for choices in dict.fromkeys(plays) if choices.offer == play.offer)
         return [guide for guide in guides if is_known or guide.moves or guide.knobs]
+
+    def _placement_stops(self, play: Candidate) -> Iterator[Stop]:
+        """Yield the play's placement, each with one machine moved, and those of the guides."""
+        assert self.level.placement is not None, "the level must have placement"
+        own = self._space.placement(play)
+        known = [self._space.placement(guide) for guide in self._guides(play)]
+        yield Stop((format_counts(own),), play, own in known)
+        neighbours = self.level.placement.neighbours(own)
+        for (source, target), other in neighbours.items():
+            label = format_counts(other), f"{source}→{target}"
+            yield Stop(label, self._space.with_placement(play, other), other in known)
+        for other in dict.fromkeys(known):
+            if other != own and other not in neighbours.values():
+                label = format_counts(other), tr("placement.best-known")
+                yield Stop(label, self._space.with_placement(play, other), True)
 
     def _setting_stops(self, play: Candidate, name: str) -> Iterator[Stop]:
         known = [self._space.planned_values(guide)[name] for guide in self._guides(play)]
@@ -315,7 +359,7 @@ def _is_worth_opening(play: Candidate, decision: Decision) -> bool:
     """A probe only informs the player, so its timing changes no score."""
     if decision.kind is DecisionKind.TIME:
         return not play.moves[decision.slot].row.in_fog
-    return decision.kind is DecisionKind.SETTING
+    return decision.kind in (DecisionKind.PLACEMENT, DecisionKind.SETTING)
 
 
 def _candidate(choices: RunChoices) -> Candidate:

@@ -43,10 +43,10 @@ def _standing_view(knowledge: Knowledge, _wording: Wording) -> tuple[ForecastVie
     topology = build_topology(level)
     crowds, demand = tuple(forecast.crowds.items()), _describe_demand(level, forecast)
     view = ForecastView(level.duration_us, (), crowds, demand, is_only_told=not level.forecast)
-    return view, knowledge.faults.convert(lambda fault: _coming_fault(fault, topology))
+    return view, knowledge.faults.convert(lambda fault: coming_fault(fault, topology))
 
 
-def _coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
+def coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
     if not fault.variants[0].target:
         kind = fault_tag(fault.variants[0])
         return ComingFault((kind, kind, kind), fault.begins, fault.ends, fault.certain, word=fault.variants[0].word)

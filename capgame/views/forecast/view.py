@@ -35,6 +35,8 @@ class ForecastView:
     demand: str  # "about 640 customers for 450 seats"; empty unless the whole shift's crowds are announced
     legend: str = ""  # explains a short label
     is_only_told: bool = False  # the level has no `forecast`, so the screen makes no room for one
+    is_selectable: bool = False  # a click on a fault draws it on the map
+    selected: int | None = None  # the index of that fault
 
 
 def format_times(times: TimeRange) -> str:

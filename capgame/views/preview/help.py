@@ -45,7 +45,7 @@ def describe_knobs(config: RunConfig) -> list[tuple[str, str]]:
     legal_moves = offered_moves(config)
     rows = []
     for part in config.parts:
-        for name, knob in part.strategy.knobs.items():
+        for name, knob in part.declared_knobs.items():
             full_name = part.begins + name
             tuned = MoveKind.TUNE in legal_moves.allow and full_name in legal_moves.knobs
             planned = name in part.level.plan_knobs

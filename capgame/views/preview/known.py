@@ -70,7 +70,7 @@ class KnownState:
 
     def groups_asking(self, name: str) -> list[str]:
         groups = self.session.clients.items()
-        return [group for group, clients in groups if name in ((clients.route,) if clients.route else clients.home)]
+        return [group for group, clients in groups if name in clients.current_nodes]
 
     def hear_each_other(self, name: str, other: str) -> bool:
         return name in self.nodes[other].hears and other in self.nodes[name].hears

@@ -10,6 +10,7 @@ from capgame.game.service import Service
 from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr, tr_term
 from capgame.moves import MoveKind
 from capgame.moves.verbs import READ_MODES
+from capgame.sim.cluster import client_endpoint
 from capgame.values.units import MILLISECOND_US, format_seconds
 from capgame.views.copy_picture import Mark
 from capgame.views.preview.claims import QuorumOverlap
@@ -223,7 +224,9 @@ def preview_mend(known: KnownState, args: MoveArgs) -> MovePreview | None:
         return None
     if known.hides_something:
         return MovePreview("", True, tr("preview.mend-unseen", one=args[0], other=args[1]))
-    regions = {region.name: region.nodes for region in known.session.level.cluster.regions}
+    regions = {
+        region.name: region.nodes or (client_endpoint(region.name),) for region in known.session.level.cluster.regions
+    }
     ends = [regions.get(name, (name,)) for name in args]
     links = known.session.cluster.network.links
     pairs = [pair for a in ends[0] for b in ends[1] if a != b for pair in ((a, b), (b, a)) if pair in links]

@@ -20,7 +20,9 @@ def preview_route(known: KnownState, args: MoveArgs) -> MovePreview:
     session = known.session
     group, target = args
     if target == HOME:
-        sentence = tr("preview.home-again", group=region_name(group), nodes=join_names(session.clients[group].home))
+        sentence = tr(
+            "preview.home-again", group=region_name(group), nodes=join_names(session.clients[group].unrouted_nodes)
+        )
         return MovePreview(tr("preview.tag-home"), True, sentence)
     node = known.nodes[target]
     is_out_of_service = node.state in (*STOPPED_STATES, "fenced")
@@ -60,7 +62,7 @@ def preview_shed(known: KnownState, args: MoveArgs) -> MovePreview:
 def _preview_group(known: KnownState, group: str) -> MovePreview:
     """Describe a group's current routing and shedding."""
     clients = known.session.clients[group]
-    nodes = (clients.route,) if clients.route else clients.home
+    nodes = clients.current_nodes
     percent = clients.shed_ppm * 100 // WHOLE_PPM
     text = tr("preview.tag-shed", percent=percent) if percent else tr("preview.tag-asks", nodes=" ".join(nodes))
     return MovePreview(text, True, tr("preview.asks", group=region_name(group), nodes=join_names(nodes)))
@@ -71,7 +73,7 @@ def preview_drain(known: KnownState, args: MoveArgs) -> MovePreview:
     text = tr("preview.tag-load", rate=node.per_second, waiting=node.waiting)
     asking = known.groups_asking(node.name)
     usable = {name for name, other in known.nodes.items() if other is not node and "drained" not in other.flags}
-    if stranded := [group for group in asking if not usable & {*known.session.clients[group].home}]:
+    if stranded := [group for group in asking if not usable & {*known.session.clients[group].candidate_nodes}]:
         sentence = tr("preview.stranded", count=len(stranded), groups=format_groups(stranded))
         return MovePreview(text, False, sentence, harmful=True)
     where = (

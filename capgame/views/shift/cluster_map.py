@@ -27,19 +27,28 @@ NodesByRegion = Mapping[str, tuple[str, ...]]
 def region_views(session: Session, visibility: VisibilityFilter) -> tuple[RegionView, ...]:
     """Return the regions. One is cut off if it cannot reach the main side, even through another region.
 
-    Of three or more sides, only a majority is a main side. Without one, each is cut off from all the others.
+    Of three or more sides, only a majority is a main side. Without one, each is cut off from all the others. A
+    region without nodes is cut off if its customers are.
     """
     regions = {region.name: region.nodes for region in session.level.cluster.regions}
     cuts = [active for active in session.nemesis.active if visibility.shows_fault(active) and _cuts_regions(active)]
     claims = _cut_off_claims(session, regions, cuts) if cuts else {}
+    main_nodes = [node for name, nodes in regions.items() if name not in claims for node in nodes]
     views = []
     for name, nodes in regions.items():
         if name in claims:
             claim = claims[name]
             views.append(RegionView(name, nodes, True, (claim,), _customers_reach(session, name, claim.others)))
         else:
-            views.append(RegionView(name, nodes, False))
+            is_cut_off = not nodes and _blocks_customers(cuts, name, main_nodes)
+            views.append(RegionView(name, nodes, is_cut_off))
     return tuple(views)
+
+
+def _blocks_customers(cuts: Sequence[ActiveFault], region: str, nodes: Sequence[str]) -> bool:
+    """Return whether the cuts separate a region's customers from all these nodes."""
+    blocked = {link for cut in cuts for link in cut.blocked_links}
+    return all((client_endpoint(region), node) in blocked for node in nodes)
 
 
 def _cuts_regions(active: ActiveFault) -> bool:

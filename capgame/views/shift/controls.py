@@ -57,7 +57,7 @@ def describe_knob_range(config: RunConfig, name: str) -> str:
 
     A count of nodes is capped at the number of replicas of a key, unless its default is higher and means "no limit".
     """
-    knob = config.strategy.knobs[name]
+    knob = config.declared_knobs[name]
     if isinstance(knob, Count) and knob.counts == "nodes":
         copies = len(build_geography(config.level).copies)
         n = config.knobs.get("n")
@@ -148,7 +148,7 @@ def knob_views(session: Session) -> tuple[KnobView, ...]:
     The playground can also change the others, such as a quorum's `n`, so it lists them all, as they are declared.
     """
     config = session.service.config
-    declared = config.strategy.knobs
+    declared = config.declared_knobs
     live = config.level.moves.knobs
     values = session.cluster.knobs
     features = level_features(config.level)
@@ -158,7 +158,7 @@ def knob_views(session: Session) -> tuple[KnobView, ...]:
         features = (*features, "monitor")
     shown = [name for name in config.listed_knobs if declared[name].needs in ("", *features)]
     if _is_playground(session):
-        shown = [name for name in shown if not isinstance(declared[name], NodeName)]
+        shown = [name for name in shown if name in values and not isinstance(declared[name], NodeName)]
     else:
         shown = [name for name in shown if declared[name].live]
         shown.sort(key=lambda name: (name not in live, name not in config.level.plan_knobs))

@@ -7,10 +7,12 @@ don't, so the answer gives none of them away. The clock stops ahead of a fault o
 from __future__ import annotations
 
 import math
+from bisect import bisect_right
 
 from capgame.game.session import Session
 from capgame.levels.forecast import forecast_at, is_foretold
-from capgame.levels.paging import PAGE_DELAY_US, fault_page_time
+from capgame.levels.level import Level
+from capgame.levels.paging import PAGE_DELAY_US, fault_page_time, page_times
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import MoveKind, Verb
 from capgame.values.units import SECOND_US
@@ -62,7 +64,7 @@ def next_decision_time(session: Session) -> int:
     """
     pages = [page.at for page in session.pages]
     times = [*pages, *forecast_stops(session)]
-    for fault in () if session.level.cluster.fog else session.level.faults:
+    for fault in () if session.level.cluster.fog else session.level.effective_faults:
         if fault.unseen_us:
             continue
         delay_us = fault.page_us if fault.page_us and fault.at + fault.page_us in pages else PAGE_DELAY_US
@@ -79,8 +81,8 @@ def next_decision_time(session: Session) -> int:
 
 def next_unannounced_page(session: Session, seen_us: int = 0) -> int:
     """Return the time of the next page that is neither foretold nor seen before, or the end of the shift."""
-    ahead = ((number, page.at) for number, page in enumerate(session.pages, 1) if page.at > max(session.now, seen_us))
-    return next((at for number, at in ahead if not _is_announced(session, number)), session.duration)
+    ahead = (page.at for page in session.pages if page.at > max(session.now, seen_us))
+    return next((at for at in ahead if not _is_announced(session.level, at)), session.duration)
 
 
 def forecast_lead_us(session: Session) -> int:
@@ -109,10 +111,10 @@ def _can_still_use(session: Session, verb: Verb) -> bool:
     return session.operator.attention.affords(verb.cost, times[-1])
 
 
-def _is_announced(session: Session, number: int) -> bool:
-    """Return whether a page, counted from 1, only reports faults that are in the forecast, and adds nothing to it."""
-    level, at = session.level, session.pages[number - 1].at
+def _is_announced(level: Level, at: int) -> bool:
+    """Return whether the page at `at` only reports faults that are in the forecast, and adds nothing to it."""
+    number = bisect_right(page_times(level), at)
     if any(page.at == at for page in level.pages) or any(entry.page == number for entry in level.forecast):
         return False
-    reported = [fault for fault in level.faults if fault_page_time(fault) == at]
+    reported = [fault for fault in level.effective_faults if fault_page_time(fault) == at]
     return all(is_foretold(level, fault, min(at, fault.at) - 1) for fault in reported)

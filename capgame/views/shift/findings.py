@@ -53,9 +53,7 @@ def _describe_unused_clock_nodes(session: Session, faults: Sequence[ActiveFault]
     """
     if not session.service.config.strategy.leaderless:
         return ""
-    asked = {
-        name for clients in session.clients.values() for name in ((clients.route,) if clients.route else clients.home)
-    }
+    asked = {name for clients in session.clients.values() for name in clients.current_nodes}
     asked = {name for name in asked if not session.cluster.machines[name].drained}
     idle = [name for active in faults for name in active.wrong_clock_nodes if name not in asked]
     return tr("console.found-unused", nodes=join_names([*dict.fromkeys(idle)])) if idle else ""

@@ -132,7 +132,7 @@ def _group_view(session: Session, name: str) -> GroupView:
     """Return where a group sends its requests and how the recent ones fared, before anything is hidden."""
     clients = session.clients[name]
     window = session.judge.meters.group_window(name, session.now)
-    undrained = [node for node in clients.home if not session.cluster.machines[node].drained]
+    undrained = [node for node in clients.unrouted_nodes if not session.cluster.machines[node].drained]
     asked = (clients.route,) if clients.route else undrained or clients.home
     workers = tuple(clients.everybody.values()) if isinstance(clients, LockWorkers) else ()
     return GroupView(
@@ -154,7 +154,7 @@ def _group_view(session: Session, name: str) -> GroupView:
         workers=len(workers),
         holding=sum(bool(worker.token) for worker in workers),
         stopped=sum(worker.owner.paused or not worker.owner.alive for worker in workers),
-        routable=clients.route is None and _can_cross_cut(session, name, clients.home),
+        routable=clients.route is None and _can_cross_cut(session, name, clients.unrouted_nodes),
     )
 
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum
 
-from capgame.i18n import tr
+from capgame.i18n import join_sentences, tr
 from capgame.moves.attention import Attention
 from capgame.moves.plan import MovePlan
 from capgame.moves.verbs import Move
@@ -19,7 +19,7 @@ class MarkerKind(Enum):
     PENDING = "pending"
     PLANNED = "planned"
     FAILING = "failing"
-    DOUBTFUL = "doubtful"  # it may fail
+    DOUBTFUL = "doubtful"  # it may fail, or its node is in another region now
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,8 +53,13 @@ class PlanView:
 
 
 def plan_view(
-    plan: MovePlan, attention: Attention, selected: int | None, obstacles: Mapping[int, Obstacle]
+    plan: MovePlan,
+    attention: Attention,
+    selected: int | None,
+    obstacles: Mapping[int, Obstacle],
+    relocations: Mapping[str, str],
 ) -> PlanView:
+    """Return a marker for each waiting move. `relocations` says, by a kept move's text, where its nodes have gone."""
     need, markers = plan.attention_need(attention), []
     for index, entry in plan.waiting.items():
         kind, warning = MarkerKind.PLANNED, ""
@@ -64,6 +69,9 @@ def plan_view(
             kind = MarkerKind.FAILING if obstacle.is_certain else MarkerKind.DOUBTFUL
             message = "planner.will-fail" if obstacle.is_certain else "planner.may-fail"
             warning = tr(message, why=obstacle.reason)
+        if relocation := relocations.get(entry[1].text):
+            kind = MarkerKind.DOUBTFUL if kind is MarkerKind.PLANNED else kind
+            warning = join_sentences(relocation, warning)
         markers.append(MoveMarker(*entry, kind, index, index == selected, warning))
     needs = tr("planner.needs", needed=need.needed, available=need.available) if need.needed else ""
     shortage = next((marker.warning for marker in markers if marker.index in need.short), "")

@@ -44,7 +44,7 @@ def has_just_changed(session: Session) -> bool:
 def _event_times(session: Session) -> list[int]:
     """Return when the night's pages ring, its faults begin and end, and its traffic changes."""
     times = [page.at for page in session.pages]
-    for fault in session.level.faults:
+    for fault in session.level.effective_faults:
         times.append(fault.at)
         if fault.for_us:
             times.append(fault.at + fault.for_us)

@@ -70,7 +70,7 @@ def _warning_spans(session: Session) -> list[FaultSpan]:
             fault.at,
             None if fault.for_us is None else fault.at + fault.for_us,
         )
-        for fault in session.level.faults
+        for fault in session.level.effective_faults
         if fault.warn_us is not None and fault.at - fault.warn_us <= session.now < fault.at
     ]
 

@@ -289,14 +289,27 @@ class VisibilityFilter:
 
 
 def is_group_out_of_sight(session: Session, group: str) -> bool:
-    """Return whether all the nodes of a client group's region are on the hidden side of a cut."""
+    """Return whether all the nodes of a client group's region are on the hidden side of a cut.
+
+    A region without nodes is hidden if the console is elsewhere, and its customers reach no node that is in sight.
+    """
+    if not _hides_far_side(session):
+        return False
     hidden = _nodes_out_of_sight(session)
-    return bool(hidden) and all(name in hidden for name in session.clients[group].home)
+    cluster = session.level.cluster
+    if group not in cluster.topology.empty_regions:
+        return all(name in hidden for name in session.clients[group].home)
+    in_sight = (name for name in cluster.nodes if name not in hidden)
+    return group != cluster.ops and not any(session.service.is_connected(group, name) for name in in_sight)
+
+
+def _hides_far_side(session: Session) -> bool:
+    level = session.level
+    return level.show is not None and not level.show.far_side and not level.cluster.fog and bool(level.cluster.ops)
 
 
 def _nodes_out_of_sight(session: Session) -> list[str]:
-    show = session.level.show
-    if show is None or show.far_side or session.level.cluster.fog:
+    if not _hides_far_side(session):
         return []
     return [name for name in session.cluster.machines if not session.cluster.console_reaches(name)]
 

@@ -1,0 +1,97 @@
+"""What the keys and clicks on the choice page's map do in a level with placement."""
+
+from __future__ import annotations
+
+from capgame.game.config import RunConfig
+from capgame.i18n import tr
+from capgame.levels.placement import role_knob_names
+from capgame.render.briefing.design_map import ADD, LEAD, MACHINE, REMOVE, SELECT, DesignCursor
+from capgame.tui.briefing.placing import PlacementDraft
+from capgame.tui.briefing.planning import MAP_ROW, PlanEditor
+from capgame.tui.progress.campaign import Campaign
+from capgame.views.briefing.design import DesignView, design_view
+from capgame.views.briefing.fault_scenes import FaultScene
+
+
+class DesignEditor:
+    """Passes the placement to the campaign whenever every machine is on the map."""
+
+    def __init__(self, campaign: Campaign, plan: PlanEditor) -> None:
+        self._campaign = campaign
+        self._level = campaign.level
+        self._plan = plan
+        assert self._level.placement is not None, "the level must have placement"
+        self.draft = PlacementDraft(self._level.placement, campaign.placement)
+        self._scene_index: int | None = None
+
+    @property
+    def view(self) -> DesignView:
+        return design_view(self._level, self.draft.placement, self._config, self._plan.briefing.regions, self._scene)
+
+    @property
+    def cursor(self) -> DesignCursor:
+        return DesignCursor(self.draft.region, self._plan.knob_index == MAP_ROW, self.draft.donor, self.draft.problem)
+
+    @property
+    def leader_knob(self) -> str:
+        """The selected offer's knob for its first leader; "" if it has none, or no offer is selected."""
+        config = self._config
+        return next(iter(role_knob_names(config.strategy)), "") if config else ""
+
+    @property
+    def _config(self) -> RunConfig | None:
+        return None if self._plan.undecided_product is not None else self._plan.config
+
+    @property
+    def _scene(self) -> FaultScene | None:
+        """The selected scene. Another night's forecast may have fewer."""
+        scenes = self._plan.chooser.scenes
+        if self._scene_index is None or self._scene_index >= len(scenes):
+            return None
+        return scenes[self._scene_index]
+
+    def edit(self, action: str, region: str = "") -> None:
+        """Select a region, if one is given, and do what one of its click targets stands for."""
+        self._plan.knob_index = MAP_ROW
+        self.draft.select(region or self.draft.region)
+        puts_down = action in (SELECT, MACHINE) and self.draft.unplaced > 0
+        if action == ADD or puts_down:
+            self.draft.add()
+        elif action in (REMOVE, MACHINE):
+            self.draft.remove()
+        elif action == LEAD:
+            self._move_leader()
+        if not self.draft.unplaced and self.draft.placement != self._campaign.placement:
+            self._commit_placement()
+
+    def _commit_placement(self) -> None:
+        """Keep the leader where the map shows it, even if the offer's own region for it gets a machine again."""
+        config = self._config
+        if config is not None and config.design is not None:
+            offer = config.offer.name
+            self._campaign.set_plan(offer, {**self._campaign.knobs(offer), **config.design.roles})
+        self._campaign.place(self.draft.placement)
+        self._plan.refresh()
+
+    def _move_leader(self) -> None:
+        if not self.leader_knob:
+            self.draft.problem = tr("placement.no-leader")
+        elif self.draft.check_complete() and self.draft.check_has_machine():
+            self._plan.set_knob(self.leader_knob, self.draft.region)
+
+    def show_next_fault(self, fault_index: int | None = None) -> None:
+        """Go to the next scene, and after the last to none. With `fault_index`, only that fault's scenes count."""
+        scenes = self._plan.chooser.scenes
+        order = [None, *(index for index, scene in enumerate(scenes) if fault_index in (None, scene.index))]
+        position = order.index(self._scene_index) if self._scene_index in order else 0
+        self._scene_index = order[(position + 1) % len(order)]
+        self.draft.problem = ""
+
+    def cancel(self) -> bool:
+        """Put the unplaced machines back, or else stop drawing the fault. Return whether there was either to do."""
+        if self.draft.unplaced:
+            self.draft.restore(self._campaign.placement)
+            return True
+        had_scene = self._scene is not None
+        self._scene_index = None
+        return had_scene

@@ -1,0 +1,72 @@
+"""A placement while the player edits it: the selected region, and the machines that are off the map."""
+
+from __future__ import annotations
+
+from capgame.i18n import region_name, tr
+from capgame.levels.placement import Placement, PlacementRules
+
+
+class PlacementDraft:
+    """An edit that is not possible changes nothing, and leaves its reason in `problem`."""
+
+    def __init__(self, rules: PlacementRules, placement: Placement) -> None:
+        self._rules = rules
+        self._counts = dict(placement)
+        self.region = rules.regions[0]
+        self.problem = ""
+
+    @property
+    def placement(self) -> Placement:
+        return tuple(self._counts.items())
+
+    @property
+    def unplaced(self) -> int:
+        return self._rules.machines - sum(self._counts.values())
+
+    @property
+    def donor(self) -> str:
+        """The fullest other region; "" if all are empty, or the selected one is at its limit."""
+        if self._counts[self.region] >= self._rules.limit(self.region):
+            return ""
+        others = [region for region, count in self._counts.items() if count and region != self.region]
+        return max(others, key=self._counts.__getitem__, default="")
+
+    def restore(self, placement: Placement) -> None:
+        self._counts = dict(placement)
+        self.problem = ""
+
+    def select(self, region: str) -> None:
+        self.region = region
+        self.problem = ""
+
+    def select_next(self, delta: int) -> None:
+        regions = self._rules.regions
+        self.select(regions[(regions.index(self.region) + delta) % len(regions)])
+
+    def remove(self) -> None:
+        """Take a machine off the selected region."""
+        if self.check_has_machine():
+            self._counts[self.region] -= 1
+
+    def add(self) -> None:
+        """Put an unplaced machine in the selected region, or else one of the `donor`'s."""
+        count = self._counts[self.region]
+        if count == self._rules.machines:
+            self.problem = tr("placement.has-all", region=region_name(self.region))
+        elif count == self._rules.limit(self.region):
+            self.problem = tr("placement.is-full", region=region_name(self.region), limit=count)
+        else:
+            if not self.unplaced:
+                self._counts[self.donor] -= 1
+            self._counts[self.region] += 1
+            self.problem = ""
+
+    def check_has_machine(self) -> bool:
+        """Return whether the selected region has a machine."""
+        self.problem = "" if self._counts[self.region] else tr("placement.is-empty", region=region_name(self.region))
+        return not self.problem
+
+    def check_complete(self) -> bool:
+        """Return whether every machine is placed."""
+        self.problem = tr("placement.place-first", count=self.unplaced) if self.unplaced else ""
+        return not self.problem

@@ -1,0 +1,184 @@
+"""The map on which the player places machines. It shows who reaches what, and leaves the outcome to the run."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import chain, combinations, product
+
+from capgame.game.config import RunConfig, build_geography
+from capgame.game.placement import resolve_design
+from capgame.i18n import join_sentences, tr
+from capgame.levels.layouts import with_layout
+from capgame.levels.level import Level
+from capgame.levels.placement import PLACE, Placement
+from capgame.nemesis.kinds import FaultStyle
+from capgame.nemesis.partitions.topology import Topology
+from capgame.sim.cluster import client_endpoint
+from capgame.sim.geography import Geography, replicas_by_distance
+from capgame.views.briefing.details import LoadStep, RegionPlan
+from capgame.views.briefing.fault_scenes import Damage, FaultScene, find_damage
+
+
+@dataclass(frozen=True, slots=True)
+class PlacedMachine:
+    name: str
+    leads: bool
+    fault: FaultStyle | None
+
+
+@dataclass(frozen=True, slots=True)
+class DesignRegion:
+    """A region as it starts or, if a fault is selected, during that fault."""
+
+    name: str
+    machines: tuple[PlacedMachine, ...]
+    limit: int | None
+    rates: tuple[int, int] | None  # the fewest and most requests per 1,000 s; None without customers
+    served_by: str  # the region of the nearest replica that its customers reach; "" if they reach none
+    round_trip_us: int  # to that replica
+    side: int | None  # the running machines on that replica's side; None unless a fault is drawn
+
+
+@dataclass(frozen=True, slots=True)
+class RegionLink:
+    ends: tuple[int, int]  # the indexes of its regions, in order
+    round_trip_us: int
+    is_cut: bool
+    is_degraded: bool
+    stops_customers: bool
+
+
+@dataclass(frozen=True, slots=True)
+class DesignView:
+    regions: tuple[DesignRegion, ...]
+    links: tuple[RegionLink, ...]
+    machines: int  # with those that are not placed yet
+    has_leader: bool  # the player can choose where it starts
+    fault: str  # the selected fault in words
+    fault_index: int | None  # among the forecast's faults
+    has_sides: bool  # that fault cuts some link
+
+    @property
+    def unplaced(self) -> int:
+        return self.machines - sum(len(region.machines) for region in self.regions)
+
+
+def design_view(
+    tonight: Level,
+    placement: Placement,
+    config: RunConfig | None,
+    plans: Sequence[RegionPlan],
+    scene: FaultScene | None,
+) -> DesignView:
+    """Return the map of a placement, which may lack some machines. `config` is None until an offer is selected."""
+    rules = tonight.placement
+    assert rules is not None, "the level must have placement"
+    level = with_layout(tonight, placement)
+    geography = build_geography(level)
+    leader = _first_leader(config, placement, level.cluster.nodes)
+    is_leaderless = config is not None and config.strategy.leaderless
+    target = next(iter(level.cluster.nodes), "") if is_leaderless else leader
+    damage = find_damage(scene.faults if scene else (), level.cluster.topology, target)
+    regions = []
+    for region, plan in zip(level.cluster.regions, plans, strict=True):
+        replicas = _replicas_in_use(geography, damage, region.name) if region.clients else region.nodes
+        served_by = geography.nodes[replicas[0]] if replicas else ""
+        has_side = scene is not None and damage.is_complete and bool(region.clients or region.nodes)
+        regions.append(
+            DesignRegion(
+                name=region.name,
+                machines=tuple(PlacedMachine(node, node == leader, damage.marks.get(node)) for node in region.nodes),
+                limit=dict(rules.limits).get(region.name),
+                rates=_rates(plan.load, scene),
+                served_by=served_by,
+                round_trip_us=geography.client_rtt_us.get((region.name, served_by), 0),
+                side=_side_size(geography, damage, replicas) if has_side else None,
+            )
+        )
+    return DesignView(
+        regions=tuple(regions),
+        links=_links(level, scene, target),
+        machines=rules.machines,
+        has_leader=bool(config and config.design and config.design.roles),
+        fault=_describe_scene(scene, damage, target, is_leaderless=is_leaderless) if scene else "",
+        fault_index=scene.index if scene else None,
+        has_sides=bool(damage.cut),
+    )
+
+
+def _first_leader(config: RunConfig | None, placement: Placement, nodes: Sequence[str]) -> str:
+    """Return the node that would lead first under `placement`; "" if none does or it is elected."""
+    if config is None or not nodes:
+        return ""
+    design = resolve_design(config.level, config.strategy, config.settings | {PLACE: placement}, {})
+    chosen = [design.node_for(role) for role in design.roles]
+    return chosen[0] if chosen and chosen[0] else config.strategy.first_leader(config.knobs, nodes)
+
+
+def _replicas_in_use(geography: Geography, damage: Damage, region: str) -> tuple[str, ...]:
+    """Return the replicas that a region's customers end up with, once they have failed over."""
+    for replicas in replicas_by_distance(geography, region):
+        if reached := tuple(node for node in replicas if damage.reaches(client_endpoint(region), node)):
+            return reached
+    return ()
+
+
+def _side_size(geography: Geography, damage: Damage, replicas: Sequence[str]) -> int:
+    """Return how many running machines the best connected of these replicas reaches, counting itself."""
+    running = (node for node in replicas if node not in damage.stopped)
+    return max((sum(damage.reaches(node, other) for other in geography.nodes) for node in running), default=0)
+
+
+def _rates(load: Sequence[LoadStep], scene: FaultScene | None) -> tuple[int, int] | None:
+    """Return the range of a region's request rate over the shift, or while the scene's fault may last."""
+    if not load:
+        return None
+    if scene is not None:
+        begins = scene.coming.begins.low
+        ends = scene.coming.ends
+        earlier = [step for step in load if step.at <= begins]
+        later = [step for step in load if step.at > begins and (ends is None or step.at < ends.high)]
+        load = [*earlier[-1:], *later]
+    return min(step.least for step in load), max(step.most for step in load)
+
+
+def _links(placed: Level, scene: FaultScene | None, leader: str) -> tuple[RegionLink, ...]:
+    """Return the link between each two regions. It is drawn as cut even if a region is empty."""
+    topology = placed.cluster.topology.without_empty_regions()
+    damage = find_damage(scene.faults if scene else (), topology, leader)
+    links = []
+    for (first, one), (second, other) in combinations(enumerate(topology.regions), 2):
+        there = set(product(topology.regions[one], topology.regions[other]))
+        back = set(product(topology.regions[other], topology.regions[one]))
+        links.append(
+            RegionLink(
+                ends=(first, second),
+                round_trip_us=placed.cluster.rtt_us[one, other],
+                is_cut=there <= damage.cut or back <= damage.cut,
+                is_degraded=not damage.degraded.isdisjoint(there | back),
+                stops_customers=_stops_customers(topology, damage, one, other),
+            )
+        )
+    return tuple(links)
+
+
+def _stops_customers(topology: Topology, damage: Damage, one: str, other: str) -> bool:
+    """Return whether the customers of neither region can reach a machine of the other."""
+    crossings = chain(product([one], topology.regions[other]), product([other], topology.regions[one]))
+    return not any(
+        damage.reaches(client_endpoint(group), node) for group, node in crossings if group in topology.groups
+    )
+
+
+def _describe_scene(scene: FaultScene, damage: Damage, target: str, *, is_leaderless: bool) -> str:
+    notes = [] if scene.is_certain else [tr("placement.uncertain")]
+    if len(scene.faults) > 1:
+        notes.append(tr("placement.with-others", count=len(scene.faults) - 1))
+    if not damage.is_complete:
+        notes.append(tr("placement.target-unknown"))
+    elif not (damage.marks or damage.cut or damage.degraded):
+        notes.append(tr("placement.hits-no-machine"))
+    elif scene.follows_leader:
+        notes.append(tr("placement.hits-first-node" if is_leaderless else "placement.hits-leader", node=target))
+    return join_sentences(scene.coming.sentence, *notes)

@@ -1,0 +1,22 @@
+"""Words for a design, and for a move that was made under another placement."""
+
+from __future__ import annotations
+
+from capgame.game.placement import Design
+from capgame.i18n import join_sentences, region_name, tr
+from capgame.levels.placement import Placement, format_counts, relocated_nodes
+from capgame.moves import Move
+
+
+def design_label(design: Design) -> str:
+    """Return `1-0-2 ♛east`."""
+    leaders = (f"♛{region}" for region in design.roles.values() if region)
+    return " ".join((format_counts(design.placement), *leaders))
+
+
+def describe_relocation(move: Move, before: Placement, after: Placement) -> str:
+    """Say which of a move's nodes are in another region than before; "" if none is."""
+    sentences = []
+    for node, (old, new) in relocated_nodes(move.args, before, after).items():
+        sentences.append(tr("placement.relocated", node=node, old=region_name(old), new=region_name(new)))
+    return join_sentences(*sentences)
