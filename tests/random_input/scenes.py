@@ -64,6 +64,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "tuning": ("PlaygroundScreen", "b", 8, "t"),
     "form": ("FormScreen", "b", 8, "F"),
     "moves": ("ShiftScreen", OpenBriefing("shoot-the-other-node"), "1", "enter", "j", 12),
+    "design": ("BriefingScreen", OpenBriefing("moving-day"), "2", "left", "plus", "f"),
     "balance": ("ShiftScreen", OpenBriefing("payday"), "3", "enter", "j", 4),
     "retry": (
         "ShiftScreen",

@@ -84,7 +84,7 @@ def test_a_new_save_gets_nothing_from_the_earlier_orders(tmp_path):
         win(tmp_path, name)
     Progress(tmp_path / "copy").take_in(json.loads((tmp_path / "progress.json").read_text()))
     expected = {"sold-out", "the-like-button", "nothing-is-broken", "just-looking", "not-for-the-boss", "overbooked"}
-    assert open_today(tmp_path) == open_today(tmp_path / "copy") == expected | {"one-cart-two-phones"}
+    assert open_today(tmp_path) == open_today(tmp_path / "copy") == expected | {"one-cart-two-phones", "moving-day"}
 
 
 def test_a_new_save_follows_on_calls_line(tmp_path):
