@@ -21,20 +21,19 @@ CASES = {"overbooked": "crdt", "man-overboard": "quorum", "closing-night": "prim
 SHIFT_S, POLL_S = 5, 0.02
 
 
-async def seconds_until_complete(name: str, folder: Path) -> float:
+async def seconds_until_complete(level, strategy: str, folder: Path, knobs=None) -> float:
     from players import playing
 
     from capgame.game.headless import run_level
-    from capgame.levels.catalogue import find_level
     from capgame.tui.messages import ShiftOver, StartShift
     from capgame.tui.preferences.options import PlayerOptions
 
-    level = find_level(name)
-    result = run_level(level, strategy=CASES[name]).result
+    result = run_level(level, strategy=strategy, knobs=knobs).result
     options = PlayerOptions(kernel="stepped", prepares_rewind=False)
     async with playing(folder, level=level, skip_home=True, options=options) as player:
         app = player.app
         app.warm_up()
+        app.campaign.set_plan(strategy, knobs or {})
         app.post_message(StartShift(result.offer, seed=result.seed))
         await asyncio.sleep(SHIFT_S)
         started_at = changed_at = time.perf_counter()
@@ -61,8 +60,10 @@ if __name__ == "__main__":
     if sys.argv[1] == "--measure":
         # Older commits have `players` at the top of `tests`.
         sys.path[:0] = [str(Path(sys.argv[2], folder)) for folder in ("", "tests/support", "tests")]
+        from capgame.levels.catalogue import find_level
+
         with tempfile.TemporaryDirectory() as saves:
-            print(asyncio.run(seconds_until_complete(sys.argv[3], Path(saves))))
+            print(asyncio.run(seconds_until_complete(find_level(sys.argv[3]), CASES[sys.argv[3]], Path(saves))))
     else:
         with export_commit(sys.argv[1]) as baseline:
             compare(baseline, int(sys.argv[2]) if len(sys.argv) > 2 else 3)

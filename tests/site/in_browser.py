@@ -127,6 +127,24 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
     assert [url for url in requested_urls if not url.startswith(address.removesuffix(f"{site.name}/"))] == []
 
 
+@pytest.mark.soak
+def test_a_design_that_is_built_in_the_browser_verifies_in_the_cli(site: Path) -> None:
+    with profile() as context, served(site) as address:
+        player = Visitor(context, f"{address}#level=moving-day&seed=VAN&strategy=escrow")
+        player.until(tr("placement.heading", count=3))
+        player.press("ArrowLeft", "+", "+", "f")
+        player.until(tr("placement.side", number=2, machines=3))
+        player.press("Enter")
+        player.until("‖ 0:00")
+        player.press("k")
+        player.until("escrow 1-0-2")
+        player.page.wait_for_timeout(3_000)  # a debrief ignores keys at first
+        link = player.shared()
+    replayed = capgame("replay", link, "--json")
+    assert replayed.returncode == 0, replayed.stderr
+    assert "west:1 mid:0 east:2" in replayed.stdout
+
+
 def test_page_uses_the_browser_language(site: Path) -> None:
     set_language("zh_CN")
     with profile("zh-CN") as context, served(site) as address:
