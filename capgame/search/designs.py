@@ -58,6 +58,15 @@ def best_designs(offer: str, measured: Mapping[Candidate, TrialOutcome], count: 
     return list(by_placement.values())[:count]
 
 
+def most_available_design(offer: str, measured: Mapping[Candidate, TrialOutcome]) -> list[Candidate]:
+    """Return an offer's play without moves that fails the fewest requests; none if all crashed.
+
+    It may score badly for its wrong answers, which a move such as `freeze` can prevent.
+    """
+    plays = [play for play in measured if play.offer == offer and not play.moves]
+    return sorted(plays, key=lambda play: -measured[play].uptime)[:1]
+
+
 def _untried_neighbours(
     space: PlaySpace, tried: list[Candidate], measured: Mapping[Candidate, TrialOutcome]
 ) -> list[Candidate]:

@@ -25,7 +25,7 @@ from itertools import islice, zip_longest
 from typing import NamedTuple
 
 from capgame.lint.promises import STAR_STEP
-from capgame.search.designs import best_designs, design_batches, design_runs
+from capgame.search.designs import best_designs, design_batches, design_runs, most_available_design
 from capgame.search.planner import Planner, Prospect, Variation
 from capgame.trials.anchors import find_anchors
 from capgame.trials.outcome import TrialOutcome, spent_share, uncapped_score
@@ -97,8 +97,9 @@ class Explorer:
             parents = [play for play in parents if play.moves]
             for offer in self._space.level.offers:
                 parents += best_designs(offer.name, self.measured, OPENED_DESIGNS)
+                parents += most_available_design(offer.name, self.measured)
         self._parents = {play: self._planner.outline(play) for play in parents}
-        unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in parents]
+        unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in self._parents]
         openings = _interleave(self._untried(play, Prospect.HIGH) for play in self._parents)
         batch = [*unchanged, *self._take(openings, opening)]
         number = 0

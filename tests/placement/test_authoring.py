@@ -163,7 +163,6 @@ def test_the_default_search_comes_close_to_trying_every_design(name):
         every = runner.measure([RunChoices(offer.name, level.seed, knobs) for knobs in designs])
         best = max(outcome.score for outcome in every.values())
         found = max(run.score for play, run in explorer.plays.items() if play.offer == offer.name and not play.moves)
-        print(name, offer.name, found, best)
         assert found >= best - 15, offer.name
 
 
