@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from capgame.account.causes import FaultCause, MoveCause, Omission
 from capgame.account.items import Basis, Meter
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.headless import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.nights import draw_night, freeze_night
@@ -129,6 +130,8 @@ def _recurs(item, night, harms, circumstances):
     by_request, by_total = count_gone(item, night, harms)
     alike = [harm for harm in harms.elements() if harm.kind == _family(item.kind) and harm.region in item.regions]
     meanwhile = sum(item.first_us <= harm.sent_us <= item.last_us for harm in alike)
+    if item.kind is AnomalyKind.OVERSOLD:  # without a fault the seats run out at another time, on whoever comes last
+        meanwhile = _count_kind(harms, item.kind)
     gone = min(by_request, by_total, item.count - meanwhile)
     if 2 * gone > item.count:
         yield f"{gone} of {item.count} are gone {circumstances}"
