@@ -158,7 +158,10 @@ def compared_plays(
     yield prompt
     best = best_of([best.choices, prompt], measured) or best
     crashed = {play.offer for play in plays if measured.get(play) is None}
-    borrowed = list(_borrowed_plays(level, best.choices, [offer for offer in offers if offer not in crashed]))
+    borrowers = [offer for offer in offers if offer not in crashed]
+    if level.placement is not None:  # an offer's own winning design suits it better than another's
+        borrowers = [offer for offer in borrowers if all(play.offer != offer for play in winners)]
+    borrowed = list(_borrowed_plays(level, best.choices, borrowers))
     yield from borrowed
     if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either
         for play in _best_refunding_plays([best.choices, *plays, *borrowed], measured):
