@@ -107,7 +107,7 @@ class RunConfig:
 
 
 def build_topology(level: Level) -> Topology:
-    return level.cluster.topology
+    return replace(level.cluster.topology, has_placement=level.placement is not None)
 
 
 def level_features(level: Level) -> tuple[str, ...]:

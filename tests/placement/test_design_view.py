@@ -12,6 +12,7 @@ from capgame.tui.briefing.placing import PlacementDraft
 from capgame.views.briefing.design import design_view
 from capgame.views.briefing.details import briefing_view
 from capgame.views.briefing.fault_scenes import fault_scenes
+from capgame.views.debrief.view import debrief_view
 from tests.placement.support import example_level, open_level, place
 
 FORECAST = [{"faults": "range"}]
@@ -98,3 +99,10 @@ def test_a_draft_keeps_its_total_and_the_limits():
     draft.select("eu")
     draft.add()
     assert dict(draft.placement) == {"asia": 0, "eu": 3, "us": 2}
+
+
+@pytest.mark.parametrize("counts", [(5, 0, 0), (3, 0, 2), (1, 2, 2), (0, 0, 5)])
+def test_a_cut_keeps_the_name_that_the_forecast_gave_it(counts):
+    level = open_level(faults=[{"at": "1s", "cut": "asia | eu us"}])
+    result = run_level(level, knobs={"place": place(counts)}).result
+    assert [span.label for span in debrief_view(result, level, None, None).faults] == ["ASIA cut off from EU and US"]

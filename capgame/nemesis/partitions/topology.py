@@ -34,6 +34,7 @@ class Topology:
     ops: str | None = None
     sites: tuple[str, ...] = ()
     resource: tuple[str, ...] = ()  # nodes that store only the resource that locks protect
+    has_placement: bool = False  # the player decides which region each node is in
 
     @property
     def homes(self) -> dict[str, tuple[str, ...]]:

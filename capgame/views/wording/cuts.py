@@ -53,7 +53,12 @@ def name_sides(start: FaultStart, topology: Topology) -> CutSides | None:
 
 
 def main_side(sides: Sequence[tuple[str, ...]], topology: Topology, leader: str) -> tuple[str, ...]:
-    """Return the group of regions with the most nodes. Ties go to the leader's."""
+    """Return the group of regions with the most nodes. Ties go to the leader's.
+
+    With placement, return the first one with the most regions, so that a cut has the same name under every design.
+    """
+    if topology.has_placement:
+        return max(sides, key=len)
 
     def rank(side: tuple[str, ...]) -> tuple[int, bool]:
         nodes = [node for region in side for node in topology.regions[region]]
