@@ -43,16 +43,15 @@ class ClientFailover:
         self._silences: dict[str, _Silence] = {}
         self._deadlines = TimeoutQueue(self._timeline, self._timeline.world, self._suspect)
 
-    def choose_replicas(self) -> tuple[str, ...]:
-        """Return the replicas to use now. Empty if all are drained."""
-        nearest: tuple[str, ...] = ()
-        for replicas in self._by_distance:
-            undrained = tuple(node for node in replicas if not self._machines[node].drained)
-            trusted = tuple(node for node in undrained if not self._is_suspected(node))
-            if trusted:
-                return trusted
-            nearest = nearest or undrained
-        return nearest
+    def choose_region(self) -> tuple[str, ...]:
+        """Return all the replicas of the region to use now."""
+        usable = self._usable_replicas()
+        regions = (replicas for replicas in self._by_distance if any(node in usable for node in replicas))
+        return next(regions, self._by_distance[0])
+
+    def avoids(self, node: str) -> bool:
+        """Return whether a replica is drained, or is suspected while another one is not."""
+        return node not in self._usable_replicas()
 
     def note_request(self, node: str, deadline_us: int) -> None:
         """Expect a message from `node` within `deadline_us`."""
@@ -63,6 +62,11 @@ class ClientFailover:
     def note_reply(self, node: str) -> None:
         if silence := self._silences.pop(node, None):
             silence.over = True
+
+    def _usable_replicas(self) -> list[str]:
+        undrained = [node for node in self._replicas if not self._machines[node].drained]
+        trusted = [node for node in undrained if not self._is_suspected(node)]
+        return trusted or undrained
 
     def _is_suspected(self, node: str) -> bool:
         return node in self._silences and self._silences[node].is_suspected

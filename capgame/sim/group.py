@@ -129,7 +129,8 @@ class ClientGroup(ABC):
         """The nodes that the group uses now unless it is routed: `home`, or those that it has failed over to."""
         if self.failover is None:
             return self.home
-        return self.failover.choose_replicas() or self.home
+        usable = tuple(node for node in self._region_nodes if not self._avoids(node))
+        return usable or self.home
 
     @property
     def current_nodes(self) -> tuple[str, ...]:
@@ -137,20 +138,28 @@ class ClientGroup(ABC):
         return (self.route,) if self.route else self.unrouted_nodes
 
     def next_node(self, turn: int) -> str | None:
-        """Return the routed node, else the first undrained node in use from position `turn`, else None."""
+        """Return the routed node, else the first usable node of the region in use from position `turn`, else None."""
         if self.route is not None:
             return self.route
-        nodes = self.unrouted_nodes
+        nodes = self._region_nodes
         for offset in range(len(nodes)):
             node = nodes[(turn + offset) % len(nodes)]
-            if not self._machines[node].drained:
+            if not self._avoids(node):
                 return node
         return None
 
     def turn_after(self, asked: str | None, turn: int) -> int:
         """Return the round-robin position to use after the node `asked` failed to reply."""
-        nodes = self.unrouted_nodes
+        nodes = self._region_nodes
         return nodes.index(asked) + 1 if asked in nodes else turn + 1
+
+    @property
+    def _region_nodes(self) -> tuple[str, ...]:
+        """The replicas that positions count, with the unusable ones, so that losing one moves no other's sessions."""
+        return self.home if self.failover is None else self.failover.choose_region()
+
+    def _avoids(self, node: str) -> bool:
+        return self._machines[node].drained if self.failover is None else self.failover.avoids(node)
 
     @property
     def all_drained(self) -> str:

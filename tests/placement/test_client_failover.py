@@ -129,3 +129,10 @@ def test_an_empty_region_is_marked_as_cut_off_with_the_minority_that_it_uses():
     level = fixed_level((2, 1, 0), faults=[{"at": "1s", "cut": "asia | eu us"}])
     view = build_shift_view(run_level(level, until_us=2_000_000).session)
     assert [region.name for region in view.regions if region.cut_off] == ["eu", "us"]
+
+
+def test_losing_one_replica_moves_no_session_of_another():
+    level = fixed_level((0, 0, 3), moves={"allow": ["drain"]})
+    before, after = (run_level(level, moves=moves).session.clients["us"] for moves in ([], ["1s drain n1"]))
+    assert [before.next_node(turn) for turn in range(6)] == ["n1", "n2", "n3"] * 2
+    assert [after.next_node(turn) for turn in range(6)] == ["n2", "n2", "n3"] * 2
