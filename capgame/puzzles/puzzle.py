@@ -15,6 +15,7 @@ from capgame.game.config import build_topology, build_workload, configure_run, f
 from capgame.i18n import tr
 from capgame.levels.level import PRODUCTS_KEY, Level
 from capgame.levels.loader import load_text
+from capgame.levels.placement import PLACE, placement_knobs
 from capgame.levels.sections.offers import Offer
 from capgame.levels.sections.puzzle import FaultMenu, PricedFault
 from capgame.nemesis.faults import Fault
@@ -124,10 +125,24 @@ def _prepare_level(level: Level, strategy: str, knobs: Mapping[str, str]) -> Lev
     """Return the level with only this offer, and without faults, moves and plays."""
     duration_us = level.duration_us if level.chair is not None else min(level.duration_us, DEFAULT_DURATION_MAX_US)
     removed_keys = ("causes", "faults", "pages", "forecast", "moves", "plan", "plays", "lesson", "debrief", "chair")
+    keys = {**dict.fromkeys(removed_keys), "duration": format_duration(duration_us)}
+    if level.placement is not None:
+        return _with_fixed_design(level, keys, strategy, knobs)
     offered = _product_offer_keys(level, strategy, knobs) if level.products else _offer_keys(level, strategy, knobs)
-    return _reload_with_keys(
-        level, {**dict.fromkeys(removed_keys), **offered, "duration": format_duration(duration_us)}
-    )
+    return _reload_with_keys(level, {**keys, **offered})
+
+
+def _with_fixed_design(level: Level, keys: Mapping[str, Any], strategy: str, knobs: Mapping[str, str]) -> Level:
+    """Return a level with placement as one without, because the faults that break a claim name nodes."""
+    from capgame.game.fixed_layout import fixed_layout_keys
+
+    design_knobs = placement_knobs(STRATEGIES[_find_offer_or_strategy(level, strategy).strategy], level.placement)
+    design = {name: text for name, text in knobs.items() if name in design_knobs}
+    presets = {name: text for name, text in knobs.items() if name not in design_knobs}
+    offered = _offer_keys(level, strategy, presets)
+    plan = {PLACE: raw_section(level, "plan")[PLACE]}
+    placed = _reload_with_keys(level, {**keys, **offered, "plan": plan})
+    return _reload_with_keys(placed, fixed_layout_keys(placed, design))
 
 
 def _product_offer_keys(level: Level, strategy: str, knobs: Mapping[str, str]) -> dict[str, Any]:
@@ -156,14 +171,7 @@ def _offer_keys(level: Level, text: str, knobs: Mapping[str, str]) -> dict[str, 
     """Return a `strategies` key with one offer: the level's offer or any strategy named `text`, with these knobs."""
     from capgame.levels.yaml.writer import InlineMapping  # imported late: the first frame does not need it
 
-    offered = {offer.name for offer in level.offers} | {offer.strategy for offer in level.offers}
-    if text and text not in {*offered, *STRATEGIES}:
-        raise BadInput(
-            Problem(
-                "strategy", text, tr("puzzles.a-strategy"), suggest_name(text, dict.fromkeys((*offered, *STRATEGIES)))
-            )
-        )
-    offer = find_offer(level, text) if not text or text in offered else Offer(text, text)
+    offer = _find_offer_or_strategy(level, text)
     strategy = STRATEGIES[offer.strategy]
     if reason := strategy.refuses(build_workload(level).sequential):
         raise BadInput(
@@ -177,6 +185,17 @@ def _offer_keys(level: Level, text: str, knobs: Mapping[str, str]) -> dict[str, 
     for name, value in knobs.items():
         parse_knob(strategy.knobs, name, value, build_topology(level).homes)
     return {"strategies": {offer.name: InlineMapping({"is": offer.strategy, **dict(offer.presets), **knobs})}}
+
+
+def _find_offer_or_strategy(level: Level, text: str) -> Offer:
+    offered = {offer.name for offer in level.offers} | {offer.strategy for offer in level.offers}
+    if text and text not in {*offered, *STRATEGIES}:
+        raise BadInput(
+            Problem(
+                "strategy", text, tr("puzzles.a-strategy"), suggest_name(text, dict.fromkeys((*offered, *STRATEGIES)))
+            )
+        )
+    return find_offer(level, text) if not text or text in offered else Offer(text, text)
 
 
 def raw_section(level: Level, key: str) -> Mapping[str, Any]:
