@@ -152,6 +152,11 @@ async def test_a_kept_move_is_marked_when_its_node_has_changed_region(tmp_path):
             assert player.shift.config.seed == "VAN"
             assert player.shift.attempt.plan.moves == moves
             assert ("n2 is now in EAST, not WEST." in player.text) == is_marked
+        player.shift.live.set_running(True)
+        await player.frames(2, 1_000_000)
+        await player.press("ctrl+r", "y")
+        await player.frames(1)
+        assert "n2 is now in EAST, not WEST." in player.text, "a restart before the move keeps the mark"
 
 
 def test_the_what_if_moves_one_machine_and_says_where_a_moves_node_went():

@@ -75,6 +75,7 @@ class Navigator:
         self.home_screen = home_screen
         self._skip_home = skip_home
         self._attempts = LastAttempts()
+        self._kept = Retry()  # what the latest shift started with
         self._placeholder: Level | None = None  # selected only because a command opened on another screen
         self._briefing: Screen[None] | None = None  # the briefing opened last
         self._watching = False  # the current or last shift was only watched
@@ -237,6 +238,7 @@ class Navigator:
         self._watching, self._borrowed = watch, False
         seed = campaign.next_night(night, watch=watch)
         retry = self._attempts.retry(campaign.level, seed, campaign.offer, campaign.best_plan, from_best=from_best)
+        self._kept = retry
         return ShiftScreen(
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
@@ -370,6 +372,7 @@ class Navigator:
                 abandoned,
                 shift.view.now,
                 placement=config.placement,
+                kept=self._kept,
             )
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
@@ -577,7 +580,14 @@ class Navigator:
             rules = campaign.level.placement
             placement = rules.placement_in(result.knobs) if rules else ()
             self._attempts.record(
-                campaign.level, result.seed, result.offer, message.moves, until_us, finished, placement=placement
+                campaign.level,
+                result.seed,
+                result.offer,
+                message.moves,
+                until_us,
+                finished,
+                placement=placement,
+                kept=self._kept,
             )
         abandoned = message.played.race.rival_run if message.played else None
         opponent = campaign.opponent

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable
-from dataclasses import dataclass, replace
+from collections.abc import Hashable, Mapping
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from capgame.values.seed import canonical_seed
@@ -23,7 +23,8 @@ class Retry:
     moves: TimedMoves = ()
     seen_us: int = 0  # how far the player has been into the night, with any strategy
     selected: int = 0  # the index of the move that they changed last
-    placement: Placement = ()  # under which the moves were made; empty if the level has none
+    # By a move's text, the placement under which the player chose it. That is empty if the level has none.
+    placements: Mapping[str, Placement] = field(default_factory=dict, hash=False)
 
 
 class LastAttempts:
@@ -43,7 +44,7 @@ class LastAttempts:
             seen_us = level.duration_us
             if best.config.offer.name == offer and (from_best or plan is None):
                 moves = tuple((at, replace(move, at=None)) for at, move in best.moves)
-                plan = Retry(moves, placement=best.config.placement)
+                plan = Retry(moves, placements={move.text: best.config.placement for _, move in moves})
         return replace(plan or Retry(), seen_us=seen_us)
 
     def result(self, level: Level, night: str) -> RunResult | None:
@@ -64,8 +65,12 @@ class LastAttempts:
         result: RunResult | None = None,
         *,
         placement: Placement = (),
+        kept: Retry | None = None,
     ) -> None:
-        """An abandoned attempt has no result. It keeps the earlier moves if it has none."""
+        """An abandoned attempt has no result. It keeps the earlier moves if it has none.
+
+        Those of the `kept` moves that it never reached still belong to the placement under which they were chosen.
+        """
         key, before = _key(level, night), self.retry(level, night, offer)
         self._seen_us[key] = max(before.seen_us, min(until_us, level.duration_us))
         if result is not None:
@@ -78,7 +83,11 @@ class LastAttempts:
         if result is not None or moves:
             changed = (index for index, move in enumerate(moves) if move not in before.moves)
             selected = next(changed, min(before.selected, len(moves) - 1))
-            self._plans[*key, offer] = Retry(moves, selected=selected, placement=placement)
+            placements = {move.text: placement for _, move in moves}
+            if result is None and kept is not None:
+                waiting = (move for at, move in moves if at >= until_us and (at, move) in kept.moves)
+                placements |= {move.text: kept.placements[move.text] for move in waiting}
+            self._plans[*key, offer] = Retry(moves, selected=selected, placements=placements)
 
 
 def _key(level: Level, night: str) -> tuple[str, str]:

@@ -32,7 +32,8 @@ class Planner:
         self._attempt = attempt
         placement = attempt.live.session.config.placement
         self._relocations = {
-            move.text: describe_relocation(move, retry.placement, placement) for _, move in retry.moves
+            move.text: describe_relocation(move, retry.placements.get(move.text, placement), placement)
+            for _, move in retry.moves
         }
         relocated = (index for index, (_, move) in enumerate(retry.moves) if self._relocations[move.text])
         self._selected: int | None = next(relocated, retry.selected)  # so that its warning is read first
