@@ -76,7 +76,7 @@ class CapturedRun:
 
         offers, score = [offer.offer for offer in offer_views(level, result)], result.score if result.won else 0
         measured: dict[RunChoices, PlayPoint | None] = {}
-        for choices in compared_plays(level, result.seed, config.product, offers, measured, score):
+        for choices in compared_plays(level, yours.choices, config.product, offers, measured, score):
             measured[choices] = measure(choices)
         others = tuple(point for point in measured.values() if point and point is not yours)
         without_moves = measure(replace(yours.choices, moves=())) if result.moves_done and is_whole else None

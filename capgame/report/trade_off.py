@@ -55,10 +55,11 @@ class ScatterPlot:
 def comparison_lines(captured: CapturedRun) -> list[str]:
     """Return each known play with its figures, in the order of the chart's numbers."""
     view = captured.trade_off
+    names_placement = captured.result.stars == 3
     return [
         tr(
             "overview.known-play",
-            play=view.describe(point),
+            play=view.describe(point, names_placement=names_placement),
             uptime=format_percent(point.uptime_ppm),
             harm=f"{point.harm.brief} {describe_hidden_loss(point)}".strip(),
         )

@@ -23,6 +23,7 @@ from capgame.trials.snapshots import TimedMoves
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import ShiftView
+from capgame.views.wording.designs import name_with_design
 
 SAMPLE_INTERVAL_US = 500_000  # target spacing of samples
 OLD_RUN_NAME = tr_lazy("console.old-run")
@@ -144,7 +145,7 @@ class Opponent(NamedTuple):
             endings=tr_term(OUTCOME_LABELS[result.outcome]),
             stars=format_stars(result.stars),
             score=result.score,
-            offer=result.offer,
+            offer=name_with_design(result.offer, RunChoices.of_result(result, self.level).config(self.level).design),
         )
 
     def played_same_night(self, level: Level, night: str) -> bool:

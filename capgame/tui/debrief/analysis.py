@@ -248,7 +248,7 @@ class DebriefAnalysis:
         level, result = self.level, self.result
         offers, score = [offer.offer for offer in self.report.offers], result.score if result.won else 0
         plays = []
-        for choices in compared_plays(level, result.seed, self._product, offers, self.measured, score):
+        for choices in compared_plays(level, self._view.yours.choices, self._product, offers, self.measured, score):
             plays.append(choices)
             self._known.add(choices)
             await self._point(choices)

@@ -24,7 +24,7 @@ async def prepare_rows(worker: AnalysisWorker, level: Level, own: RunChoices, un
     for product in [product.name for product in level.products] or [""]:
         offers = [name for _, name in alternative_offers(level, own.offer, product) if name in unlocked]
         measured = {idle: await measure(idle, product)}
-        for choices in compared_plays(level, own.seed, product, offers, measured):
+        for choices in compared_plays(level, own, product, offers, measured):
             measured[choices] = await measure(choices, product)
 
 

@@ -138,16 +138,21 @@ def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) ->
 
 
 def compared_plays(
-    level: Level, seed: str, product: str, offers: Sequence[str], measured: Measurements, winning_score: int = 0
+    level: Level, own: RunChoices, product: str, offers: Sequence[str], measured: Measurements, winning_score: int = 0
 ) -> Iterator[RunChoices]:
-    """Yield the plays that a result is compared with. The caller adds each to `measured` before asking for the next.
+    """Yield the plays that the player's `own` is compared with. The caller adds each to `measured` before the next.
 
     The winning plays of other `offers` are worth the wait only if the player's `winning_score` is still unbeaten, or
     if no play has three stars yet. With several products, each of them belongs to some row.
     """
-    winners = list(plays_on_night(level, winning_plays(level), seed))
-    plays = known_plays(level, seed, product, offers)
+    winners = list(plays_on_night(level, winning_plays(level), own.seed))
+    plays = known_plays(level, own.seed, product, offers)
     plays += [play for play in winners if product or play.offer in offers]
+    borrowers = list(offers)
+    if level.placement is not None:  # an offer's own winning design suits it better than another's
+        borrowers = [offer for offer in offers if all(play.offer != offer for play in winners)]
+        placement = tuple(knob for knob in own.knobs if knob[0] == PLACE)
+        plays += [canonical_choices(level, RunChoices(offer, own.seed, placement)) for offer in borrowers]
     yield from plays
     if (best := best_of(plays, measured)) is None:
         return
@@ -158,9 +163,7 @@ def compared_plays(
     yield prompt
     best = best_of([best.choices, prompt], measured) or best
     crashed = {play.offer for play in plays if measured.get(play) is None}
-    borrowers = [offer for offer in offers if offer not in crashed]
-    if level.placement is not None:  # an offer's own winning design suits it better than another's
-        borrowers = [offer for offer in borrowers if all(play.offer != offer for play in winners)]
+    borrowers = [offer for offer in borrowers if offer not in crashed]
     borrowed = list(_borrowed_plays(level, best.choices, borrowers))
     yield from borrowed
     if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either

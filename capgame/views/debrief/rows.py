@@ -18,7 +18,7 @@ from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss
 from capgame.views.debrief.view import OfferView
 from capgame.views.shift.budget_usage import uptime_units
 from capgame.views.wording.correctness import displayed_budget, format_limit, format_total
-from capgame.views.wording.designs import design_label
+from capgame.views.wording.designs import design_label, name_with_design
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 
@@ -99,8 +99,8 @@ def result_table(
             name = f"{offer.name} ({tr('screens.new')})" if offer.newly_unlocked else offer.name
             row = replace(play_row(name, best, yours), key=offer.key, label=best.labels[0])
             if best.design:
-                is_secret = PLACE in dict(best.choices.knobs) and not is_revealed  # the starting layout is no secret
-                row = replace(row, remark=_hidden_placement(best) if is_secret else design_label(best.design))
+                is_shown = is_revealed or _is_familiar(best, view)
+                row = replace(row, remark=design_label(best.design) if is_shown else _hidden_placement(best))
             elif view.level.moves.allow and not best.result.moves_done:
                 row = replace(row, remark=tr("screens.no-moves"))
             others.append(row)
@@ -150,7 +150,12 @@ def play_row(name: str, play: PlayPoint, yours: PlayPoint) -> ResultRow:
 
 
 def _name_with_design(play: PlayPoint) -> str:
-    return f"{play.name} {design_label(play.design)}" if play.design else play.name
+    return name_with_design(play.name, play.design)
+
+
+def _is_familiar(play: PlayPoint, view: TradeOffView) -> bool:
+    """Return whether a play has the starting layout or the player's own placement."""
+    return PLACE not in dict(play.choices.knobs) or play.placement == view.yours.placement
 
 
 def _hidden_placement(play: PlayPoint) -> str:

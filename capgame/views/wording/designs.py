@@ -14,6 +14,11 @@ def design_label(design: Design) -> str:
     return " ".join((format_counts(design.placement), *leaders))
 
 
+def name_with_design(name: str, design: Design | None) -> str:
+    """Return `raft 1-0-2 ♛east`, or the name alone in a level without placement."""
+    return f"{name} {design_label(design)}" if design else name
+
+
 def describe_relocation(move: Move, before: Placement, after: Placement) -> str:
     """Say which of a move's nodes are in another region than before; "" if none is."""
     sentences = []
