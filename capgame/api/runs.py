@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from capgame.game.session import Session
 
 T = TypeVar("T")
-Knobs: TypeAlias = Mapping[str, str | int | bool]
+Knobs: TypeAlias = Mapping[str, str | int | bool | Mapping[str, int]]
 
 
 class LevelWarning(UserWarning):
@@ -176,7 +176,9 @@ def _as_tuple(items: Sequence[T] | None, argument: str) -> tuple[T, ...]:
     return (items,) if isinstance(items, str | Mapping) else tuple(items)  # type: ignore[return-value]
 
 
-def _format_knob(value: str | int | bool) -> str:
+def _format_knob(value: str | int | bool | Mapping[str, int]) -> str:
+    if isinstance(value, Mapping):  # a placement, or escrow's shares
+        return " ".join(f"{name}:{count}" for name, count in value.items())
     if isinstance(value, bool):
         return "on" if value else "off"
     return str(value)

@@ -14,6 +14,7 @@ from typing import NamedTuple
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import levels_leading_to
 from capgame.levels.level import Level
+from capgame.levels.placement import declared_knobs
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS
 from capgame.strategies import STRATEGIES
@@ -75,11 +76,17 @@ def level_features(level: Level) -> Iterator[LevelFeature]:
     for offer in offers:
         if not offer.unlock:
             strategies.setdefault(offer.strategy, dict(offer.presets))
-    # If strategies share a knob name, use the first one's help: the player starts with that strategy.
-    helps = {
-        knob.name: knob.help for strategy_id in reversed(strategies) for knob in STRATEGIES[strategy_id].knobs.values()
-    }
+    helps = _knob_helps(level, list(strategies))
     for name in dict.fromkeys(name.rpartition(".")[2] for name in (*level.moves.knobs, *level.plan_knobs)):
         yield LevelFeature(FeatureKind.KNOB, name, helps.get(name, ""))
     for strategy, presets in strategies.items():
         yield LevelFeature(FeatureKind.STRATEGY, STRATEGIES[strategy].title, STRATEGIES[strategy].promised(presets))
+
+
+def _knob_helps(level: Level, strategy_ids: Sequence[str]) -> dict[str, str]:
+    """If strategies share a knob name, use the first one's help: the player starts with that strategy."""
+    helps = {}
+    for strategy_id in reversed(strategy_ids):
+        for knob in declared_knobs(STRATEGIES[strategy_id], level.placement).values():
+            helps[knob.name] = knob.help
+    return helps

@@ -25,7 +25,8 @@ REGIONS_MAX = 5
 
 Placement = tuple[tuple[str, int], ...]  # every region with its number of machines, in the level's order
 
-_REGION_AND_COUNT = re.compile(r"([^:]+):([0-9]{1,6})")
+_COUNT = re.compile("[0-9]{1,6}")
+_REGION_AND_COUNT = re.compile(f"([^:]+):({_COUNT.pattern})")
 
 
 @wire("PlacementRules", "start limits")
@@ -67,7 +68,7 @@ class PlacementRules:
         return self.parse(knobs[PLACE]) if PLACE in knobs else self.start
 
     def parse(self, text: str) -> Placement:
-        """Parse `asia:2 us:3`, in which a region that is left out has no machines. Raises BadInput."""
+        """Parse `asia:2 us:3`, in which a region that is left out has no machines, or `2-0-3`. Raises BadInput."""
         counts = self._parse_counts(text)
         total = sum(counts.values())
         if total != self.machines:
@@ -80,6 +81,9 @@ class PlacementRules:
         return tuple((region, counts.get(region, 0)) for region in self.regions)
 
     def _parse_counts(self, text: str) -> dict[str, int]:
+        numbers = text.strip().split("-")
+        if len(numbers) == len(self.regions) and all(map(_COUNT.fullmatch, numbers)):
+            return dict(zip(self.regions, map(int, numbers), strict=True))
         counts: dict[str, int] = {}
         for word in text.split():
             match = _REGION_AND_COUNT.fullmatch(word)

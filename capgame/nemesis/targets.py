@@ -5,7 +5,7 @@ from __future__ import annotations
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import TargetKind
 from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
-from capgame.nemesis.partitions.resolution import has_placeholders, resolve_links
+from capgame.nemesis.partitions.resolution import DirectedLink, bind_placeholders, resolve_links
 from capgame.nemesis.partitions.syntax import Cut, cut_sides
 from capgame.nemesis.partitions.topology import Topology
 
@@ -35,4 +35,11 @@ def hits_nothing(fault: Fault, topology: Topology) -> bool:
     if fault.spec.target is TargetKind.MACHINES:
         return all(name in topology.empty_regions for name in target_names(fault))
     cut = link_target(fault)
-    return cut is not None and not has_placeholders(cut) and not resolve_links(cut, topology)
+    if cut is None:
+        return False
+    return not any(_links_if_leading(node, cut, topology) for node in topology.nodes)
+
+
+def _links_if_leading(leader: str, cut: Cut, topology: Topology) -> tuple[DirectedLink, ...]:
+    bound = bind_placeholders(cut, topology, lambda _role: leader, lambda: 0)
+    return resolve_links(bound, topology)

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from capgame.errors import BadInput
+from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.editing.completion import help_at
@@ -18,6 +19,7 @@ from capgame.levels.template import copied_level_text
 from capgame.levels.yaml.layout import read_layout
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.opening import playground_text
+from capgame.puzzles.puzzle import build_puzzle
 from capgame.search.designs import best_designs, design_batches
 from capgame.search.explorer import Explorer
 from capgame.search.frontier import default_runs
@@ -34,6 +36,7 @@ TICKETS = {"kind": "tickets", "seats": 9, "reserve": "100%"}
     ("keys", "complaint"),
     [
         ({"faults": [{"at": "1s", "crash": "n2"}]}, "faults[0].crash: 'n2' is not allowed with `plan.place`"),
+        ({"faults": [{"at": "1s", "crash": "antarctica"}]}, "choose from asia, eu, us"),
         ({"faults": [{"at": "1s", "cut": "us | n1"}]}, "'n1' is not allowed"),
         ({"faults": [{"at": "1s", "crash": "eu or n4"}]}, "'n4' is not allowed"),
         ({"faults": [{"at": "1s", "lose": "copy n1 -> n2"}]}, "can't be combined"),
@@ -105,6 +108,17 @@ def test_the_playground_opens_a_copy_with_the_same_run_and_a_fixed_layout(offer)
     copy = load_text(playground_text(level.source))
     assert (copy.placement, copy.id) == (None, "playground")
     assert run_level(copy).result.digest == run_level(level).result.digest
+
+
+@pytest.mark.parametrize(("strategy", "role"), [("raft", "leader"), ("chain", "head")])
+def test_break_attacks_the_design_that_it_is_given(strategy, role):
+    level = open_level(strategies={"raft": {"leader": "asia"}})
+    config = configure_run(
+        build_puzzle(level, strategy=strategy, knobs={"place": "asia:1 eu:1 us:3", role: "us"}).level
+    )
+    assert config.topology.regions == {"asia": ("n1",), "eu": ("n2",), "us": ("n3", "n4", "n5")}
+    assert config.level.cluster.client_failover
+    assert (config.level.cluster.chain[0] if strategy == "chain" else config.first_leader) == "n3"
 
 
 @pytest.mark.slow

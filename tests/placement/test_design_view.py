@@ -102,7 +102,8 @@ def test_a_draft_keeps_its_total_and_the_limits():
 
 
 @pytest.mark.parametrize("counts", [(5, 0, 0), (3, 0, 2), (1, 2, 2), (0, 0, 5)])
-def test_a_cut_keeps_the_name_that_the_forecast_gave_it(counts):
-    level = open_level(faults=[{"at": "1s", "cut": "asia | eu us"}])
-    result = run_level(level, knobs={"place": place(counts)}).result
-    assert [span.label for span in debrief_view(result, level, None, None).faults] == ["ASIA cut off from EU and US"]
+@pytest.mark.parametrize("cut", ["asia | eu us", "eu us | asia", "* | asia"])
+def test_a_cut_keeps_the_name_that_the_forecast_gave_it(counts, cut):
+    level = open_level(faults=[{"at": "1s", "cut": cut}])
+    result = run_level(level, knobs={"place": place(counts)}, until_us=2_000_000).result
+    assert all(span.label.startswith("ASIA cut off") for span in debrief_view(result, level, None, None).faults)

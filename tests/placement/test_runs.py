@@ -16,6 +16,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.escrow.stocks import divide_stock
 from capgame.strategies.knob import Choice
 from capgame.strategies.registry import BUILTIN_STRATEGIES
+from capgame.views.debrief.plays import compared_plays
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
 from tests.placement.support import RATES, fixed_level, open_level, place
@@ -79,7 +80,9 @@ def test_the_debrief_describes_the_placed_cluster_and_not_the_starting_one():
     assert describe(open_level((4, 1, 0), **keys), place="asia:1 us:4") == describe(fixed_level((1, 0, 4), **keys))
 
 
-@pytest.mark.parametrize("text", ["us:3 asia:2", "asia:2 eu:0 us:3", "  asia:02   us:3 "])
+@pytest.mark.parametrize(
+    "text", ["us:3 asia:2", "asia:2 eu:0 us:3", "  asia:02   us:3 ", "2-0-3", {"us": 3, "asia": 2}]
+)
 def test_a_result_has_one_spelling(text):
     assert capgame.run(open_level(), knobs={"place": text}).knobs["place"] == "asia:2 eu:0 us:3"
 
@@ -92,7 +95,8 @@ def test_a_result_has_one_spelling(text):
         ({"place": ""}, "add up to 0"),
         ({"place": "aisa:5"}, "did you mean asia"),
         ({"place": "asia:2 asia:3"}, "'asia'"),
-        ({"place": "2-2-1"}, "asia:5 eu:0 us:0"),
+        ({"place": "2-3"}, "asia:5 eu:0 us:0"),
+        ({"place": "2-2-2"}, "add up to 6"),
         ({"place": "asia:6 us:-1"}, "us:-1"),
         ({"place": "asia:2 eu:3"}, "at most 2 in eu"),
         ({"leader": "us"}, "not a region with a machine"),
@@ -206,3 +210,28 @@ def test_a_lost_run_says_why_but_keeps_the_better_placement_to_itself():
     assert "escrow (another placement)" in text
     assert "east:2" not in text
     assert "CAP theorem" not in text
+
+
+def test_a_cut_between_the_leader_and_a_region_with_nothing_in_it_is_silent():
+    level = open_level(faults=[{"at": "1s", "for": "2s", "cut": "leader | eu"}])
+    assert not run_level(level).session.pages
+    assert run_level(level, knobs={"place": "asia:4 eu:1"}).session.pages
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("suffix", ["md", "html"])
+def test_a_report_names_the_best_placements_only_with_three_stars(tmp_path, suffix):
+    def report(*options):
+        replay, page = tmp_path / f"{options[0]}.capreplay", tmp_path / f"{options[0]}.{suffix}"
+        command("run", "moving-day", *options, "--save", str(replay))
+        command("report", str(replay), "--out", str(page))
+        return page.read_text(encoding="utf-8")
+
+    assert "west:1 mid:1 east:1" not in report("--knob", "place=east:3")
+    assert "west:1 mid:1 east:1" in report("--play", "reference")
+
+
+def test_without_known_plays_the_other_offers_are_compared_on_the_players_placement():
+    level = open_level(strategies={"raft": {}, "crdt": {}})
+    own = RunChoices("raft", level.seed, (("place", "asia:2 eu:1 us:2"),))
+    assert replace(own, offer="crdt") in compared_plays(level, own, "", ["raft", "crdt"], {})

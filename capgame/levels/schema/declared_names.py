@@ -8,7 +8,7 @@ knobs has an invalid entry, all verbs or knobs count as declared, so that one ty
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput
 from capgame.levels.placement import PLACE, PlacementRules, declared_knobs
@@ -65,6 +65,7 @@ class DeclaredNames:
 def collect_names(tree: YamlMapping, others: Iterable[YamlMapping] = ()) -> DeclaredNames:
     """Collect the declared names, skipping malformed parts. `others` are the views of the level's other products."""
     topology = _collect_topology(_as_mapping(tree.get("cluster")))
+    topology = replace(topology, has_placement=has_placement(tree))
     layout = tuple((str(region), len(nodes)) for region, nodes in topology.regions.items())
     return DeclaredNames(
         topology=topology,

@@ -69,6 +69,8 @@ def read_play_knobs(node: YamlNode, info: ValidationInfo) -> tuple[tuple[str, st
     if strategy:
         check_knobs(strategy, dict(node), node, names, notes)
         planned += tuple(placement_knobs(STRATEGIES[strategy], names.placement))
+    elif names.placement is not None:
+        return ()  # the play's offer has an error of its own, and its design can't be checked without one
     for knob in node:
         if knob not in planned and not notes.found:
             problem = Problem("", knob, tr("loader.a-planned-knob"), suggest_name(knob, planned))

@@ -9,7 +9,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from capgame.errors import Problem, suggest_name
 from capgame.i18n import tr
@@ -45,7 +45,8 @@ def check_machines(side: CutSide, topology: Topology, thing: str, *, workers: bo
     """Return the problems in a machine fault's target. With `workers`, `holder` is allowed too."""
     known = (*topology.nodes, *topology.regions, *ROLE_NAMES, *((HOLDER,) if workers else ()))
     invalid = [name for name in side if name.text not in known]
-    return [_name_problem(thing, name, tr("faults.node-or-region"), suggest_name(name.text, known)) for name in invalid]
+    expected = tr("faults.node-or-region")
+    return [_name_problem(thing, name, expected, _suggest_target(name, known, topology)) for name in invalid]
 
 
 def check_node(side: CutSide, topology: Topology, thing: str) -> list[Problem]:
@@ -63,7 +64,13 @@ def _unknown_names(cut: Cut, topology: Topology, subject: str) -> Iterator[Probl
     for side in cut_sides(cut):
         for name in side:
             if name.text not in (*known, WILDCARD):
-                yield _name_problem(subject, name, tr("faults.a-name"), suggest_name(name.text, known))
+                yield _name_problem(subject, name, tr("faults.a-name"), _suggest_target(name, known, topology))
+
+
+def _suggest_target(name: CutName, known: Sequence[str], topology: Topology) -> str:
+    """Suggest a known name. A level with placement would refuse a node."""
+    refused = topology.nodes if topology.has_placement else ()
+    return suggest_name(name.text, [other for other in known if other not in refused])
 
 
 def _misplaced_names(cut: Cut, topology: Topology, subject: str) -> Iterator[Problem]:

@@ -33,6 +33,7 @@ _FRAME_ROWS = 4  # of a region: its name, its customers, its side and its button
 _MACHINE_ROWS_MAX = 6
 _WALL_WIDTH = 2
 _CARD_WIDTH, _CARD_HEIGHT = 8, 3
+_CELL_SIZES = ((_CARD_WIDTH, _CARD_HEIGHT), (len("♙ n1  "), 1), (len("♙n1 "), 1), (len("♙ "), 1))
 
 
 class DesignCursor(NamedTuple):
@@ -99,12 +100,13 @@ def _draw_region(canvas: Canvas, box: Rect, region: DesignRegion, view: DesignVi
     if view.unplaced:  # the numbers depend on where the others go
         machines = tuple(replace(machine, name="") for machine in machines)
     cells = _draw_machines(canvas, inside, machines)
-    canvas.put_spans(inside.x, inside.bottom, *_customer_spans(canvas, region, inside.width))
+    canvas.put_spans(inside.x, inside.bottom, *_customer_spans(canvas, region, inside.width, bool(view.fault)))
     if region.side is not None:
         side = tr(
             "placement.side" if view.has_sides else "placement.running", number=region.side, machines=view.machines
         )
-        text = first_that_fits(inside.width, side, f"♙ {region.side}/{view.machines}")
+        brief = tr("placement.in-reach", number=region.side, machines=view.machines)
+        text = first_that_fits(inside.width, side, brief, f"♙ {region.side}/{view.machines}")
         canvas.put(inside.x, inside.bottom + 1, text, palette.text, bold=True)
     canvas.set_click_target(box, (SELECT, region.name))
     for cell in cells:
@@ -123,9 +125,7 @@ def _draw_machines(canvas: Canvas, area: Rect, machines: Sequence[PlacedMachine]
             palette.muted,
         )
         return []
-    sizes = ((_CARD_WIDTH, _CARD_HEIGHT), (len("♙ n1  "), 1), (len("♙n1 "), 1), (len("♙ "), 1))
-    fitting = (size for size in sizes if (area.width // size[0]) * (area.height // size[1]) >= len(machines))
-    width, height = next(fitting, (1, 1))
+    width, height = _cell_size(area, len(machines))
     columns = area.width // width
     top = area.y + (area.height - height * ceil(len(machines) / columns)) // 2
     cells = []
@@ -135,6 +135,14 @@ def _draw_machines(canvas: Canvas, area: Rect, machines: Sequence[PlacedMachine]
         _draw_machine(canvas, cell, machine)
         cells.append(cell)
     return cells
+
+
+def _cell_size(area: Rect, count: int) -> tuple[int, int]:
+    """Return the largest width and height at which this many machines fit."""
+    for width, height in _CELL_SIZES:
+        if (area.width // width) * (area.height // height) >= count:
+            return width, height
+    return 1, 1
 
 
 def _draw_machine(canvas: Canvas, cell: Rect, machine: PlacedMachine) -> None:
@@ -150,8 +158,8 @@ def _draw_machine(canvas: Canvas, cell: Rect, machine: PlacedMachine) -> None:
     canvas.put_spans(cell.x, cell.y, glyph, Span(name, palette.text, True), bg=colour)
 
 
-def _customer_spans(canvas: Canvas, region: DesignRegion, width: int) -> list[Span]:
-    """Return `⌂ 5/s → US, 60 ms`, or as much of it as fits."""
+def _customer_spans(canvas: Canvas, region: DesignRegion, width: int, is_during_fault: bool) -> list[Span]:
+    """Return `⌂ 5/s → US, 60 ms`, or as much of it as fits. During a fault the place matters more than the time."""
     palette = canvas.palette
     if region.rates is None:
         return [Span(first_that_fits(width, tr("placement.no-customers"), "⌂ 0"), palette.muted)]
@@ -164,7 +172,10 @@ def _customer_spans(canvas: Canvas, region: DesignRegion, width: int) -> list[Sp
         ]
     time = format_ms(region.round_trip_us)
     place = tr("placement.here") if region.served_by == region.name else region_name(region.served_by)
-    routes = f" → {place}, {time}", f" → {place} {time}", f" → {time}", f" {time}", f" {time.replace(' ', '')}"
+    routes = [f" → {place}, {time}", f" → {place} {time}"]
+    if is_during_fault:
+        routes.append(f" → {place}")
+    routes += [f" → {time}", f" {time}", f" {time.replace(' ', '')}"]
     return [rate, Span(first_that_fits(room, *routes), palette.data)]
 
 

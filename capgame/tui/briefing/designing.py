@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.config import RunConfig
-from capgame.i18n import tr
+from capgame.i18n import region_name, tr
 from capgame.levels.placement import role_knob_names
 from capgame.render.briefing.design_map import ADD, LEAD, MACHINE, REMOVE, SELECT, DesignCursor
 from capgame.tui.briefing.placing import PlacementDraft
@@ -76,6 +76,8 @@ class DesignEditor:
     def _move_leader(self) -> None:
         if not self.leader_knob:
             self.draft.problem = tr("placement.no-leader")
+        elif self._plan.config.settings[self.leader_knob] == self.draft.region:
+            self.draft.problem = tr("placement.leads-already", region=region_name(self.draft.region))
         elif self.draft.check_complete() and self.draft.check_has_machine():
             self._plan.set_knob(self.leader_knob, self.draft.region)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
+from capgame.game.config import build_topology
 from capgame.levels.forecast import BEFORE_SHIFT, AnnouncedFault
 from capgame.levels.level import Level
 from capgame.levels.told import player_knowledge
@@ -57,7 +58,7 @@ def fault_scenes(tonight: Level) -> list[FaultScene]:
         for variant in fault.variants:
             alone = replace(fault, variants=(variant,), certain=True)
             scenes.append(
-                FaultScene(index, coming_fault(alone, tonight.cluster.topology), (variant, *ongoing), is_certain)
+                FaultScene(index, coming_fault(alone, build_topology(tonight)), (variant, *ongoing), is_certain)
             )
     return scenes
 

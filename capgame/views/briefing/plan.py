@@ -47,8 +47,8 @@ class BaselineLatencyView:
 def describe_presets(config: RunConfig) -> str:
     """Return the offer with its preset knobs at their planned values: `raft: leader n1, reads lease`."""
     preset = dict(config.offer.presets)
-    knobs = config.strategy.knobs.items()
-    values = join_names([f"{name} {knob.show(config.knobs[name])}" for name, knob in knobs if name in preset], "")
+    knobs = config.declared_knobs.items()
+    values = join_names([f"{name} {knob.show(config.settings[name])}" for name, knob in knobs if name in preset], "")
     name = f"{config.product} {config.offer.name}".strip()
     return punctuate("{}: {}", name, values) if values else name
 

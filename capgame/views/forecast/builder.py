@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.config import build_topology
-from capgame.i18n import Wording, current_wording, join_names, punctuate, tr
+from capgame.i18n import Wording, current_wording, join_names, punctuate, region_name, tr
 from capgame.levels.forecast import AnnouncedFault, FaultSchedule, Forecast
 from capgame.levels.level import Level
 from capgame.levels.told import Knowledge, player_knowledge
@@ -83,6 +83,8 @@ def _labels(fault: Fault, topology: Topology) -> tuple[str, str, str]:
     """
     start = FaultStart(fault, fault.target, "")
     full = timeline_labels([start], topology)[0]
+    if topology.has_placement and fault.spec.stops and fault.target in topology.regions:
+        return full, full, f"✕{region_name(fault.target)}"  # a design depends on which region it is
     cut = parse_cut(fault.target) if fault.cuts_links else None
     if not isinstance(cut, SymmetricCut) or has_placeholders(cut):
         return full, full, fault_tag(fault)

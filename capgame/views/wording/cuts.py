@@ -39,6 +39,8 @@ def name_sides(start: FaultStart, topology: Topology) -> CutSides | None:
     cut = parse_cut(start.target) if start.fault.cuts_links else None
     if not isinstance(cut, SymmetricCut) or len(cut.sides) != 2 or has_placeholders(cut):
         return None
+    if topology.has_placement:
+        topology = topology.without_empty_regions()  # so that `*` stands for the same regions under every design
     names, shape = [[name.text for name in side] for side in cut.sides], classify_cut(cut, topology)
     if shape.kind == "regions":
         index = 1 - shape.sides.index(main_side(shape.sides, topology, start.leader))
@@ -55,10 +57,10 @@ def name_sides(start: FaultStart, topology: Topology) -> CutSides | None:
 def main_side(sides: Sequence[tuple[str, ...]], topology: Topology, leader: str) -> tuple[str, ...]:
     """Return the group of regions with the most nodes. Ties go to the leader's.
 
-    With placement, return the first one with the most regions, so that a cut has the same name under every design.
+    With placement, return the last one with the most regions, so that a cut has the same name under every design.
     """
     if topology.has_placement:
-        return max(sides, key=len)
+        return max(reversed(sides), key=len)
 
     def rank(side: tuple[str, ...]) -> tuple[int, bool]:
         nodes = [node for region in side for node in topology.regions[region]]
