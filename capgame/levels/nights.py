@@ -101,7 +101,7 @@ def force_cause(level: Level, cause: str) -> Level:
 
 
 def resolve_play(level: Level, play: Play, seed: str = "") -> Play:
-    """Return the play with its seed set and only the offer and moves that apply to that night's cause.
+    """Return the play with its seed set and only the offer, knobs and moves that apply to that night's cause.
 
     Without `seed`, use the play's own seed, or one that selects the play's `cause`.
     """
@@ -112,7 +112,9 @@ def resolve_play(level: Level, play: Play, seed: str = "") -> Play:
     all_moves = play.written or play.moves
     cause = cause_for_seed(level, seed).name
     offer = dict(play.offers_by_cause).get(cause, play.strategy)
-    return replace(play, seed=seed, strategy=offer, moves=moves_for_cause(all_moves, cause), written=all_moves)
+    knobs = dict(play.knobs_by_cause).get(cause, play.knobs)
+    moves = moves_for_cause(all_moves, cause)
+    return replace(play, seed=seed, strategy=offer, knobs=knobs, moves=moves, written=all_moves)
 
 
 def with_all_causes(level: Level) -> Level:

@@ -54,6 +54,7 @@ from capgame.strategies.knob import Knob, Shares
 EACH = "*"  # a path step for every item of a list or value of a mapping
 
 _FAULT_PATHS = ("faults.*", "chair.script.*", "chair.obvious.*.*", "chair.words.*.is")
+_PLAY_KNOB_PATHS = ("plays.*.knobs", "plays.*.knobs-by-cause.*")
 _SCORE_PATHS = ("score", "products.*.score")
 _OFFERS_PATHS = ("strategies", "products.*.strategies")
 
@@ -87,8 +88,8 @@ def normalize_plays(tree: YamlMapping, level: YamlMapping) -> YamlMapping:
         for name, offer in offers.items()
     ]
     if has_placement(level):
-        tree = _rewrite(tree, (f"plays.*.knobs.{PLACE}",), _normalize_placement)
-    return _rewrite(tree, ("plays.*.knobs",), partial(_normalize_knobs, strategies))
+        tree = _rewrite(tree, tuple(f"{path}.{PLACE}" for path in _PLAY_KNOB_PATHS), _normalize_placement)
+    return _rewrite(tree, _PLAY_KNOB_PATHS, partial(_normalize_knobs, strategies))
 
 
 def normalize_fault(node: YamlNode) -> YamlNode:

@@ -436,13 +436,16 @@ def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
     is_planned = reveals_night(level)  # then there is nothing to diagnose, and the stars tell the plans apart
     for name, trials in cause_blind_trials(level, play).items():
         if all(outcomes[trial].won for trial in trials):
-            is_note = is_planned and any(outcomes[trial].result.stars < 3 for trial in trials)
+            costs_a_star = any(outcomes[trial].result.stars < 3 for trial in trials)
+            if costs_a_star and level.placement:  # a good design is meant to win under every cause
+                continue
+            is_note = is_planned and costs_a_star
             tried = tr("lint.one-answer", cause=name) if name else tr("lint.all-answers")
             yield LintFinding("causes", play.where, tried, tr("lint.wins-with-every-cause"), is_note=is_note)
     first_pages = {
         tuple(call.says for call in page_calls(force_cause(level, cause.name))[:1]) for cause in level.causes
     }
-    if len(first_pages) == len(level.causes) and not is_planned:
+    if len(first_pages) == len(level.causes) and not (is_planned or level.placement):
         yield LintFinding("causes", level.path, tr("lint.first-page"), tr("lint.tells-the-cause"), is_note=True)
 
 

@@ -146,13 +146,12 @@ def cause_blind_trials(level: Level, play: Play) -> dict[str, list[RunChoices]]:
     plays = play_per_cause(level, play)
     scripts = {name: variant.moves for name, variant in plays.items()}
     scripts[""] = tuple(dict.fromkeys(move for moves in scripts.values() for move in moves))
-    return {
-        name: [
-            _trial_with_playable_moves(level, replace(variant, strategy=plays.get(name, play).strategy), moves)
-            for variant in plays.values()
-        ]
-        for name, moves in scripts.items()
-    }
+    trials = {}
+    for name, moves in scripts.items():
+        plan = plays.get(name, play)
+        blind = (replace(variant, strategy=plan.strategy, knobs=plan.knobs) for variant in plays.values())
+        trials[name] = [_trial_with_playable_moves(level, variant, moves) for variant in blind]
+    return trials
 
 
 def _trial_with_playable_moves(level: Level, play: Play, moves: Sequence[str]) -> RunChoices:

@@ -89,9 +89,10 @@ def _with_fixed_time(keys: RawKeys, event: Fault | ScriptedPage) -> RawKeys:
 
 
 def _play_without_cause(keys: RawKeys, play: Play) -> RawKeys:
-    kept = {key: value for key, value in keys.items() if key not in ("cause", "strategy-by-cause")}
+    kept = {key: value for key, value in keys.items() if key not in ("cause", "strategy-by-cause", "knobs-by-cause")}
     offer = {"strategy": play.strategy} if play.offers_by_cause and play.strategy else {}
-    return {**kept, **offer, "moves": list(play.moves)}
+    knobs = {"knobs": dict(play.knobs)} if play.knobs_by_cause else {}
+    return {**kept, **offer, **knobs, "moves": list(play.moves)}
 
 
 def _cluster_with_cause_rates(tree: RawKeys, cause: str) -> RawKeys:

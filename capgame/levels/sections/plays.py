@@ -16,7 +16,7 @@ from capgame.levels.expectations import PROBE_FUNCTIONS, Expectation
 from capgame.levels.placement import PLACE, format_placement, placement_knobs
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector
-from capgame.levels.schema.json_schema import ANY_SCALAR_SCHEMA
+from capgame.levels.schema.json_schema import ANY_SCALAR_SCHEMA, JsonSchema
 from capgame.levels.schema.keys import ConvertedFrom, FileKey, ValueType
 from capgame.levels.schema.value_types import (
     LineField,
@@ -27,7 +27,7 @@ from capgame.levels.schema.value_types import (
 )
 from capgame.levels.sections.causes import IF_KEY, read_cause, read_cause_condition
 from capgame.levels.sections.offers import check_knobs, knob_values_schema, sorted_knob_texts
-from capgame.levels.yaml.tree import YamlMapping, YamlNode
+from capgame.levels.yaml.tree import YamlMapping, YamlNode, make_scalar
 from capgame.moves import LegalMoves, Move
 from capgame.moves.parser import parse_timed_move
 from capgame.moves.validation import validate_move
@@ -40,6 +40,8 @@ from capgame.values.wire import wire
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
+
+KnobTexts = tuple[tuple[str, str], ...]
 
 
 def read_offer_name(text: str, names: DeclaredNames) -> str:
@@ -57,14 +59,35 @@ def read_offer_name(text: str, names: DeclaredNames) -> str:
     return read_choice(text, names.offers, tr("loader.an-offer-here"))
 
 
-def read_play_knobs(node: YamlNode, info: ValidationInfo) -> tuple[tuple[str, str], ...]:
-    """Parse a play's knobs, checking first their values and then that the level's `plan` allows them."""
+def read_play_knobs(node: YamlNode, info: ValidationInfo) -> KnobTexts:
     names, notes = declared_names_in(info), DiagnosticCollector()
+    knobs = _read_knobs(node, _strategy_of_play(info, names), names, notes)
+    notes.close()
+    return knobs
+
+
+def read_knobs_by_cause(node: YamlNode, info: ValidationInfo) -> tuple[tuple[str, KnobTexts], ...]:
+    """Parse each listed cause's knobs, for the offer under that cause. The other causes get the play's `knobs`."""
+    names, notes = declared_names_in(info), DiagnosticCollector()
+    by_cause = dict.fromkeys(names.causes, (info.data or {}).get("knobs", ()))
+    if isinstance(node, YamlMapping):
+        for cause, knobs in node.items():
+            written = make_scalar(cause, node.key_marks[cause])
+            if notes.attempt(written, partial(read_cause, names=names)):
+                strategy = _strategy_of_play(info, names, cause)
+                by_cause[cause] = _read_knobs(knobs, strategy, names, notes.within(f".{cause}"))
+    else:
+        advice = tr("loader.write", example="{CAUSE: {knob: value}}")
+        notes.note(node.mark, Problem("", "", tr("loader.a-mapping"), advice))
+    notes.close()
+    return tuple(by_cause.items())
+
+
+def _read_knobs(node: YamlNode, strategy: str | None, names: DeclaredNames, notes: DiagnosticCollector) -> KnobTexts:
+    """Parse a play's knobs, checking first their values and then that the level's `plan` allows them."""
     if not isinstance(node, YamlMapping):
         notes.note(node.mark, Problem("", "", tr("loader.a-mapping"), tr("loader.write", example="{knob: value}")))
-        notes.close()
         return ()
-    strategy = _strategy_of_play(info, names)
     planned = names.planned
     if strategy:
         check_knobs(strategy, dict(node), node, names, notes)
@@ -75,9 +98,10 @@ def read_play_knobs(node: YamlNode, info: ValidationInfo) -> tuple[tuple[str, st
         if knob not in planned and not notes.found:
             problem = Problem("", knob, tr("loader.a-planned-knob"), suggest_name(knob, planned))
             notes.note(node.key_marks[knob], problem)
-    notes.close()
+    if notes.found:
+        return ()
     texts = dict(sorted_knob_texts(dict(node)))
-    if strategy and names.placement is not None and PLACE in texts:
+    if names.placement is not None and PLACE in texts:
         texts[PLACE] = format_placement(names.placement.parse(texts[PLACE]))
     return tuple(texts.items())
 
@@ -129,9 +153,10 @@ def _check_time(at: int, text: str, names: DeclaredNames) -> None:
         raise BadInput(Problem("", text, within, tr("loader.earlier-time")))
 
 
-def _strategy_of_play(info: ValidationInfo, names: DeclaredNames) -> str | None:
-    """Return the strategy of the play being validated, or None if its offer is invalid."""
-    offer = (info.data or {}).get("strategy")
+def _strategy_of_play(info: ValidationInfo, names: DeclaredNames, cause: str = "") -> str | None:
+    """Return the strategy of the play being validated, under `cause` if given, or None if its offer is invalid."""
+    keys = info.data or {}
+    offer = dict(keys.get("offers_by_cause", ())).get(cause, keys.get("strategy"))
     if offer == "":
         offer = next(iter(names.offers), None)
     strategy = names.offers.get(offer) if offer else None
@@ -144,11 +169,15 @@ def complete_offers_by_cause(offers: dict[str, str], info: ValidationInfo) -> tu
     return tuple((str(cause), str(offers.get(cause, default))) for cause in declared_names_in(info).causes)
 
 
+def knobs_by_cause_schema() -> JsonSchema:
+    return {"type": "object", "additionalProperties": knob_values_schema()}
+
+
 CauseField = Annotated[str, scalar_type_with_names(read_cause)]
 OfferField = Annotated[str, scalar_type_with_names(read_offer_name)]
 
 
-@wire("Play", "name strategy knobs seed cause moves expect where written offers_by_cause")
+@wire("Play", "name strategy knobs seed cause moves expect where written offers_by_cause knobs_by_cause")
 @dataclass(frozen=True, slots=True)
 class Play:
     """A scripted run of the level, with claims about its outcome."""
@@ -191,6 +220,11 @@ class Play:
         tuple[tuple[str, str], ...],
         ConvertedFrom(dict[CauseField, OfferField], complete_offers_by_cause),
         FileKey("strategy-by-cause", tr_lazy("forecast.by-cause-key"), takes="`{calm: raft, rush: crdt}`"),
+    ] = ()
+    knobs_by_cause: Annotated[  # (cause, knobs); `knobs` has those for the play's own night
+        tuple[tuple[str, KnobTexts], ...],
+        ValueType(read_knobs_by_cause, knobs_by_cause_schema),
+        FileKey("knobs-by-cause", tr_lazy("forecast.knobs-by-cause-key"), takes="`{rush: {r: 1}}`"),
     ] = ()
 
 

@@ -65,16 +65,25 @@ def check_play_placements(level: Level, plays: tuple[Play, ...], tree: YamlMappi
         return
     findings: list[_Finding] = []
     for index, play in enumerate(plays):
-        path = ("plays", index, "knobs")
-        knobs = dict(play.knobs)
-        offer = next(offer for offer in level.offers if offer.name == offer_of_play(level, play))
-        try:
-            placement = rules.placement_in(knobs)
-        except BadInput as error:
-            findings.append(((*path, PLACE), error.problems[0]))
-        else:
-            findings += _check_roles(offer, knobs, placement, path)
-    _raise_if_any(findings, tree, name)
+        written = node_at(tree, ("plays", index))
+        listed = written.get("knobs-by-cause") if isinstance(written, YamlMapping) else None
+        offer_names = dict(play.offers_by_cause)
+        default_offer = offer_of_play(level, play)
+        for cause, knobs in play.knobs_by_cause or (("", play.knobs),):
+            is_listed = isinstance(listed, YamlMapping) and cause in listed
+            path = ("plays", index, "knobs-by-cause", cause) if is_listed else ("plays", index, "knobs")
+            offer = next(offer for offer in level.offers if offer.name == (offer_names.get(cause) or default_offer))
+            findings += _check_design(rules, offer, dict(knobs), path)
+    _raise_if_any(list(dict.fromkeys(findings)), tree, name)
+
+
+def _check_design(rules: PlacementRules, offer: Offer, knobs: Mapping[str, str], path: KeyPath) -> Iterator[_Finding]:
+    try:
+        placement = rules.placement_in(knobs)
+    except BadInput as error:
+        yield (*path, PLACE), error.problems[0]
+    else:
+        yield from _check_roles(offer, knobs, placement, path)
 
 
 def _check_cluster(level: Level, rules: PlacementRules) -> Iterator[_Finding]:
