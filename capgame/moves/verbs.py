@@ -72,6 +72,8 @@ class MoveTrait(Enum):
     REFUSES_REQUESTS = "it makes a live node refuse requests"
     # The planner warns of an announced fault that would come between them.
     NEEDS_PEERS = "its node must reach the leader or, without one, a peer"
+    # A skip passes over the start of a cut if only such moves are left.
+    PREPARES = "it is of use before a cut, and not once that has begun"
     # While there are two primaries, the preview says what would end that instead.
     LEAVES_SPLIT = "it looks like a cure for a split brain, but is none"
 
@@ -235,7 +237,7 @@ _VERB_TABLE = (
         (tr_lazy("moves.transfer-to"),),
         cost=1, takes_us=SECOND_US // 2,
         protocol=True, needs=tr_lazy("moves.transfer-needs"), appoints=True, overrides=True,
-        traits=(MoveTrait.LIVENESS_MATTERS, MoveTrait.PICKS_LEADER, MoveTrait.NEEDS_PEERS),
+        traits=(MoveTrait.PREPARES, MoveTrait.LIVENESS_MATTERS, MoveTrait.PICKS_LEADER, MoveTrait.NEEDS_PEERS),
     ),
     Verb(
         MoveKind.RECONFIGURE, "c", (MoveArgument.NODES,),
@@ -287,7 +289,7 @@ _VERB_TABLE = (
         (tr_lazy("moves.who-gives"), tr_lazy("moves.who-gets"), tr_lazy("moves.how-many")),
         cost=1, takes_us=SECOND_US // 2,
         protocol=True, needs=tr_lazy("moves.rebalance-needs"), again=RepeatEffect.ADDS, duty=NodeDuty.KEEPS,
-        traits=(MoveTrait.HELPS_LOCALLY,),
+        traits=(MoveTrait.PREPARES, MoveTrait.HELPS_LOCALLY,),
     ),
     Verb(
         MoveKind.CLOCK, "v", (_NODE,), tr_lazy("moves.clock"), _WHICH_NODE,

@@ -45,7 +45,9 @@ score:
   prices: {stale-read: 0.2, lost-write: 1, diverged-write: 2}
   stars: [700, 800]
 
-show: {details: [attention]}
+show:
+  details: [attention]
+  calm-page: The east was out of touch for a moment, so the monitor has made n3, in the west, the primary.
 
 plays:
   - name: idle

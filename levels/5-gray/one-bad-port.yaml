@@ -72,7 +72,9 @@ score:
   prices: {stale-read: 3, lost-write: 10}
   stars: [700, 845]
 
-show: {details: [terms, attention]}
+show:
+  details: [terms, attention]
+  calm-page: All five lights are green, and config is getting through just now. The night crew still says that something is wrong.
 
 plays:
   - {name: idle, expect: [outcome is lost, truth is 100%, uptime.ceilings.majority >= 99%]}

@@ -140,6 +140,8 @@ def level_texts(level: Level) -> Iterator[tuple[str, str]]:
         yield from (("claim", level.chair.claim), ("afterwards", level.chair.afterwards))
     pages = [*(fault.say for fault in source.faults if fault.say), *(page.say for page in source.pages)]
     yield from ((f"page-{number}", text) for number, text in enumerate(pages, 1))
+    if level.show and level.show.calm_page:
+        yield "calm-page", level.show.calm_page
     captions = filter(None, (*(request.say for request in level.requests), *(fault.say_end for fault in source.faults)))
     yield from ((f"caption-{number}", text) for number, text in enumerate(captions, 1))
     yield from ((f"was-{cause.name}", cause.was) for cause in level.causes)

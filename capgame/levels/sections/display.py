@@ -60,7 +60,7 @@ def name_settings(settings: dict[str, KnobSetting]) -> tuple[KnobSetting, ...]:
     return tuple(replace(setting, name=str(name)) for name, setting in settings.items())
 
 
-@wire("Show", "details values settings far_side")
+@wire("Show", "details values settings far_side calm_page")
 @dataclass(frozen=True, slots=True)
 class DisplaySpec:
     """A simpler shift screen, on which replicas display their data."""
@@ -83,6 +83,7 @@ class DisplaySpec:
         FileKey("settings", tr_lazy("display.settings-key"), takes="`{r: ..., w: ...}`"),
     ] = ()
     far_side: Annotated[SwitchField, FileKey("far-side", tr_lazy("display.far-side-key"))] = True
+    calm_page: Annotated[LineField, FileKey("calm-page", tr_lazy("display.calm-page-key"))] = ""
 
     def setting(self, knob: str) -> KnobSetting | None:
         return next((setting for setting in self.settings if setting.name == knob), None)

@@ -3,8 +3,7 @@
 An "outage" below means that less than half of a client group is being served.
 
 Rules:
-1. A page, a probe's finding and a failed move always pause. A monitoring finding pauses only while clients are
-   affected.
+1. A page, a probe's finding and a failed move pause. A monitoring finding pauses only while clients are affected.
 2. An outage within 5 s of a pause or of a fault's end waits out those 5 s, and pauses if it persists. One just before a
    page is left to the page, and one that starts within 3 s of a pause belongs to that pause. An outage also waits for a
    pending move plus 3 s, because the group's window still counts failures that the move has fixed.
@@ -17,6 +16,7 @@ Rules:
    A loss caused by a split brain becomes known slightly later and belongs to the same pause.
 5. The end of a fault pauses like a page if it leaves something that the player can still put right.
 6. An announced fault pauses like a page, in time for a move. The outage that it causes is no news, and does not.
+7. Once no decision is left, a page, a loss or a split brain pauses only in the campaign's first level.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US, describe_aftermath
-from capgame.views.shift.decisions import forecast_lead_us, forecast_stops, no_decision_left
+from capgame.views.shift.decisions import forecast_lead_us, forecast_stops, no_decision_left, stops_are_of_use
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import PARAGRAPH_BREAK
@@ -95,6 +95,8 @@ class AutoPause:
         if not self.options.stop_at_pages:
             return None
         pages = [page.at for page in session.pages_between(session.now, until)]
+        if pages and not stops_are_of_use(session):
+            pages = []
         pages += [at for at in forecast_stops(session) if session.now < at <= until]
         return min(pages + session.discovery.reports(session.now, until), default=None)
 
@@ -172,7 +174,7 @@ class AutoPause:
 
         Call this repeatedly, because it tracks changes. Unlike an outage, it can pause right after another pause.
         """
-        if not self.options.stop_at_losses or session.operator.too_soon(session.now):
+        if not self.options.stop_at_losses or session.operator.too_soon(session.now) or not stops_are_of_use(session):
             return None
         if self.last is not None and self.last.kind == "split" and 0 < session.now - self.last.at < COOLDOWN_US:
             return None  # its consequences are reported in that pause, or later

@@ -7,7 +7,7 @@ from capgame.i18n import tr_lazy
 from capgame.render.actions import CLEAR_PLAN, INSPECT, PAGER, RETRY, RUN_PLAN, SKIP, STEP
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.move_draft import MoveDraft
-from capgame.views.shift.decisions import is_only_watching, may_skip, timing_matters
+from capgame.views.shift.decisions import is_only_watching, timing_matters
 from capgame.views.shift.plan import PlanView
 from capgame.views.shift.view import ShiftView
 
@@ -55,7 +55,7 @@ def pace_keys(session: Session, view: ShiftView) -> KeyHints:
     keys = []
     pages = session.pages_between(-1, session.now)
     knows_something = view.forecast or pages
-    if knows_something and may_skip(session, view):
+    if knows_something:
         keys.append(SKIP)
     if timing_matters(session):
         keys.append(STEP)

@@ -26,6 +26,7 @@ from capgame.tui.shift.markers import MARKER_SUGGESTIONS
 from capgame.tui.shift.move_draft import NUMERIC_ARGUMENTS, MoveDraft
 from capgame.values.units import format_clock, format_instant, format_seconds
 from capgame.views.preview.view import MovePreview
+from capgame.views.shift.decisions import page_to_read
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.plan import PlanView, describe_timed_move
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
@@ -88,10 +89,16 @@ def choose_headline(
     if is_opening and (opening := _opening_headline(view, width, new_details, coach=coach, waits=waits)):
         return opening
     if not run.paused:
-        has_started_itself = offers_help and view.now == 0 and view.headline.mood == "calm"
-        return view.headline._replace(tag=tr("headline.tag-well")) if has_started_itself else None
+        return _running_headline(view, run.session) if offers_help else None
     stopped = _paused_headline(view, run, brief=brief)
     return _with_final_loss(stopped, view) if offers_help and cannot_be_won(view) else stopped
+
+
+def _running_headline(view: ShiftView, session: Session) -> Headline | None:
+    if page := page_to_read(session):
+        return Headline(tr("game.page"), "you", join_sentences(*read_page(session, page)), makes_room=True)
+    has_started_itself = view.now == 0 and view.headline.mood == "calm"
+    return view.headline._replace(tag=tr("headline.tag-well")) if has_started_itself else None
 
 
 def _with_final_loss(stopped: Headline, view: ShiftView) -> Headline:

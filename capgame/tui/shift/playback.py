@@ -2,8 +2,8 @@
 
 The speed is remembered between shifts, but a shift never starts faster than 1×, or its first seconds would be missed.
 After the first page, quiet stretches are fast-forwarded until a key is pressed. Once no decision is left, the rest of
-the shift is, until the player slows it down. While a probe's result is on screen, which lasts a few seconds, the speed
-is limited to 1×. So it is while copies merge, until a key is pressed.
+the shift is, until the player slows it down. While a probe's result or a page is on screen, which lasts a few seconds,
+the speed is limited to 1×. So it is while copies merge, until a key is pressed.
 """
 
 from __future__ import annotations
@@ -20,13 +20,7 @@ from capgame.tui.engine.live_view import LiveView, cannot_be_won
 from capgame.tui.engine.stepping import describe_step
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US, format_clock
-from capgame.views.shift.decisions import (
-    is_only_watching,
-    may_skip,
-    next_decision_time,
-    next_unannounced_page,
-    no_decision_left,
-)
+from capgame.views.shift.decisions import is_only_watching, next_unannounced_page, page_to_read, skip_target
 from capgame.views.shift.findings import has_active_probe
 from capgame.views.shift.quiet import DECISION_WINDOW_US, has_just_changed, is_quiet
 
@@ -106,9 +100,7 @@ class PlaybackControls:
         """Run to the result if no decision is left, and otherwise to the next event that may call for a move."""
         live = self._attempt.live
         await live.wait_idle()
-        if not (self._attempt.plan.waiting or may_skip(live.session, self._live_view.view)):
-            return tr("display.no-skipping")
-        self._skip_to(None if no_decision_left(live.session) else next_decision_time(live.session))
+        self._skip_to(skip_target(live.session, self._live_view.view, has_plan=bool(self._attempt.plan.waiting)))
         return ""
 
     async def run_plan(self) -> str:
@@ -199,7 +191,9 @@ class PlaybackControls:
 
     @property
     def _has_something_to_see(self) -> bool:
-        return self._state.animator.merge.is_active or has_active_probe(self._attempt.live.session)
+        session = self._attempt.live.session
+        has_page = self._state.offers_help and page_to_read(session) is not None
+        return self._state.animator.merge.is_active or has_active_probe(session) or has_page
 
     @property
     def _hurries(self) -> bool:

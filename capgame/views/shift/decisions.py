@@ -8,16 +8,24 @@ from __future__ import annotations
 
 import math
 from bisect import bisect_right
+from collections.abc import Iterator
 
 from capgame.game.session import Session
+from capgame.levels.campaign import is_main_level
 from capgame.levels.forecast import forecast_at, is_foretold
 from capgame.levels.level import Level
-from capgame.levels.paging import PAGE_DELAY_US, fault_page_time, page_times
+from capgame.levels.paging import PAGE_DELAY_US, PageCall, fault_page_time, page_times
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import MoveKind, Verb
+from capgame.moves.verbs import MoveTrait, RepeatEffect
+from capgame.nemesis.faults import Fault
 from capgame.values.units import SECOND_US
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.view import ShiftView
+
+TIMING_STEP_US = 5 * SECOND_US
+LAST_STOP_US = 2 * SECOND_US  # before the end of the shift; a move after that changes only a few requests
+PAGE_READING_US = 4 * SECOND_US
 
 
 def no_decision_left(session: Session) -> bool:
@@ -42,36 +50,40 @@ def timing_matters(session: Session) -> bool:
     return any(0 < verb.cost <= attention and _can_still_use(session, verb) for verb in verbs)
 
 
-def may_skip(session: Session, view: ShiftView) -> bool:
-    """Return False while a skip would pass over an open decision, in a level about timing that can still be won.
+def stops_are_of_use(session: Session) -> bool:
+    """Return whether the clock may stop by itself. The first level has no moves, but stops to be read."""
+    is_first_level = is_main_level(session.level) and session.level.number == 1
+    return is_first_level or not no_decision_left(session)
 
-    A decision is open while the player can pay for a move, until they have made one and the trouble is over. A
-    player who has a forecast knows what they skip.
+
+def page_to_read(session: Session) -> PageCall | None:
+    """Return the page that has just rung without stopping the clock, if there is one."""
+    pages = session.pages_between(session.now - PAGE_READING_US, session.now)
+    return pages[-1] if pages and not stops_are_of_use(session) else None
+
+
+def skip_target(session: Session, view: ShiftView, *, has_plan: bool = False) -> int | None:
+    """Return the time to which the player may skip; None for the result.
+
+    While a decision about timing is open, a skip takes a short step, so that the moment can't be missed by one key.
     """
-    if view.forecast and view.forecast.faults:
-        return True
-    has_moved = any(record.done or record.pending for record in session.operator.records)
-    is_recovering = any(record.pending and record.move.row.recovers for record in session.operator.records)
-    has_trouble = (bool(view.aftermath) and not is_recovering) or any(fault.ends is None for fault in view.faults)
-    return (has_moved and not has_trouble) or not (view.stars or view.savable) or not timing_matters(session)
+    if no_decision_left(session):
+        return None
+    target = next_decision_time(session)
+    if has_plan or not _is_timing_open(session, view):
+        return target
+    return min(target, session.now // SECOND_US * SECOND_US + TIMING_STEP_US)
 
 
 def next_decision_time(session: Session) -> int:
     """Return when something next happens that may call for a move, or the end of the shift.
 
     That is a page, a stop before an announced fault, the opening of refunds, or the start or end of a fault that the
-    map shows. A start is left to a page that follows at once.
+    map shows.
     """
-    pages = [page.at for page in session.pages]
-    times = [*pages, *forecast_stops(session)]
+    times = [*(page.at for page in session.pages), *forecast_stops(session)]
     for fault in () if session.level.cluster.fog else session.level.effective_faults:
-        if fault.unseen_us:
-            continue
-        delay_us = fault.page_us if fault.page_us and fault.at + fault.page_us in pages else PAGE_DELAY_US
-        if not any(0 <= at - fault.at <= delay_us for at in pages):
-            times.append(fault.at)
-        if fault.for_us and (heal := fault.at + fault.for_us) not in pages:
-            times.append(heal + CATCH_UP_US)  # at the heal itself, nothing waits for recovery yet
+        times += (at for at in _fault_stops(session, fault) if at < session.duration - LAST_STOP_US)
     window = session.level.moves.refund_window
     if window and window.from_us + CATCH_UP_US not in times:  # one that opens at a heal shares its stop
         times.append(window.from_us)
@@ -98,6 +110,51 @@ def forecast_stops(session: Session) -> list[int]:
     lead_us = forecast_lead_us(session)
     times = (fault.begins.low - lead_us for fault in forecast_at(session.level, session.now).faults)
     return [at for at in times if not session.operator.too_soon(at)]
+
+
+def _is_timing_open(session: Session, view: ShiftView) -> bool:
+    """Return whether a decision is open, in a level about timing that can still be won.
+
+    A decision is open while the player can pay for a move, until they have made one and the trouble is over. A
+    player who has a forecast knows what they skip.
+    """
+    if view.forecast and view.forecast.faults:
+        return False
+    has_moved = any(record.done or record.pending for record in session.operator.records)
+    is_recovering = any(record.pending and record.move.row.recovers for record in session.operator.records)
+    has_trouble = (bool(view.aftermath) and not is_recovering) or any(fault.ends is None for fault in view.faults)
+    if has_moved and not has_trouble:
+        return False
+    return bool(view.stars or view.savable) and timing_matters(session)
+
+
+def _fault_stops(session: Session, fault: Fault) -> Iterator[int]:
+    """Yield the start and the end of a fault that the map shows, unless a page stands for them."""
+    if fault.unseen_us:
+        return
+    pages = [page.at for page in session.pages]
+    delay_us = fault.page_us if fault.page_us and fault.at + fault.page_us in pages else PAGE_DELAY_US
+    is_paged = any(0 <= at - fault.at <= delay_us for at in pages)
+    if not is_paged and not _is_too_late_at(session, fault):
+        yield fault.at
+    if not fault.for_us or (heal := fault.at + fault.for_us) in pages:
+        return
+    if not is_foretold(session.level, fault, fault.at - 1) or _may_need_clean_up(session):
+        yield heal + CATCH_UP_US  # at the heal itself, nothing waits for recovery yet
+
+
+def _may_need_clean_up(session: Session) -> bool:
+    """Return whether the player has a move for after a heal: one that repairs, or that undoes an earlier move."""
+    if any(verb.recovers or verb.name == MoveKind.REPAIR for verb in session.legal_moves.verbs):
+        return True
+    made = (record.move.row for record in session.operator.records if record.accepted)
+    return any(verb.undone_by or verb.again is RepeatEffect.SETS for verb in made)
+
+
+def _is_too_late_at(session: Session, fault: Fault) -> bool:
+    """Return whether a fault is a cut, and all the moves that are left must be made before one, as `rebalance` must."""
+    verbs = (verb for verb in session.legal_moves.verbs if _can_still_use(session, verb))
+    return fault.cuts_links and all(verb.has_trait(MoveTrait.PREPARES) for verb in verbs)
 
 
 def _can_still_use(session: Session, verb: Verb) -> bool:

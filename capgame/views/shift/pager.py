@@ -7,8 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import lru_cache
+from itertools import takewhile
 
 from capgame.game import events
+from capgame.game.scoring.meters import GROUP_WINDOW_US
+from capgame.game.scoring.refusals import ResponseStatus, response_status
+from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import (
     Wording,
@@ -41,7 +45,7 @@ def pager_lines(
     lines = []
     for event in reversed(session.log.events):
         line = _cached_line(event, regions, wording)
-        lines.append(line if for_script else _in_past_tense_if_over(session, event, line))
+        lines.append(line if for_script else _as_things_stood(session, event, line))
     known = (visibility.visible_log_line(line, as_of_us) for line in lines)
     return tuple(_with_customer_effect(session, line, for_script=for_script) for line in known if line is not None)
 
@@ -52,7 +56,7 @@ def read_page(session: Session, page: PageCall, *, for_script: bool = False) -> 
     lines = []
     for event in session.page_events(page):
         line = describe_event(event, regions)
-        lines.append(line if for_script else _in_past_tense_if_over(session, event, line))
+        lines.append(line if for_script else _as_things_stood(session, event, line))
     return tuple(line.text for line in lines)
 
 
@@ -93,13 +97,34 @@ def describe_discovery(faults: Sequence[ActiveFault], regions: Sequence[str] = (
     return tr("console.found", fault=join_sentences(*descriptions, since))
 
 
-def _in_past_tense_if_over(session: Session, event: events.Event, line: PagerLine) -> PagerLine:
-    """Reword the line of a page whose fault was already over when it rang. Return any other line as it is."""
+def _as_things_stood(session: Session, event: events.Event, line: PagerLine) -> PagerLine:
+    """Reword the line of a page that was untrue when it rang. Return any other line as it is."""
     match event:
         case events.PageRang(line=ActiveFault() as active) if _was_over(session, active, event.at):
             regions = tuple(session.nemesis.topology.regions)
             return line._replace(text=capitalize_regions(describe_ended_fault(active), active.target, regions))
+        case events.PageRang(line=str()) if calm_text := _calm_text(session, event.at):
+            return line._replace(text=calm_text)
     return line
+
+
+def _calm_text(session: Session, page_us: int) -> str:
+    """Return the level's `show.calm-page` if this is the first page, and all were served just before it; else ""."""
+    show = session.level.show
+    if show is None or not show.calm_page or page_us != session.pages[0].at:
+        return ""
+    is_calm = all(_served_all(service, page_us - GROUP_WINDOW_US, page_us) for service in session.services)
+    return tr_prose(show.calm_page) if is_calm else ""
+
+
+def _served_all(service: Service, since_us: int, until_us: int) -> bool:
+    """Return whether every request that was due in this period got a right answer in time."""
+    wrong = {charge.anomaly.operations[0] for charge in service.judge.charges}
+    for op in takewhile(lambda op: op.at < until_us, service.judge.history.operations):
+        is_due = since_us <= op.at + op.deadline_us < until_us
+        if is_due and (op.id in wrong or response_status(op) is not ResponseStatus.IN_TIME):
+            return False
+    return True
 
 
 def _was_over(session: Session, active: ActiveFault, at: int) -> bool:
