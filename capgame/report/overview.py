@@ -15,11 +15,12 @@ from capgame.records.links import ShareLink
 from capgame.records.share_text import format_outcome
 from capgame.report.capture import CapturedRun
 from capgame.values.units import format_clock, format_fraction, format_ms, format_share
-from capgame.views.account.items import describe_theorem, leading_items
+from capgame.views.account.items import leading_items
 from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
 from capgame.views.debrief.ending import correctness_usage, describe_broken_limits
 from capgame.views.debrief.lesson import lesson_view
+from capgame.views.debrief.theorem import count_allowed_stale_reads, theorem_remark
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import describe_prices, format_cost, result_correctness
 
@@ -147,7 +148,9 @@ def _cause(captured: CapturedRun) -> tuple[str, ...]:
     """Return the sentences that explain the result: the broken limits, the largest harms and the theorem."""
     items = leading_items(captured.items)
     broken_limits = describe_broken_limits(captured.level, captured.result)
-    return broken_limits, *(view.text for view in items), describe_theorem(items)
+    stale_reads = None if captured.level.products else count_allowed_stale_reads(captured.run.service)
+    theorem = theorem_remark(items, captured.trade_off.compared, stale_reads)
+    return broken_limits, *(view.text for view in items), theorem
 
 
 def _outcome(captured: CapturedRun) -> tuple[str, ...]:

@@ -15,7 +15,7 @@ from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.debrief.outcome import draw_outcome
 from capgame.render.flow import COLUMN, NEXT_LINE, StyledText
 from capgame.render.text import text_width, wrap
-from capgame.views.account.items import ItemView, describe_theorem, leading_items
+from capgame.views.account.items import ItemView, leading_items
 from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.view import DebriefView
 
@@ -35,14 +35,14 @@ class _Block:
     heads: ItemView | None = None  # the item whose heading it is
 
 
-def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None) -> list[ItemView]:
-    """Draw the run's main harms with their causes, and in the spare rows a picture of the outcome.
+def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, remark: str = "") -> list[ItemView]:
+    """Draw the run's main harms with their causes and a `remark`, and in the spare rows a picture of the outcome.
 
     Return the items for which there was room.
     """
     items = leading_items(report.items)
     shows_data = outcome is not None and outcome.has_harmed_data and (not items or items[0].is_wrong_answer)
-    blocks = _choose_blocks(canvas, report, DATA_ROWS if shows_data else 0)
+    blocks = _choose_blocks(canvas, report, remark, DATA_ROWS if shows_data else 0)
     y = 0
     for block in blocks:
         for row, line in enumerate(block.lines):
@@ -73,7 +73,7 @@ def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:
     ]
 
 
-def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> list[_Block]:
+def _choose_blocks(canvas: Canvas, report: DebriefView, remark: str, picture_rows: int) -> list[_Block]:
     """Return the most important blocks of the account's text that fit on the canvas, in reading order.
 
     `picture_rows` are kept free in preference to the less important blocks.
@@ -86,7 +86,7 @@ def _choose_blocks(canvas: Canvas, report: DebriefView, picture_rows: int) -> li
     counts = _Block(_wrap(report.account_placeholder, width), palette.muted)
     revealed = tr("account.revealed", cause=report.cause) if report.cause and report.is_finished else ""
     hidden_cause = _Block(_wrap(revealed, width), palette.text)
-    theorem = _Block(_wrap(describe_theorem(items), width), palette.muted)
+    theorem = _Block(_wrap(remark, width), palette.muted)
     picture = _Block([""] * picture_rows, palette.text)
 
     chosen = [counts, *headings[:1]]  # even if they don't fit

@@ -15,9 +15,10 @@ from capgame.render.timeline.result import draw_shift_overview
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text
-from capgame.views.account.items import ItemView
+from capgame.views.account.items import ItemView, leading_items
 from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.rows import ResultTable
+from capgame.views.debrief.theorem import theorem_remark
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.verdict import describe_move_effect
 from capgame.views.debrief.view import DebriefView
@@ -52,15 +53,17 @@ class ResultPage:
         """
         remark = join_sentences(report.broken_limits, remark or _verdict_remark(report, view))
         self._verdict.update(result.verdict_text(report, remark))
-        self._account.update(partial(self._draw_account, report, outcome))
+        self._account.update(
+            partial(self._draw_account, report, outcome, _account_remark(report, view, table, outcome))
+        )
         self._rows.update(partial(draw_rows, table=table, selected=selected))
         self._next_step.update(tr("tradeoff.running") if view.pending else result.next_step_text(report, view))
         self._timeline.update(lambda canvas: draw_shift_overview(canvas, report, self._marked))
         self._remarks.update(result.remarks_text(report, view))
 
-    def _draw_account(self, report: DebriefView, outcome: Outcome | None, canvas: Canvas) -> None:
+    def _draw_account(self, report: DebriefView, outcome: Outcome | None, remark: str, canvas: Canvas) -> None:
         """Draw the account, and have the timeline mark only the items for which there was room."""
-        shown = draw_account(canvas, report, outcome)
+        shown = draw_account(canvas, report, outcome, remark)
         if shown != self._marked:
             self._marked = shown
             self._timeline.call_later(self._timeline.update)
@@ -71,3 +74,12 @@ def _verdict_remark(report: DebriefView, view: TradeOffView) -> str:
         return tr("tradeoff.so-far")
     race = view.race_result and punctuate("{}.", view.race_result)
     return join_sentences(race, describe_move_effect(view) if view.yours.won else "")
+
+
+def _account_remark(report: DebriefView, view: TradeOffView, table: ResultTable, outcome: Outcome | None) -> str:
+    """The remark waits for the rows, which may contradict it."""
+    if view.pending or report.is_account_pending:
+        return ""
+    stale_reads = outcome.allowed_stale_reads if outcome else None
+    plays = [row.play for row in table.rows if row.play]
+    return theorem_remark(leading_items(report.items), plays, stale_reads)
