@@ -19,7 +19,7 @@ from typing import NamedTuple
 from capgame.i18n import region_name, tr
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.map.region_title import region_title
-from capgame.render.text import clip, first_that_fits, text_width
+from capgame.render.text import clip, first_that_fits, text_width, wrap_whole_sentences
 from capgame.render.timeline.faults import FAULT_GLYPHS
 from capgame.render.timeline.load import format_rates
 from capgame.values.units import format_ms
@@ -78,7 +78,7 @@ def _draw_heading(canvas: Canvas, y: int, view: DesignView, cursor: DesignCursor
         text = tr("placement.unplaced", count=view.unplaced)
         canvas.put(1, y, clip(f" {'♙ ' * view.unplaced}{text} ", width), palette.background, palette.you, bold=True)
     elif view.fault:
-        canvas.put(1, y, clip(view.fault, width), palette.fault, bold=True)
+        canvas.put(1, y, wrap_whole_sentences(view.fault, width, 1)[0], palette.fault, bold=True)
     else:
         note = tr("placement.how-to-remove")
         if cursor.donor:

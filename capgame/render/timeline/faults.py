@@ -21,6 +21,7 @@ from capgame.render.timeline.axis import TimeAxis
 from capgame.views.shift.view import FaultSpan
 
 # The glyph at the start of a fault, by `drawn_as`. A cut needs none: the jagged pattern looks like a wall.
+_LABEL_MARGIN = len("╱  ╱")  # what a label needs around it, inside its bar
 FAULT_GLYPHS = {
     FaultStyle.CUT: "",
     FaultStyle.CRASH: "✕",
@@ -101,6 +102,7 @@ def _place_labels(
     on_top = {x: bar for bar in _bottom_first(bars) for x in bar.columns}
     runs = [(bar, list(xs)) for bar, xs in groupby(range(axis.left, axis.right), on_top.get) if bar]
     unnamed, placed = list(bars), []
+    with_room = [bar for bar, xs in runs if len(xs) >= text_width(bar.labels[1]) + _LABEL_MARGIN]
     for bar, xs in sorted(runs, key=lambda run: (run[0].selected, -len(run[1]))):
         if bar not in unnamed and not bar.selected:
             continue
@@ -109,7 +111,8 @@ def _place_labels(
         if bar.selected and bar.expands:
             placed.append((*_place_selected(axis, bar), bar))
             continue
-        present = [other for other in unnamed if run[len(run) // 2] in other.columns]
+        overlapping = (other for other in unnamed if run[len(run) // 2] in other.columns)
+        present = [other for other in overlapping if other is bar or other not in with_room]
         for named in (present, [bar]):
             names = [separator.join(dict.fromkeys(each)) for each in zip(*(b.labels for b in named), strict=True)]
             if place := next(_places(bar, names, run, after, cursor_x), None):

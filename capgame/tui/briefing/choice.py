@@ -63,7 +63,10 @@ class ChoicePage(Group):
         """Show the map on which the player places the machines, and the timeline with the fault that it draws."""
         self._map.update(partial(draw_design_map, view=design, cursor=cursor))
         timeline = _timeline(view, brief)
-        self._show_timeline(timeline and replace(timeline, is_selectable=True, selected=design.fault_index))
+        if timeline is not None:
+            changing = tuple(crowd for crowd in timeline.crowds if len(crowd[1]) > 1)  # the map has the steady ones
+            timeline = replace(timeline, crowds=changing, is_selectable=True, selected=design.fault_index)
+        self._show_timeline(timeline)
 
     def _show_timeline(self, timeline: ForecastView | None) -> None:
         self._forecast.display = timeline is not None

@@ -173,12 +173,12 @@ def _stops_customers(topology: Topology, damage: Damage, one: str, other: str) -
 
 def _describe_scene(scene: FaultScene, damage: Damage, target: str, *, is_leaderless: bool) -> str:
     notes = [] if scene.is_certain else [tr("placement.uncertain")]
-    if len(scene.faults) > 1:
-        notes.append(tr("placement.with-others", count=len(scene.faults) - 1))
     if not damage.is_complete:
         notes.append(tr("placement.target-unknown"))
     elif not (damage.marks or damage.cut or damage.degraded):
         notes.append(tr("placement.hits-no-machine"))
     elif scene.follows_leader:
         notes.append(tr("placement.hits-first-node" if is_leaderless else "placement.hits-leader", node=target))
+    if len(scene.faults) > 1:
+        notes.append(tr("placement.with-others", count=len(scene.faults) - 1))
     return join_sentences(scene.coming.sentence, *notes)

@@ -30,7 +30,7 @@ class FaultScene:
 
     @property
     def follows_leader(self) -> bool:
-        return any(_follows_leader(fault) for fault in self.faults)
+        return _follows_leader(self.faults[0])
 
 
 @dataclass(slots=True)

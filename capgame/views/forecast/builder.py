@@ -84,7 +84,7 @@ def _labels(fault: Fault, topology: Topology) -> tuple[str, str, str]:
     start = FaultStart(fault, fault.target, "")
     full = timeline_labels([start], topology)[0]
     if topology.has_placement and fault.spec.stops and fault.target in topology.regions:
-        return full, full, f"✕{region_name(fault.target)}"  # a design depends on which region it is
+        return full, full, f"{region_name(fault.target)}↓"  # a design depends on which region it is
     cut = parse_cut(fault.target) if fault.cuts_links else None
     if not isinstance(cut, SymmetricCut) or has_placeholders(cut):
         return full, full, fault_tag(fault)
