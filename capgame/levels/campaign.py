@@ -28,7 +28,7 @@ class Act(NamedTuple):
     trouble: str
 
 
-FINALE_ACT = 3  # the main campaign's later levels are extras
+FIRST_HARD_ACT = 4  # of the main campaign; the ending before it also offers On Call
 _NUMERALS = ("I", "II", "III", "IV", "V")
 
 

@@ -16,6 +16,7 @@ from capgame.strategies.cap import CapLabel
 from capgame.views.briefing.cards import offer_label
 from capgame.views.home import MAX_STARS, LevelRecord
 from capgame.views.spoilers import is_solved
+from capgame.views.wording.designs import name_with_design
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +41,7 @@ class EndingView:
     next_level: str  # the key of the level to continue with; empty if there is none
     next_title: str
     on_call_level: str = ""  # the key of a level of On Call, if that is offered as well
+    is_finale: bool = False  # it ends the main campaign, and also offers the puzzles
 
 
 def ending_view(
@@ -48,6 +50,8 @@ def ending_view(
     runs: Mapping[str, RunChoices],
     following: Level | None,
     on_call: Level | None = None,
+    *,
+    is_finale: bool = False,
 ) -> EndingView:
     """Build the ending that sums up `levels`. `records` and the best `runs` are by level key."""
     choices = tuple(_choice(level, records.get(level_key(level)), runs.get(level_key(level))) for level in levels)
@@ -61,15 +65,23 @@ def ending_view(
         ap=labels[CapLabel.AP],
         neither=labels[CapLabel.NEITHER],
     )
-    next_steps = _describe_next(levels[-1], following) if following else ""
+    if is_finale:
+        title = tr("ending.finale-title")
+        summary = join_sentences(tr("ending.finale"), summary)
+        next_steps = [tr("ending.next-on-call"), tr("ending.or-puzzles")]
+    else:
+        title = _title(levels[-1])
+        next_steps = [_describe_next(levels[-1], following) if following else ""]
+        next_steps += [tr("ending.or-on-call") if following and on_call else "", tr("ending.also")]
     return EndingView(
-        _title(levels[-1]),
+        title,
         choices,
         summary,
-        join_sentences(next_steps, tr("ending.or-on-call") if following and on_call else "", tr("ending.also")),
+        join_sentences(*next_steps),
         level_key(following) if following else "",
         tr_prose(following.title) if following else "",
         level_key(on_call) if on_call else "",
+        is_finale,
     )
 
 
@@ -102,4 +114,6 @@ def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) ->
         return choice
     label = CapLabel.UNKNOWN if level.products else offer_label(config)
     offer = "/".join(part.offer.name for part in config.parts)
+    if run is not None:
+        offer = name_with_design(offer, config.design)
     return replace(choice, offer=offer, label=label)

@@ -25,6 +25,7 @@ class EndingScreen(WidgetScreen):
     BINDINGS = [
         bind(GO_ON, "continue", "ending.next"),
         Binding("c", "on_call", tr_lazy("ending.on-call-key"), id="ending.on_call"),
+        Binding("o", "puzzles", tr_lazy("ending.puzzles-key"), id="ending.puzzles"),
         Binding("escape", "app.home", tr_lazy("keys.home"), id="ending.home"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="ending.help"),
     ]
@@ -49,11 +50,20 @@ class EndingScreen(WidgetScreen):
 
     def compose_body(self) -> ComposeResult:
         yield Text(self._view.summary, classes="bold")
-        yield Text(join_styled("\n\n", map(_describe_choice, self._view.choices)), classes="section")
         yield Text(Span(self._view.next_steps, "you"), classes="section")
+        yield Text(join_styled("\n\n", map(_describe_choice, self._view.choices)), classes="section")
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
-        return bool(self._view.on_call_level) if action == "on_call" else super().check_action(action, parameters)
+        if action == "on_call":
+            return bool(self._view.on_call_level)
+        if action == "puzzles":
+            return self._view.is_finale
+        return super().check_action(action, parameters)
+
+    def action_puzzles(self) -> None:
+        from capgame.tui.puzzles.screens import PuzzleListScreen
+
+        self.app.switch_screen(PuzzleListScreen())
 
     def action_on_call(self) -> None:
         self.post_message(OpenBriefing(self._view.on_call_level))

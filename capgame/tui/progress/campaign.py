@@ -506,18 +506,35 @@ class Campaign:
         return bool(line) and line[-1].id == self.level.id
 
     def ending(self) -> EndingView:
-        """Return the selected level's ending. It leads to the next act, or to what is left of On Call."""
-        from capgame.levels.campaign import FINALE_ACT, is_main_level, level_to_resume
+        """Return the selected level's ending. It leads to the next act, or to what is left of On Call.
+
+        The ending after the finale sums up the whole main line.
+        """
+        from capgame.levels.campaign import FIRST_HARD_ACT, is_main_level, level_to_resume, main_line
         from capgame.views.ending import ending_view
 
         career = self._campaign_progress
-        played = [level for level in self._ending_levels if not level.branch or level.id in career.stars]
+        is_finale = self._has_reached_finale
+        if is_finale:
+            played = main_line(self._levels_in(MAIN_CAMPAIGN))
+        else:
+            played = [level for level in self._ending_levels if not level.branch or level.id in career.stars]
         runs = {level_key(level): run.choices for level in played if (run := _saved_best_run(self.progress, level))}
         following = self._level_after_act()
-        is_finale = is_main_level(self.level) and self.level.act == FINALE_ACT
-        others = self._levels_in(ON_CALL_CAMPAIGN) if is_finale else ()
+        precedes_hard_act = is_main_level(self.level) and self.level.act == FIRST_HARD_ACT - 1
+        others = self._levels_in(ON_CALL_CAMPAIGN) if precedes_hard_act else ()
         on_call = level_to_resume(others, career) if others else None
-        return ending_view(played, self._records, runs, following, on_call)
+        return ending_view(played, self._records, runs, following, on_call, is_finale=is_finale)
+
+    @property
+    def _has_reached_finale(self) -> bool:
+        """Whether the selected level is in the main campaign's last act, and that act's last level is won."""
+        from capgame.levels.campaign import is_main_level, main_line
+
+        if not is_main_level(self.level):
+            return False
+        finale = main_line(self._levels_in(MAIN_CAMPAIGN))[-1]
+        return self.level.act == finale.act and bool(self._campaign_progress.stars.get(level_key(finale)))
 
     def _level_after_act(self) -> Level | None:
         """Return the level to continue with in a later act or in On Call; None if it is locked or none is left."""
