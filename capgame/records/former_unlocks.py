@@ -2,7 +2,8 @@
 
 A save is stamped with its order and its wins whenever it is written. The oldest releases keep the stamp as it is, so a
 win that the stamp lacks was made in one of them, and unlocks what it did there. Later ones, in which On Call still had
-acts, rewrite the stamped wins, and so give themselves away by dropping `ON_CALL_LINE_MARK`.
+acts, rewrite the stamped wins, and so give themselves away by dropping `ON_CALL_LINE_MARK`. Those whose main line had
+no placement drop `PLACEMENT_LINE_MARK` in the same way.
 """
 
 from __future__ import annotations
@@ -12,8 +13,9 @@ from itertools import pairwise
 from typing import Any
 
 OPENED_KEY, ORDER_KEY, STAMPED_WINS_KEY = "opened", "campaign-order", "campaign-wins"
-CAMPAIGN_ORDER = 3  # of the main campaign
-ON_CALL_LINE_MARK = "on-call/line"  # listed among the stamped wins
+CAMPAIGN_ORDER = 3  # of the main campaign; later orders add a mark instead
+ON_CALL_LINE_MARK = "on-call/line"  # listed among the stamped wins, as is the next
+PLACEMENT_LINE_MARK = "main/placement"
 LEGACY_OPENED_LEVELS = ("two-rooms", "odd-one-out")  # unlocked, or possibly so, in saves that predate OPENED_KEY
 # The acts of each earlier order. The first level of each was unlocked, and each win unlocked the next.
 _ORDER_1 = (
@@ -37,6 +39,22 @@ _ORDER_2 = (
     ("two-box-offices", "cash-in-hand", "volunteers-wanted", "closing-night"),
     ("rain-or-shine", "skeleton-crew", "any-port"),
 )  # fmt: skip
+# A main line, in which each win unlocked the next level. An unlocked level unlocked its side levels.
+_ORDER_3 = {
+    "sold-out": ("the-like-button", "nothing-is-broken"),
+    "just-looking": ("not-for-the-boss",),
+    "overbooked": ("one-cart-two-phones",),
+    "two-out-of-three": ("scan-now-ask-later", "man-overboard"),
+    "keep-the-receipt": ("mind-the-gap", "anybody-home"),
+    "two-box-offices": ("cash-in-hand", "go-on-without-me"),
+    "home-crowd": ("payday", "read-the-room"),
+    "volunteers-wanted": (),
+    "opening-night": ("opening-bell",),
+    "closing-night": (),
+    "rain-or-shine": (),
+    "skeleton-crew": (),
+    "any-port": (),
+}
 _ON_CALL_ACTS = (
     ("first-cut", "two-rooms", "the-last-two-seconds", "43-seconds", "shoot-the-other-node"),
     ("odd-one-out", "speed-of-light", "the-king-who-did-not-know", "chain-gang"),
@@ -56,8 +74,10 @@ def with_opened_levels(document: dict[str, Any]) -> dict[str, Any]:
     if _order(document) < CAMPAIGN_ORDER or main_wins:
         acts = _ORDER_2 if _order(document) == 2 else (*_ORDER_1, *_ORDER_2)
         unlocked += _unlocked_in(acts, main_wins)
-    if any(entry not in stamped for entry in _stamped_wins(document)):
+    if any(entry not in stamped for entry in _stamped_wins(document) if entry != PLACEMENT_LINE_MARK):
         unlocked += _unlocked_in(_ON_CALL_ACTS, on_call_wins)
+    if PLACEMENT_LINE_MARK not in stamped or main_wins:
+        unlocked += _unlocked_in_order_3(document, [*opened, *unlocked])
     if not unlocked:
         return document | {OPENED_KEY: opened}
     added = [name for name in dict.fromkeys(unlocked) if name not in opened]
@@ -81,9 +101,20 @@ def _unlocked_in(acts: Sequence[Sequence[str]], wins: Sequence[str]) -> list[str
     return [act[0] for act in acts] + after_wins
 
 
+def _unlocked_in_order_3(document: dict[str, Any], opened: Sequence[str]) -> list[str]:
+    """Return the levels of that main line that were played, `opened` or followed a win, each with its side levels."""
+    line = tuple(_ORDER_3)
+    reached = {*_unlocked_in([line], _wins(document, [line])), *document.get("levels", {}), *opened}
+    unlocked = []
+    for name, side_levels in _ORDER_3.items():
+        if name in reached:
+            unlocked += [name, *side_levels]
+    return unlocked
+
+
 def _stamped_wins(document: dict[str, Any]) -> list[str]:
-    """Return the won levels as a save's stamp lists them: the main campaign's, a mark, and then On Call's."""
-    return [*_wins(document, _ORDER_2), ON_CALL_LINE_MARK, *_wins(document, _ON_CALL_ACTS)]
+    """Return the won levels as a save's stamp lists them: the main campaign's, the marks, and then On Call's."""
+    return [*_wins(document, _ORDER_2), PLACEMENT_LINE_MARK, ON_CALL_LINE_MARK, *_wins(document, _ON_CALL_ACTS)]
 
 
 def _wins(document: dict[str, Any], acts: Sequence[Sequence[str]]) -> list[str]:

@@ -3,12 +3,12 @@ capgame: 1
 id: moving-day
 title: Moving Day
 act: 1
-number: 27
+number: 4
 teaches: >
   Where the replicas are decides who is served in a partition. Put the majority with the customers you can't afford to lose.
 story: >
   A railway sells its holiday seats tonight. All three machines start at head office, where the boss likes to hear them
-  hum. You have a van. Under escrow, each machine gets a third of the seats.
+  hum. You have a van. Under escrow, the west starts with most of the seats.
 
 cluster:
   # The starting layout. Customers use the nearest machine that answers, so a region needs none of its own.
@@ -25,7 +25,7 @@ strategies:
   # A node may end up anywhere, so presets and faults name regions.
   raft: {leader: west, election-timeout: 500ms}
   crdt: {gossip: 100ms}
-  escrow: {}
+  escrow: {shares: "west:60 mid:20 east:20"}
 
 workload: {kind: tickets, seats: 410, reserve: 50%, list: 50%}
 deadline: 400ms
@@ -33,13 +33,13 @@ duration: 38s
 seed: VAN
 
 faults:
-  - {at: 4s, for: 12s, cut: east | west mid}
-  - {at: 19s, for: 10s, cut: west | mid east}
-  - {at: 32s, for: 4s, crash: mid}
+  - {at: 4s, for: 12s, cut: east | west mid, page: never}
+  - {at: 19s, for: 10s, cut: west | mid east, page: 100ms}
+  - {at: 32s, for: 4s, crash: mid, page: never}
 forecast:
   - {faults: exact, crowds: exact}
 
-moves: {budget: 1, refill: 1m, allow: [reads, freeze]}
+moves: {budget: 1, refill: 1m, allow: [reads, freeze, rebalance]}
 
 score:
   model: eventual
@@ -55,7 +55,11 @@ plays:
   - {name: one in each city, strategy: raft, knobs: {place: "west:1 mid:1 east:1"}, expect: [outcome is lost]}
   - {name: all with the crowd, strategy: raft, knobs: {place: "east:3"}, expect: [outcome is won, stars < 3]}
   - {name: everyone sells, strategy: crdt, knobs: {place: "west:1 mid:1 east:1"}, expect: [outcome is lost]}
-  - {name: reference, strategy: escrow, knobs: {place: "west:1 east:2"}, expect: [stars is 3]}
+  - name: reference
+    strategy: escrow
+    knobs: {place: "west:1 east:2"}
+    moves: [2s rebalance n1 n2 200]
+    expect: [stars is 3]
   - name: best raft
     strategy: raft
     knobs: {place: "west:1 east:2", leader: east}
@@ -66,12 +70,12 @@ plays:
     knobs: {place: "west:1 mid:1 east:1"}
     moves: [18s freeze n1, 29s thaw n1]
     expect: [stars is 3]
-lesson: {choice: on, without: plan}
+lesson: {choice: on, without: plan, foresight: The faults are in the forecast.}
 
 hints:
   - Press f to draw each fault on the map. Which side has the most customers, and how many machines does it have?
   - Raft serves only a side with two of the three machines. A lone machine can still show its copy, or sell its own share.
-  - Put two machines in the east and one in the west. Pick escrow, or lead Raft from the east and add `reads n1 stale`.
+  - Put two machines in the east and one in the west. Lead Raft from the east and add `reads n1 stale`, or pick escrow and `rebalance n1 n2 200` at once.
 
 debrief:
   aha: >

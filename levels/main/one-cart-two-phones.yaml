@@ -7,8 +7,8 @@ number: 17
 teaches: >
   If both sides take writes, you need a rule to merge them. The rule decides what is lost.
 story: >
-  Families share carts across the Atlantic, and the ship is back. A cart must always take changes, and may look old for
-  a while. But afterwards, Grandma's tea must still be in it, and the drum kit that Dad removed must stay out.
+  Families share carts across the Atlantic. A cart must always take changes, and may look old for a while. Grandma's tea
+  must stay in, and Dad's drum kit out. Siblings keep each item of both carts; a CRDT merges each change.
 
 cluster:
   regions:

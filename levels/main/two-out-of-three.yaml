@@ -3,10 +3,10 @@ capgame: 1
 id: two-out-of-three
 title: Two Out of Three
 act: 2
-number: 4
+number: 22
 teaches: >
   Of N replicas, a read waits for R and a write for W. If R + W > N they share one, so a read sees the last finished
-  write, as long as no other node stands in and the clocks agree.
+  write. A write that fails halfway can still make reads disagree, and so can a stand-in or a wrong clock.
 story: >
   You run a live auction for one very ugly vase. Every bidder must see the latest bid, and be able to top it. Asia's
   replica has a flaky link to the other two. How many replicas should a read or a write wait for?
@@ -61,9 +61,9 @@ hints:
 
 debrief:
   aha: >
-    Any two of three replicas overlap, so a majority read meets every finished write. Waiting for one can miss bids;
-    waiting for all stops writes in any partition. Overlap alone isn't linearizable: majority also writes back what it
-    reads.
+    Any two of three replicas overlap, so a majority read meets every finished write. Waiting for one can miss bids.
+    Waiting for all overlaps too, but in a partition every write fails halfway, and reads disagree about it. Majority
+    avoids that by writing back what it reads.
   nouns:
     places: {us: America, eu: Europe, asia: Asia}
     people: {write: a bidder, read: a rival bidder}

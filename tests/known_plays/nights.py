@@ -39,11 +39,17 @@ def find_nights(level):
 
 
 def rewards_a_gamble(level, seed):
-    """Return whether a losing offer, left alone, happens to keep the level's contracts and earns three stars."""
-    if not level.score.contracts:
-        return False
-    winners = winning_offers(level)
-    trials = [RunChoices(offer.name, seed) for offer in level.offers if offer.name not in winners]
+    """Return whether a play without moves happens to earn three stars, although it should not.
+
+    That is a losing offer that keeps the level's contracts by luck, or a design that is meant to need a response.
+    """
+    trials = []
+    if level.score.contracts:
+        winners = winning_offers(level)
+        trials += [RunChoices(offer.name, seed) for offer in level.offers if offer.name not in winners]
+    if level.placement:
+        designs = (play for play in level.plays if "stars < 3" in play.expect and not play.moves)
+        trials += [RunChoices.of_play(resolve_play(level, play, seed)) for play in designs]
     return any(run_trials(level, {trial: False}, {})[trial].stars == 3 for trial in trials)
 
 
