@@ -9,9 +9,10 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, replace
 
+from capgame.errors import BadInput
 from capgame.moves.parser import split_time
 from capgame.tui.shift.markers import NUDGES_US, SELECTION_COMMANDS
-from capgame.values.units import SECOND_US, TENTH_US, format_duration
+from capgame.values.units import SECOND_US, TENTH_US, format_duration, parse_instant
 
 STEPS_US = {key: NUDGES_US[command] for key, command in SELECTION_COMMANDS.items() if command in NUDGES_US}
 STEPS_US |= {"less_than_sign": NUDGES_US["earlier"], "greater_than_sign": NUDGES_US["later"]}
@@ -62,6 +63,14 @@ def as_script_line(text: str) -> str:
     time, command = split_time(text)
     at = _read_time(time.strip())
     return text if at is None else f"{format_duration(at)} {command}"
+
+
+def typed_time(text: str) -> int | None:
+    """Return a typed command's time; None if it has none, or one that can't be read."""
+    try:
+        return parse_instant(split_time(as_script_line(text))[0].strip(), "time")
+    except BadInput:
+        return None
 
 
 def nearest_time(at: int, allowed: range) -> int:

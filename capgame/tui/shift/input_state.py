@@ -159,13 +159,34 @@ class InputState:
         if len(switched) == 1 and view.is_simple:  # the key is then offered as the way to undo that
             draft = draft.mark(switched[0])
         draft = replace(draft, focused_node=focused_node).mark_focused_node()
-        # Don't ask which knob if there is one, nor for a key on a screen that never names any.
-        is_settled = draft.argument is MoveArgument.KNOB or (draft.argument is MoveArgument.KEY and view.is_simple)
-        if is_settled and len(draft.candidates) == 1:
-            draft = draft.choose(draft.candidates[0])
+        if settled := _settled_argument(draft, view):
+            draft = draft.choose(settled)
         if draft.is_complete or draft.candidates or draft.accepts_text:
             self.clear()
             self._set_draft(replace(draft, reserved=HINT_KEY if view.display else ""))
+
+    def fill_in(self, text: str, view: ShiftView, flags: NodeFlags) -> str:
+        """Return a typed command with the missing arguments that its verb's key would fill in.
+
+        Those are a first argument that the key doesn't ask for, and a last one that it marks. Nothing is checked.
+        """
+        name, args = split_command(text)
+        verb = next((verb for verb in self.legal_moves.verbs if verb.name == name), None)
+        if verb is None or verb.repeats or len(args) >= len(verb.arguments):
+            return text
+        draft = begin_draft(name, self.legal_moves, flags)
+        settled = _settled_argument(draft, view)
+        if settled and not (args and settled.startswith(args[0])):  # the player may be typing it
+            args = settled, *args
+        for word in args:
+            if word not in draft.candidates:
+                break
+            draft = draft.choose(word)
+        if draft.args == args and not draft.has_more_arguments:
+            args = *args, self._mark_only_change(draft).marked_candidate
+        filled = [word for word in (name, *args) if word]
+        time, command = split_time(text)
+        return text if filled == command.split() else time + " ".join(filled)
 
     def ask_confirmation(self, move: Move, view: ShiftView) -> None:
         """Ask the player to confirm a complete move, as if it had been picked with keys."""
@@ -232,13 +253,20 @@ class InputState:
     def _set_draft(self, draft: MoveDraft) -> None:
         if draft.argument is MoveArgument.COUNT:
             draft = replace(draft, legal_moves=self.legal_moves_for(draft.verb.name, draft.args))
-        if draft.argument is MoveArgument.MANNER and draft.marked is None:  # of the two, only one is a change
-            previews = {name: self._preview_or_none(draft.verb.name, (*draft.args, name)) for name in draft.candidates}
-            changes = [name for name, preview in previews.items() if preview and not preview.is_noop]
-            draft = draft.mark(changes[0]) if len(changes) == 1 else draft
+        if self.time.at is None:
+            draft = self._mark_only_change(draft)
         self.mode, self.draft = InputMode.PICKING, draft
         self.set_note("")
         self.refresh_previews()
+
+    def _mark_only_change(self, draft: MoveDraft) -> MoveDraft:
+        """Of a node's two read modes, mark the one that it is not in now."""
+        if draft.argument is not MoveArgument.MANNER or draft.marked is not None:
+            return draft
+        moves = [move for move in map(draft.move_with, draft.candidates) if not self.problem(move)]
+        previews = {move.args[-1]: self.preview(move.verb, move.args) for move in moves}
+        changes = [name for name, preview in previews.items() if preview and not preview.is_noop]
+        return draft.mark(changes[0]) if len(changes) == 1 else draft
 
     def refresh_previews(self) -> None:
         """Preview each candidate again. The mark stays where it is: the player may be about to press Enter."""
@@ -322,6 +350,12 @@ class InputState:
 
     def set_note(self, note: str, *, refused: bool = False, advice: str = "") -> None:
         self.note, self.refused, self.advice = note, refused, advice
+
+
+def _settled_argument(draft: MoveDraft, view: ShiftView) -> str:
+    """Return the next argument if it needs no question: an only knob, or the key on a screen that never names any."""
+    is_settled = draft.argument is MoveArgument.KNOB or (draft.argument is MoveArgument.KEY and view.is_simple)
+    return draft.candidates[0] if is_settled and len(draft.candidates) == 1 else ""
 
 
 def _partial_draft(text: str, legal_moves: LegalMoves) -> MoveDraft | None:

@@ -17,7 +17,7 @@ from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.outlooks import OutlookRunner
 from capgame.tui.shift.command_line import MoveCommandLine
-from capgame.tui.shift.draft_time import DraftTime, as_script_line, earliest_time
+from capgame.tui.shift.draft_time import DraftTime, as_script_line, earliest_time, typed_time
 from capgame.tui.shift.input_state import InputMode, InputState, NodeFlags, node_flags
 from capgame.tui.shift.outlooks import ShiftOutlooks
 from capgame.tui.shift.planner import Planner
@@ -66,7 +66,7 @@ class MoveInput:
         self.outlooks = ShiftOutlooks(attempt, live_view, self.state, runner)
         self.line = MoveCommandLine(
             legal_moves,
-            parse=self.state.parse,
+            parse=lambda text: self.state.parse(self._fill_in(text)),
             on_text=self.update_text,
             on_run=self.run_command,
             on_close=self.close_command_line,
@@ -233,11 +233,18 @@ class MoveInput:
             self._unconfirmed = None
             self.state.begin_typing()
             self.line.open_line(text)
-            self.state.update_text(text)
+            self.state.update_text(self._fill_in(text))
             self.update_hold()
+
+    def _fill_in(self, text: str) -> str:
+        """Add the arguments that the move's key would fill in at the command's time."""
+        view = self._live_view.view
+        flags = self.planner.flags_at(view, typed_time(text)) if self.planner else node_flags(view)
+        return self.state.fill_in(text, view, flags)
 
     def update_text(self, text: str) -> None:
         """Preview the text being typed, switching to the product that it applies to."""
+        text = self._fill_in(text)
         self.state.update_text(text)
         verb, args = split_command(text)
         self.line.legal_moves = (
@@ -255,12 +262,14 @@ class MoveInput:
         unconfirmed, self._unconfirmed = self._unconfirmed, None
         self.close_command_line()  # close first: keys typed while waiting belong to the next move
         self.line.add_to_history(text)
-        if unconfirmed is not None and self._would_starve(self.state.parse(text), unconfirmed):
+        command = self._fill_in(text)
+        if unconfirmed is not None and self._would_starve(self.state.parse(command), unconfirmed):
             self._ask_confirmation(unconfirmed, tr("game.answer-first", move=text))
             self.update_hold()
             return
         try:
-            await self._run_typed(parse_move(as_script_line(text)) if self.planner else parse_immediate_move(text))
+            move = parse_move(as_script_line(command)) if self.planner else parse_immediate_move(command)
+            await self._run_typed(move)
         except BadInput as error:
             self.set_note(str(error), refused=True, advice=error.problems[0].advice)
         if self.state.refused and self.state.mode is InputMode.IDLE:

@@ -1,0 +1,60 @@
+"""The shift's command line knows the level as well as the moves' keys do."""
+
+from contextlib import asynccontextmanager
+
+import pytest
+
+from capgame.errors import BadInput
+from capgame.levels.catalogue import find_level
+from capgame.moves import parse_move
+from capgame.tui.messages import StartShift
+from capgame.tui.shift.screen import ShiftScreen
+from tests.support.players import playing
+
+pytestmark = pytest.mark.slow
+
+
+@asynccontextmanager
+async def in_shift(folder, level, offer):
+    async with playing(folder, size=(80, 24), level=find_level(level), skip_home=True) as player:
+        player.app.post_message(StartShift(offer))
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        yield player
+
+
+async def type_line(player, text):
+    await player.press("colon", *("space" if character == " " else character for character in text))
+
+
+@pytest.mark.parametrize("text", ["71 reconcile", "71 reconcile all", "71 reconcile replay"])
+async def test_a_typed_move_gets_the_arguments_that_its_key_fills_in(tmp_path, text):
+    async with in_shift(tmp_path, "skeleton-crew", "primary-backup") as player:
+        await type_line(player, text)
+        assert "RECONCILE ALL REPLAY" in player.text
+        await player.press("enter")
+        assert [(at, move.text) for at, move in player.shift.attempt.plan.moves] == [
+            (71_000_000, "reconcile all replay")
+        ]
+
+
+@pytest.mark.parametrize(("text", "move"), [("reads n3", "reads n3 stale"), ("reads n3 strong", "reads n3 strong")])
+async def test_a_typed_read_mode_defaults_to_the_one_that_is_a_change(tmp_path, text, move):
+    async with in_shift(tmp_path, "just-looking", "raft") as player:
+        await player.until_it_stops()
+        await type_line(player, text)
+        assert move.upper() in player.text
+
+
+@pytest.mark.parametrize("text", ["71 promote", "71 route coast", "71 reconcile lww", "71 reconcile al"])
+async def test_a_real_choice_or_a_wrong_word_is_not_filled_in(tmp_path, text):
+    async with in_shift(tmp_path, "skeleton-crew", "primary-backup") as player:
+        await type_line(player, text)
+        await player.press("enter")
+        assert "REFUSED" in player.text
+        assert player.shift.move_input.line.value == text
+        assert not player.shift.attempt.plan.moves
+
+
+def test_a_script_still_needs_every_argument():
+    with pytest.raises(BadInput):
+        parse_move("71s reconcile")
