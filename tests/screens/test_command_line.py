@@ -1,10 +1,11 @@
-"""The shift's command line knows the level as well as the moves' keys do."""
+"""Entering a move: what the command line fills in and suggests, and keys that pick nothing."""
 
 from contextlib import asynccontextmanager
 
 import pytest
 
 from capgame.errors import BadInput
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import parse_move
 from capgame.tui.messages import StartShift
@@ -58,3 +59,43 @@ async def test_a_real_choice_or_a_wrong_word_is_not_filled_in(tmp_path, text):
 def test_a_script_still_needs_every_argument():
     with pytest.raises(BadInput):
         parse_move("71s reconcile")
+
+
+@pytest.mark.parametrize("text", ["freze", "freze n1", "9 freze", "freeze", "freeze n1", "freeze n1 n2", "71"])
+async def test_advice_on_a_verb_names_only_the_levels_moves(tmp_path, text):
+    async with in_shift(tmp_path, "skeleton-crew", "primary-backup") as player:
+        state = player.shift.move_input.state
+        await type_line(player, text)
+        assert "freeze" not in state.syntax_advice
+        await player.press("enter")
+        assert state.refused
+        assert "freeze" not in state.advice
+        assert all(verb in state.advice for verb in ("route", "promote", "reconcile"))
+
+
+async def test_a_misspelt_move_of_the_level_is_suggested(tmp_path):
+    async with in_shift(tmp_path, "just-looking", "crdt") as player:
+        await type_line(player, "freze")
+        await player.press("enter")
+        assert player.shift.move_input.state.advice == tr("errors.did-you-mean", names="freeze")
+
+
+@pytest.mark.parametrize(
+    ("level", "offer", "keys"),
+    [
+        ("scan-now-ask-later", "loose", "t"),
+        ("just-looking", "crdt", "z"),
+        ("just-looking", "raft", "o 3"),
+        ("skeleton-crew", "primary-backup", "e"),
+    ],
+)
+async def test_a_digit_that_picks_nothing_gets_a_message(tmp_path, level, offer, keys):
+    async with in_shift(tmp_path, level, offer) as player:
+        if not player.shift.live.paused:
+            await player.until_it_stops()
+        await player.press(*keys.split())
+        draft = player.shift.move_input.state.draft
+        await player.press("7")
+        assert tr("game.no-such-choice", key="7") in " ".join(player.text.split())
+        assert draft is not None
+        assert player.shift.move_input.state.draft == draft

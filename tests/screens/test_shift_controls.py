@@ -79,9 +79,9 @@ async def test_command_line_closes_on_submit_and_reopens_on_refusal(tmp_path: Pa
 
         attempt.submit = answer
         await player.shift.move_input.run_command("route eu n1")
-        await player.shift.move_input.run_command("thaw n1")
+        await player.shift.move_input.run_command("route eu n9")
         assert was_open == [False, False]
-        assert (line.value, line.has_class("-open")) == ("thaw n1", True)
+        assert (line.value, line.has_class("-open")) == ("route eu n9", True)
         assert player.shift.move_input.state.refused
 
 

@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum
 
-from capgame.errors import BadInput
+from capgame.errors import BadInput, Problem, list_choices, suggest_name
 from capgame.game.config import RunConfig
 from capgame.game.operator.console import MoveRecord
 from capgame.game.operator.rules import check_move
@@ -164,6 +164,18 @@ class InputState:
         if draft.is_complete or draft.candidates or draft.accepts_text:
             self.clear()
             self._set_draft(replace(draft, reserved=HINT_KEY if view.display else ""))
+
+    def check_verb(self, text: str) -> None:
+        """Raise BadInput unless a typed command has one of the level's verbs. Unlike the parser, name only those."""
+        name, _ = split_command(text)
+        offered = [verb.name for verb in self.legal_moves.verbs]
+        if not name:
+            raise BadInput(Problem("move", text, tr("moves.no-verb"), list_choices(offered)))
+        if name not in VERBS:
+            raise BadInput(Problem("move", name, tr("moves.a-verb"), suggest_name(name.lower(), offered)))
+        # If only the strategy lacks the verb, the operator's console says why.
+        if VERBS[name].origin.name not in self.config.level.moves.allow:
+            validate_move(Move(name, ()), self.legal_moves)
 
     def fill_in(self, text: str, view: ShiftView, flags: NodeFlags) -> str:
         """Return a typed command with the missing arguments that its verb's key would fill in.
@@ -385,6 +397,7 @@ def _syntax_advice(text: str, legal_moves: LegalMoves) -> str:
     ):
         return ""
     try:
+        validate_move(Move(name, ()), legal_moves)  # or the parser would give the usage of a verb that isn't offered
         validate_move(parse_move(as_script_line(text)), legal_moves)
     except BadInput as error:
         return error.problems[0].advice or str(error)

@@ -268,6 +268,7 @@ class MoveInput:
             self.update_hold()
             return
         try:
+            self.state.check_verb(command)
             move = parse_move(as_script_line(command)) if self.planner else parse_immediate_move(command)
             await self._run_typed(move)
         except BadInput as error:

@@ -423,6 +423,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self.move_input.back()
             self.action_hint()
             self.move_input.update_hold()
+        elif event.key.isdigit():  # `explain_unbound` is silent about digits
+            self.move_input.set_note(tr("game.no-such-choice", key=event.key))
+            self.repaint()
         else:
             self.explain_unbound(event)
         return event.is_printable
