@@ -374,7 +374,7 @@ def test_behind_ahead_and_the_picker_agree_with_the_totals_of_trailing_backups()
         assert picture.values[-1] == str(total)
         assert (picture.number(Mark.MISSING), picture.number(Mark.AHEAD)) == (held["n1"] - total, total - held["n3"])
     for node in ("n2", "n3"):
-        assert promotion_tag(game, node) == tr("preview.tag-lacks", count=held["n1"] - held[node])
+        assert promotion_tag(game, node) == tr("copies.count-missing", figure=held["n1"] - held[node])
 
 
 def test_an_unacknowledged_entry_does_not_count_against_a_promotion():

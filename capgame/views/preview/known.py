@@ -10,7 +10,7 @@ from capgame.i18n import tr
 from capgame.levels.paging import hides_faults_until, may_hide_fault
 from capgame.moves import Move, MoveKind
 from capgame.values.sequential import WRITE
-from capgame.views.copy_picture import CopyPicture
+from capgame.views.copy_picture import CopyPicture, Count, Mark
 from capgame.views.shift.view import NodeView
 from capgame.views.shift.visibility import VisibilityFilter
 
@@ -45,6 +45,11 @@ class KnownState:
     @property
     def pending_moves(self) -> list[Move]:
         return [record.move for record in self.session.operator.records if record.pending]
+
+    def behind_on_card(self, name: str) -> Count | None:
+        """Return what the node's card says that it lacks, such as "430 behind"; None if the card has no figure."""
+        counts = self.copies[name].counts if name in self.copies else ()
+        return next((count for count in counts if count.mark is Mark.MISSING), None)
 
     def is_pending(self, verb: str, name: str) -> bool:
         return any(move.verb == verb and move.args == (name,) for move in self.pending_moves)

@@ -8,7 +8,7 @@ from itertools import pairwise
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_term
 from capgame.moves import VERBS, MoveKind
 from capgame.values.units import format_duration
-from capgame.views.preview.common import format_groups, lag_tag
+from capgame.views.preview.common import count_behind, format_groups, lag_tag
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.view import NodeView
@@ -24,20 +24,22 @@ def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
 
 def _compare_log(known: KnownState, node: NodeView) -> MovePreview:
     """Say how a would-be leader's log compares with the newest one on the map."""
-    is_log_lag = node.lag == known.nodes[node.name].lag  # else it counts only acknowledged writes
+    behind = count_behind(known, node)
+    # Otherwise the figure counts only acknowledged writes.
+    is_log_lag = node.lag == known.nodes[node.name].lag and not known.behind_on_card(node.name)
     if node.leads:
         return MovePreview(tr("preview.tag-leads"), False, tr("preview.leads-now", node=node.name))
     if node.forked:
         sentence = tr("preview.is-forked", node=node.name, count=node.lag)
-    elif node.lag < 0 and (known.through_monitor or not is_log_lag):
-        sentence = tr("preview.is-behind", node=node.name, count=-node.lag)
-    elif node.lag < 0:  # the map's "behind" counts only acknowledged updates, so it may be less
-        sentence = tr("preview.log-is-behind", node=node.name, count=-node.lag)
+    elif behind and (known.through_monitor or not is_log_lag):
+        sentence = tr("preview.is-behind", node=node.name, figure=behind.figure)
+    elif behind:  # the card counts only acknowledged updates, so it shows none of these
+        sentence = tr("preview.log-is-behind", node=node.name, count=behind.number)
     else:
         sentence = "" if node.seen_us_ago else tr("preview.is-level", node=node.name)
     # Without a leader, lag is measured against the freshest survivor, which may itself lack acknowledged writes.
     has_leader = any(other.leads for other in known.nodes.values())
-    tag = lag_tag(node) or tr("preview.tag-not-behind" if has_leader else "preview.tag-freshest")
+    tag = lag_tag(known, node) or tr("preview.tag-not-behind" if has_leader else "preview.tag-freshest")
     return MovePreview(tag, True, sentence)
 
 
@@ -65,14 +67,15 @@ def _with_acknowledged_lag(known: KnownState, name: str) -> NodeView:
 
 def _describe_catching_up(known: KnownState, node: NodeView) -> str:
     """Say that a replica lags now but goes on copying while the move is under way; "" unless it does."""
-    if known.hides_something or node.forked or node.lag >= 0:
+    behind = count_behind(known, node)
+    if known.hides_something or node.forked or behind is None:
         return ""
     name = node.name
     rate = known.session.service.log_growth(name, 1)
     if not rate:
         return ""
     time = format_duration(VERBS[MoveKind.PROMOTE].takes_us)
-    return tr("preview.is-catching-up", node=name, count=-node.lag, takes=time)
+    return tr("preview.is-catching-up", node=name, figure=behind.figure, takes=time)
 
 
 def _describe_progress(known: KnownState, name: str) -> str:
@@ -131,7 +134,7 @@ def _member_preview(known: KnownState, args: MoveArgs, sentence: str) -> MovePre
     elif known.strategy.in_line:  # entries that are on their way down the chain are not missing
         text = ""
     else:
-        text = _holdings_tag(node)
+        text = _holdings_tag(known, node)
     in_touch = node.state == "ok" and args[0] in side
     return MovePreview(text, in_touch, sentence)
 
@@ -195,14 +198,14 @@ def preview_replace(known: KnownState, args: MoveArgs) -> MovePreview:
     fork_note = tr("preview.is-forked", node=node.name, count=node.lag) if node.forked else ""
     sentence = join_sentences(tr("preview.replaced", node=node.name), fork_note)
     return MovePreview(
-        tr_term(node.role) if node.leads else _holdings_tag(node), not (node.leads or node.forked), sentence
+        tr_term(node.role) if node.leads else _holdings_tag(known, node), not (node.leads or node.forked), sentence
     )
 
 
-def _holdings_tag(node: NodeView) -> str:
+def _holdings_tag(known: KnownState, node: NodeView) -> str:
     if node.newest is None:
         return tr("preview.tag-down") if node.state == "down" else tr("preview.tag-no-data")
-    return lag_tag(node)  # the map already shows what it has
+    return lag_tag(known, node)  # the map already shows what it has
 
 
 def _role_tag(known: KnownState, node: NodeView) -> str:

@@ -12,9 +12,8 @@ from capgame.moves import MoveKind
 from capgame.moves.verbs import READ_MODES
 from capgame.sim.cluster import client_endpoint
 from capgame.values.units import MILLISECOND_US, format_seconds
-from capgame.views.copy_picture import Mark
 from capgame.views.preview.claims import QuorumOverlap
-from capgame.views.preview.common import format_groups, format_holdings, lag_tag
+from capgame.views.preview.common import count_behind, format_groups, format_holdings, lag_tag
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.controls import describe_knob_range
@@ -70,6 +69,7 @@ def _describe_overlap(service: Service, quorums: QuorumOverlap) -> str:
 
 def preview_reads(known: KnownState, args: MoveArgs) -> MovePreview:
     node = known.nodes[args[0]]
+    behind = count_behind(known, node)
     if len(args) == 1:
         manner = next((flag for flag in READ_MODES if flag in node.flags), "")
         sentence = (
@@ -77,15 +77,15 @@ def preview_reads(known: KnownState, args: MoveArgs) -> MovePreview:
             if manner
             else tr("preview.reads-as-usual", node=node.name)
         )
-        if node.lag < 0:
-            sentence = join_sentences(tr("preview.is-missing", node=node.name, count=-node.lag), sentence)
+        if behind:
+            sentence = join_sentences(tr("preview.is-behind", node=node.name, figure=behind.figure), sentence)
     elif args[1] != "stale":
         sentence = tr("preview.reads-strong", node=node.name)
-    elif node.lag < 0:
-        sentence = tr("preview.reads-behind", node=node.name, lag=-node.lag)
+    elif behind:
+        sentence = tr("preview.reads-behind", node=node.name, figure=behind.figure)
     else:
         sentence = tr("preview.reads-stale", node=node.name)
-    return MovePreview(lag_tag(node) or tr("preview.tag-up-to-date"), node.lag >= 0, sentence)
+    return MovePreview(lag_tag(known, node) or tr("preview.tag-up-to-date"), behind is None, sentence)
 
 
 def preview_repair(known: KnownState, args: MoveArgs) -> MovePreview:
@@ -99,8 +99,9 @@ def _preview_repair_of_shown_product(known: KnownState, args: MoveArgs) -> MoveP
     """Tag the node with what it has to catch up on or pass on, and say what a repair would do."""
     node = known.nodes[args[0]]
     untold = tr("preview.tag-untold", count=node.untold) if node.untold else ""
-    backlog = _missing_tag(known, node.name) or untold or node.meter
-    text = backlog or lag_tag(node) or tr("preview.tag-nothing")
+    on_card = known.behind_on_card(node.name)
+    backlog = on_card.label if on_card else untold or node.meter
+    text = backlog or lag_tag(known, node) or tr("preview.tag-nothing")
     good = bool(backlog) or node.lag < 0
     if known.strategy.leaderless:
         return _preview_exchange(known, node.name, text, looks_good=good)
@@ -119,12 +120,6 @@ def _preview_exchange(known: KnownState, name: str, tag: str, *, looks_good: boo
         sentence = tr("preview.exchange-alone", node=name, far=join_names(far, "or"))
         return MovePreview(tag, False, sentence, harmful=True, unreachable=True)
     return MovePreview(tag, looks_good, tr("preview.exchange-partly", node=name, far=join_names(far, "or")))
-
-
-def _missing_tag(known: KnownState, name: str) -> str:
-    """Return what the map says that the node lacks, such as "430 behind"; empty if that is nothing."""
-    counts = known.copies[name].counts if name in known.copies else ()
-    return next((count.label for count in counts if count.mark is Mark.MISSING), "")
 
 
 def preview_rebalance(known: KnownState, args: MoveArgs) -> MovePreview:
