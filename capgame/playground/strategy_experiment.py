@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import count
 
 from capgame.game.config import RunConfig, build_geography, build_workload
-from capgame.i18n import tr
+from capgame.i18n import join_sentences, tr
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form, node_names
 from capgame.playground.pacing import AFTER_FAULT_US, AFTER_REPAIR_US, AFTER_REQUEST_US, FIRST_STEP_US
@@ -14,6 +14,7 @@ from capgame.playground.state import PlaygroundState
 from capgame.strategies.knob import NodeName, Shares
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_duration
+from capgame.views.briefing.cards import strategy_card
 from capgame.views.experiment.builder import list_buttons
 from capgame.views.wording.values import DEFAULT_KEY
 from capgame.workloads.base import ArgumentKind, Workload
@@ -50,9 +51,16 @@ def strategy_experiment(offered: RunConfig) -> str:
     ]
     cut = {"at": format_duration(cut_at), "for": format_duration(heal_at - cut_at), "cut": "us | eu"}
     cut |= {"say": tr("experiment.tour-cut"), "say-end": tr("experiment.tour-heal")}
-    source = tr("experiment.tour-paper", strategy=strategy.id, paper=strategy.paper) if strategy.paper else ""
-    texts = {"title": tr("experiment.tour-title"), "story": source or tr("experiment.tour-story")}
+    texts = {"title": tr("experiment.tour-title"), "story": _story(offered)}
     return replace_keys(text, {**texts, "faults": [cut], "requests": requests})
+
+
+def _story(offered: RunConfig) -> str:
+    """Say how the offer works, and then cite its papers. The steps show what it does in a partition."""
+    description, paper = strategy_card(offered).description, offered.strategy.paper
+    sentences = dict.fromkeys((description.summary, description.healthy))  # equal for a user's strategy
+    explanation = join_sentences(*sentences) or tr("experiment.tour-story")
+    return join_sentences(explanation, tr("experiment.tour-paper", paper=paper) if paper else "")
 
 
 def _machines(offered: RunConfig) -> str:

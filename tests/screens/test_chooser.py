@@ -14,6 +14,7 @@ from capgame.levels.catalogue import find_level
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.playground.screen import PlaygroundScreen
+from capgame.views.briefing.cards import strategy_card
 from tests.support.players import idle_result, playing
 from tests.support.quotes import quote
 
@@ -174,3 +175,17 @@ async def test_the_timeline_has_the_crowds_that_change_alike_every_night_and_no_
     async with briefed(tmp_path, replace(find_level(name), story="A story."), size=(80, 24)) as player:
         assert re.findall(r"\d:\d[1-46-9]", player.text)[:1] == times
         assert "╱" not in player.text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("offer", ["1", "2", "3"])
+async def test_how_it_works_explains_the_strategy_before_it_cites_papers(tmp_path, offer):
+    async with briefed(tmp_path, find_level("overbooked"), size=(80, 24)) as player:
+        await player.press(offer)
+        config = player.app.screen.run_config
+        await player.press("p")
+        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen) and "esc back" in player.text)
+        text, description = " ".join(player.text.split()), strategy_card(config).description
+        parts = description.summary, description.healthy, config.strategy.paper, "Press ↵"
+        positions = [text.index(part) for part in parts]
+        assert positions == sorted(positions)

@@ -81,7 +81,8 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     if state.plan is not None and not tall:
         spare_map_rows = height - controls.total - map_top - min_map_rows
         controls = _with_plan_lane(controls, state.command, spare_map_rows)
-    if state.headline is not None and state.headline.makes_room and not state.headline.is_preview:
+    headline = state.headline or view.headline
+    if headline.makes_room and not headline.is_preview:
         extra_rows, from_timeline = _find_rows_for_headline(
             wanted_rows=top_rows + headline_rows - map_top,
             spare_map_rows=height - controls.total - map_top - min_map_rows,

@@ -136,7 +136,8 @@ def _explain_change(activity: Activity) -> str:
 def _invitation(activity: Activity, requests: RequestsView) -> Headline:
     tag, story = tr("playground.welcome-tag"), tr_prose(activity.session.level.story)
     if activity.steps:
-        return Headline(tag, "you", _lines(story, tr("experiment.scripted", total=len(activity.steps))))
+        text = _lines(story, tr("experiment.scripted", total=len(activity.steps)))
+        return Headline(tag, "you", text, makes_room=True)
     keys = *_button_keys(requests), KeySuggestion(TRY_KEY, tr("experiment.examples"))
     return Headline(tag, "you", tr("experiment.welcome"), keys)
 
