@@ -82,7 +82,7 @@ async def test_the_what_if_shows_earlier_attempts_and_a_selected_row_can_be_watc
         await player.until(lambda: tr("result.best-known") in player.text)
         await player.press("down", "down", "v")
         assert isinstance(player.app.screen, LookBackScreen)
-        await player.press("escape", "w", "tab")
+        await player.press("escape", "w")
         assert tr("tradeoff.this-night") in player.text
 
 

@@ -159,7 +159,7 @@ async def test_a_loser_sees_neither_the_mistake_nor_the_solution_until_the_what_
             text = words(player.text + player.page_text)
             assert not any(secret in text for secret in ("strong", "fence", lesson, mistake))
             await player.press("d")
-        await player.press("w")
+        await player.press("w", "escape", "w")  # the first press is "show me how"
         assert mistake in player.text
         assert quote("whatif.ask-new-move") in player.text
         assert "+8%" in player.text  # 244 stale reads of 226
@@ -179,7 +179,7 @@ async def test_a_what_if_that_opens_early_moves_to_the_mistake_once_it_is_found(
 
         monkeypatch.setattr(player.app.analysis, "run_on_level", later)
         await player.end_with(run_level(level, strategy="raft", moves=["3s reads n3 stale"]).result)
-        await player.press("i")
+        await player.press("i", "escape", "i")
         assert quote("whatif.ask-time") in player.text
         opened.set()
         await player.until(lambda: quote("whatif.ask-new-move") in player.text)

@@ -239,7 +239,7 @@ async def test_the_what_if_shows_the_decisive_move_and_the_debrief_then_rewinds_
     async with shift(tmp_path, level, "primary-backup") as player:
         await enter(player, *moves)
         await finish(player)
-        await player.press("w", "tab")
+        await player.press("w")
         await player.until(lambda: "Most to gain" in player.text)
         assert "▲promote n2" in player.text or "promote n2▲" in player.text
         await player.press("escape", "left")

@@ -114,7 +114,7 @@ async def test_two_stars_show_the_best_score_but_its_move_and_the_lesson_only_on
 
 async def test_the_what_if_reveals_the_moves_of_the_selected_row(tmp_path):
     async with result_on_screen(tmp_path, OVERBOOKED, play("escrow")) as (player, _):
-        await player.press("down", "w", "tab")
+        await player.press("down", "w")
         assert "Move: freeze n3" in player.text
         assert "freeze n3 at 0:22" in player.text
 

@@ -28,7 +28,7 @@ async def test_each_point_equals_its_headless_run_and_joins_the_known_plays(tmp_
         await player.end_with(frozen_late())
         await player.until_analysed()
         assert player.text.count("▲") == 1
-        await player.press("i")
+        await player.press("i", "escape", "i")  # the first press is "show me how"
         screen = player.app.screen
         await player.until(lambda: all(choices in screen.measured for choices in screen.what_if.wanted()))
         for choices in dict.fromkeys(screen.what_if.wanted()):
@@ -48,7 +48,7 @@ async def test_the_dial_stays_on_the_smallest_screen_below_two_lines_of_advice(t
     async with playing(tmp_path, size=(80, 24), level=find_level("keep-the-receipt")) as player:
         await player.end_with(idle_result("keep-the-receipt", strategy="async", moves=("8s promote n2",)))
         await player.until_analysed()
-        await player.press("w")
+        await player.press("w", "escape", "w")
         assert player.where(tr("whatif.decisions"))[1] == 3
         assert tr("whatif.ask-strategy") in player.text
         assert player.app.screen.body.max_scroll_y == 0
@@ -59,7 +59,7 @@ async def test_playing_on_with_another_strategy_needs_no_point_and_wins_hollow_s
         monkeypatch.setattr(player.app.analysis, "run_cached", lambda *_, **__: asyncio.Event().wait())
         monkeypatch.setattr(player.app.keeper, "ask", lambda *_: asyncio.Event().wait())
         await player.end_with(idle_result("overbooked", strategy="raft"))
-        await player.press("i")
+        await player.press("i", "escape", "i")
         await player.click("escrow")
         assert tr("tradeoff.running") in player.text
         await player.press("p")
@@ -118,9 +118,31 @@ async def test_playing_on_says_which_moves_are_made_and_which_are_left(tmp_path,
         await player.end_with(idle_result("overbooked", strategy="crdt", moves=("5s freeze n3", "9s thaw n3")))
         notices = []
         monkeypatch.setattr(player.app, "notify", lambda text, **_: notices.append(text))
-        await player.press("i", "p")
+        await player.press("i", "escape", "i", "p")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
         assert notices == [
             tr("whatif.moves-made", moves="freeze n3 at 0:05"),
             tr("whatif.moves-to-make", moves="thaw n3 at 0:09"),
         ]
+
+
+@pytest.mark.parametrize("waits", [True, False], ids=["after the analysis", "at once"])
+async def test_show_me_how_opens_on_the_better_play(tmp_path, waits):
+    async with playing(tmp_path, size=(80, 24), level=find_level("closing-night")) as player:
+        await player.end_with(
+            idle_result("closing-night", strategy="primary-backup", seed="BIDI7", moves=("30s promote n3",))
+        )
+        analysis = player.app.screen._findings
+        if waits:
+            await player.until(lambda: not analysis.trade_off.pending)
+        assert tr("result.key-reveal") in player.text
+        await player.press("w")
+        screen = player.app.screen
+        await player.until(lambda: screen.what_if.choices(screen.what_if.play) != screen.what_if.own)
+        better = analysis.trade_off.better_play
+        assert (better.stars, better.choices.offer) == (3, "primary-backup")
+        assert screen.what_if.choices(screen.what_if.play) == better.choices
+        assert "reconcile all replay at 1:08" in player.text
+        await player.press("escape", "w")
+        what_if = player.app.screen.what_if
+        assert what_if.choices(what_if.play) == what_if.own

@@ -29,18 +29,18 @@ _OPEN_END_MARGIN = len("╱  ???")  # around the label of a fault whose end is n
 def forecast_height(forecast: ForecastView | None) -> int:
     if forecast is None or not (forecast.faults or forecast.crowds):
         return 0
-    return 2 + bool(forecast.faults) + len(forecast.crowds)
+    return 2 + bool(forecast.faults) + len(forecast.crowds) + bool(forecast.legend)
 
 
 def draw_forecast(canvas: Canvas, forecast: ForecastView | None) -> int:
     """Draw the whole chart under a heading, and return its height."""
     if forecast is None or not forecast_height(forecast):
         return 0
-    title, note = tr("forecast.title"), " · ".join(filter(None, (forecast.legend, forecast.demand)))
-    canvas.heading(
-        0, 0, canvas.width, title, first_that_fits(canvas.width - text_width(title) - 3, note, forecast.demand)
-    )
-    return draw_forecast_lanes(canvas, forecast, top=1)
+    title = tr("forecast.title")
+    canvas.heading(0, 0, canvas.width, title, first_that_fits(canvas.width - text_width(title) - 3, forecast.demand))
+    if forecast.legend:
+        canvas.put(0, 1, clip(forecast.legend, canvas.width), canvas.palette.muted)
+    return draw_forecast_lanes(canvas, forecast, top=1 + bool(forecast.legend))
 
 
 def draw_load(canvas: Canvas, brief: BriefingView) -> int:

@@ -248,7 +248,7 @@ class DebriefScreen(WidgetScreen):
             return None
         labels = {
             "go_on": self._continue_label,
-            "what_if": tr("result.key-reveal") if self._findings.hides_better_play else hint[1],
+            "what_if": tr("result.key-reveal") if self._offers_better_play else hint[1],
             "plan": self._choose_again_label,
             "watch": tr("result.key-watch-play"),
             "servers": tr("servers.offer", backend=self._backend),
@@ -303,6 +303,14 @@ class DebriefScreen(WidgetScreen):
     @property
     def _selected_play(self) -> PlayPoint | None:
         return self._findings.table.rows[self._row].play if self._row and not self.shows_details else None
+
+    @property
+    def _offers_better_play(self) -> bool:
+        """Whether the what-if's key reads "show me how". It doesn't on the row of a play that is no better."""
+        selected = self._selected_play
+        if selected is not None and not selected.clearly_outscores(self._findings.trade_off.yours):
+            return False
+        return self._findings.hides_better_play
 
     @property
     def _selected_offer(self) -> str:
@@ -456,13 +464,19 @@ class DebriefScreen(WidgetScreen):
             self._update()
 
     def action_what_if(self) -> None:
-        """Open the what-if on the selected play, or else on the player's decision with most to gain."""
+        """Open the what-if on the selected play, or else on the player's decision with most to gain.
+
+        If the key reads "show me how", open it on the list of plays, at a better one.
+        """
+        shows_how = self._offers_better_play  # opening the what-if changes this
         what_if, selected = self._findings.open_what_if(), self._selected_play
         if selected is None:
             what_if.start_from(what_if.own, self._findings.mistake_row)
         else:
             what_if.start_from(selected.choices)
         self._what_if = WhatIfScreen(what_if, self._findings.measured, self._play_on, analysis=self._findings)
+        if shows_how:
+            self._what_if.open_on_better_play(selected)
         self.app.push_screen(self._what_if, lambda _: self._select_row(0))
 
     def action_watch(self) -> None:

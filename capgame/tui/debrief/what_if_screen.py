@@ -123,11 +123,21 @@ class WhatIfScreen(WidgetScreen):
         super().__init__()
         self._analysis, self.shows_plays = analysis, False
         self._faults, self._is_touched = faults, False
+        self._awaits_better_play = False  # it was asked for before the known plays had run
         self.what_if, self.measured, self._play_on = what_if, measured, play_on
         self._first_row = what_if.row if what_if.choices(what_if.play) == what_if.own else None
         self._in_progress: set[RunChoices] = set()
         self._has_work = asyncio.Event()
         self._followed_us = -1  # how far the keeper has snapshots of what the dial's plays share
+
+    def open_on_better_play(self, selected: PlayPoint | None) -> None:
+        """Before mounting, switch to the known plays, at `selected` or else at the better play once it is known."""
+        assert self._analysis is not None
+        self.shows_plays = True
+        play = selected or self._analysis.trade_off.better_play
+        self._awaits_better_play = play is None
+        if play is not None:
+            self.what_if.start_from(play.choices)
 
     def on_mount(self) -> None:
         self.run_worker(self._measure_with(self._run_from_snapshot), exit_on_error=False)
@@ -178,10 +188,22 @@ class WhatIfScreen(WidgetScreen):
         """Show what was found after the screen opened. Select its decision, unless the player has looked around."""
         if not (self._analysis and self.is_mounted and self.is_attached):
             return
+        if self._awaits_better_play and not (self._is_touched or self._analysis.trade_off.pending):
+            self._select_better_play(self._analysis.trade_off.better_play)
         row = self._analysis.mistake_row
         if row is not None and not self._is_touched and self.what_if.choices(self.what_if.play) == self.what_if.own:
             self._select_decision(row)
         self._show()
+
+    def _select_better_play(self, play: PlayPoint | None) -> None:
+        """If no play turned out better, go to the dial of the player's own."""
+        self._awaits_better_play = False
+        if play is None:
+            self.shows_plays = False
+        else:
+            self.what_if.start_from(play.choices)
+        self._has_work.set()
+        self.repaint_frame()
 
     def action_plays(self) -> None:
         self.shows_plays = not self.shows_plays

@@ -93,7 +93,7 @@ class TradeOffView:
     def rows(self) -> list[PlayPoint]:
         """The runs of the what-if's table, each once."""
         runs: dict[RunChoices, PlayPoint] = {}
-        for run in filter(None, (self.yours, self.rival, *self.listed)):
+        for run in filter(None, (self.yours, self.rival, *self.listed, self.better_play)):
             runs.setdefault(run.choices, run)
         return list(runs.values())
 
