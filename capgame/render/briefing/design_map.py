@@ -78,7 +78,8 @@ def _draw_heading(canvas: Canvas, y: int, view: DesignView, cursor: DesignCursor
         text = tr("placement.unplaced", count=view.unplaced)
         canvas.put(1, y, clip(f" {'♙ ' * view.unplaced}{text} ", width), palette.background, palette.you, bold=True)
     elif view.fault:
-        canvas.put(1, y, wrap_whole_sentences(view.fault, width, 1)[0], palette.fault, bold=True)
+        lines = wrap_whole_sentences(view.fault, width, 1) or [clip(view.fault, width)]
+        canvas.put(1, y, lines[0], palette.fault, bold=True)
     else:
         note = tr("placement.how-to-remove")
         if cursor.donor:
