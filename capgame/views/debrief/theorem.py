@@ -23,7 +23,7 @@ def count_allowed_stale_reads(service: Service) -> int | None:
     """Return how many of the customers' reads were stale at no cost; None if the level charges for every one."""
     score = service.level.score
     workload = build_workload(service.level)  # a new one, because a workload remembers its checker
-    is_free = any(score.prices.get(kind) == 0 for kind in STALE_KINDS)
+    is_free = any(service.judge.prices.get(kind) == 0 for kind in STALE_KINDS)
     if (score.model == STRICT_MODEL and not is_free) or STRICT_MODEL not in workload.models:
         return None
     reads = {op.id for op in service.judge.offered if op.f in READ_OPERATIONS}
