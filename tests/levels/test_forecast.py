@@ -24,7 +24,7 @@ from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.decisions import may_skip, next_decision_time
+from capgame.views.shift.decisions import next_decision_time, skip_target
 from tests.support.players import playing
 from tests.support.previews import instant_preview, outlook_of, tried_preview
 
@@ -155,8 +155,7 @@ def test_the_clock_stops_in_time_for_a_promotion_before_the_earliest_start():
 
 def test_skipping_goes_to_an_announced_heal():
     session = session_at(find_level("two-box-offices"), 13)
-    assert may_skip(session, build_shift_view(session))
-    assert next_decision_time(session) == 38 * S + CATCH_UP_US
+    assert skip_target(session, build_shift_view(session)) == 38 * S + CATCH_UP_US
 
 
 def test_refunds_that_open_at_a_heal_share_its_stop():

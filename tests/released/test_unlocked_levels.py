@@ -10,7 +10,7 @@ import pytest
 from capgame.levels.catalogue import find_level, load_catalogue
 from capgame.records.progress import Progress
 from capgame.tui.progress.campaign import Campaign
-from tests.released.unlock_rules import ON_CALL_ACTS, RELEASES, SECOND_ORDER, open_in_release
+from tests.released.unlock_rules import ON_CALL_ACTS, RELEASES, SECOND_ORDER, THIRD_ORDER, open_in_release, open_on_line
 from tests.support.results import make_result
 
 pytestmark = pytest.mark.slow
@@ -84,7 +84,7 @@ def test_a_new_save_gets_nothing_from_the_earlier_orders(tmp_path):
         win(tmp_path, name)
     Progress(tmp_path / "copy").take_in(json.loads((tmp_path / "progress.json").read_text()))
     expected = {"sold-out", "the-like-button", "nothing-is-broken", "just-looking", "not-for-the-boss", "overbooked"}
-    assert open_today(tmp_path) == open_today(tmp_path / "copy") == expected | {"one-cart-two-phones", "moving-day"}
+    assert open_today(tmp_path) == open_today(tmp_path / "copy") == expected | {"one-cart-two-phones"}
 
 
 def test_a_new_save_follows_on_calls_line(tmp_path):
@@ -117,3 +117,22 @@ def test_new_wins_in_an_old_save_follow_todays_order(tmp_path):
     before = open_today(tmp_path)
     win(tmp_path, "one-cart-two-phones")
     assert open_today(tmp_path) == before
+
+
+@pytest.mark.parametrize("is_new_save", [False, True])
+def test_what_the_main_line_without_placement_had_opened_stays_open(tmp_path, is_new_save):
+    """That release rewrites the stamp of a newer save too, so both kinds of save look the same afterwards."""
+    line = [name for name, *_ in THIRD_ORDER]
+    careers = [dict.fromkeys(line[:count], WON) for count in range(len(line) + 1)]
+    careers += [{name: LOST} for name in line]
+    for index, levels in enumerate(careers):
+        folder = tmp_path / str(index)
+        wins = [name for name, entry in levels.items() if entry["stars"]]
+        stamp = {"opened": [], "campaign-order": 3, "campaign-wins": [*wins, "on-call/line"]}
+        save = {"capgame": 1, **stamp, "levels": levels | ({"moving-day": WON} if is_new_save else {})}
+        folder.mkdir()
+        (folder / "progress.json").write_text(json.dumps(save))
+        assert open_on_line(save) <= open_today(folder)
+        win(folder, "still-in-charge")
+        assert open_on_line(save) <= open_today(folder)
+        assert ("aftershocks" in open_today(folder)) == ("any-port" in wins)

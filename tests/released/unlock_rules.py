@@ -14,6 +14,22 @@ SECOND_ORDER = (
     "two-box-offices cash-in-hand volunteers-wanted closing-night",
     "rain-or-shine skeleton-crew any-port",
 )
+# The main line of `b8a2705f` and `f81d6103`, each level with its side levels.
+THIRD_ORDER = (
+    ("sold-out", "the-like-button", "nothing-is-broken"),
+    ("just-looking", "not-for-the-boss"),
+    ("overbooked", "one-cart-two-phones"),
+    ("two-out-of-three", "scan-now-ask-later", "man-overboard"),
+    ("keep-the-receipt", "mind-the-gap", "anybody-home"),
+    ("two-box-offices", "cash-in-hand", "go-on-without-me"),
+    ("home-crowd", "payday", "read-the-room"),
+    ("volunteers-wanted",),
+    ("opening-night", "opening-bell"),
+    ("closing-night",),
+    ("rain-or-shine",),
+    ("skeleton-crew",),
+    ("any-port",),
+)
 ON_CALL_ACTS = (
     "first-cut two-rooms the-last-two-seconds 43-seconds shoot-the-other-node",
     "odd-one-out speed-of-light the-king-who-did-not-know chain-gang",
@@ -42,3 +58,9 @@ def open_in_release(acts, save):
                 is_open.add(name)
             may_enter = save["levels"].get(name, {}).get("stars", 0) > 0
     return is_open
+
+
+def open_on_line(save):
+    """Under `THIRD_ORDER`, a side level was open if the level that it builds on was."""
+    on_line = open_in_release([" ".join(name for name, *_ in THIRD_ORDER)], save)
+    return {name for names in THIRD_ORDER if names[0] in on_line for name in names}

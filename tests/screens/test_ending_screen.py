@@ -2,15 +2,17 @@
 
 import pytest
 
-from capgame.game.headless import run_level
+from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
-from capgame.levels.campaign import levels_in_campaign
+from capgame.levels.campaign import levels_in_campaign, main_line
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.lint.variations import reference_play
 from capgame.records.progress import Progress
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.ending_screen import EndingScreen
 from capgame.tui.messages import OpenBriefing
+from capgame.tui.puzzles.screens import PuzzleListScreen
 from tests.released.unlock_rules import FIRST_ORDER, SECOND_ORDER
 from tests.support.players import playing
 from tests.support.results import make_result
@@ -26,10 +28,9 @@ async def open_briefing(player, name):
 @pytest.mark.parametrize(
     ("last", "key", "following"),
     [
-        ("overbooked", "enter", "two-out-of-three"),
+        ("moving-day", "enter", "rolling-blackouts"),
         ("closing-night", "enter", "rain-or-shine"),
         ("closing-night", "c", "first-cut"),
-        ("any-port", "enter", "first-cut"),
     ],
 )
 async def test_an_act_ends_with_a_takeaway_for_each_solved_level_and_leads_on(tmp_path, last, key, following):
@@ -41,7 +42,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_solved_level_and_leads_on(tm
             make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=stars)
         )
     reference = next(play for play in level.plays if play.name == "reference")
-    result = run_level(level, strategy=reference.strategy, moves=reference.moves).result
+    result = run_level(level, strategy=reference.strategy, knobs=dict(reference.knobs), moves=reference.moves).result
     async with playing(tmp_path, size=(120, 48), home=True) as player:
         await open_briefing(player, last)
         await player.end_with(result)
@@ -54,6 +55,33 @@ async def test_an_act_ends_with_a_takeaway_for_each_solved_level_and_leads_on(tm
         await player.press(key)
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         assert player.app.campaign.level.id == following
+
+
+@pytest.mark.parametrize("key", ["enter", "o", "escape"])
+async def test_the_finale_sums_up_the_main_line_and_leads_to_on_call_and_the_puzzles(tmp_path, key):
+    progress = Progress(tmp_path)
+    *earlier, finale = main_line(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN))
+    for each in earlier:
+        progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=3))
+    result = RunChoices.of_play(reference_play(finale)).run(finale).result
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await open_briefing(player, finale.id)
+        await player.end_with(result)
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, EndingScreen))
+        assert "in the puzzles" in player.text
+        assert all(each.title in player.page_text for each in earlier)
+        assert "majority 3-2-2" in player.page_text
+        await player.press(key)
+        await player.until(lambda: not isinstance(player.app.screen, EndingScreen))
+        await player.look()
+        if key == "enter":
+            assert player.app.campaign.level.id == "first-cut"
+        elif key == "o":
+            assert isinstance(player.app.screen, PuzzleListScreen)
+        else:
+            assert tr("packs.all-won", campaign="On Call") in player.text
+            assert tr("home.chair-name") in player.text
 
 
 async def test_an_act_that_was_finished_before_its_last_level_was_added_keeps_its_ending(tmp_path):

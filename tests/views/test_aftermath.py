@@ -11,7 +11,7 @@ from capgame.render.state import CommandLineState, RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.decisions import may_skip, no_decision_left
+from capgame.views.shift.decisions import next_decision_time, no_decision_left, skip_target
 from tests.ledger.test_cheats import case_level
 from tests.support.every_verb import run_until
 from tests.support.previews import change, instant_preview, preview_without_outlook, tried_preview
@@ -157,11 +157,11 @@ def test_refunds_are_closed_outside_their_window_and_then_leave_no_decision():
 def test_a_skip_does_not_pass_a_second_decision_unless_the_timeline_shows_what_is_ahead():
     session = at("opening-bell", 10, "3s reads n3 stale", offer="raft")
     view = build_shift_view(session)
-    assert may_skip(session, view)
-    assert not may_skip(session, replace(view, forecast=None))
+    assert skip_target(session, view) == next_decision_time(session) > 15_000_000
+    assert skip_target(session, replace(view, forecast=None)) == 15_000_000
     assert [verb.brief for verb in view.verbs if verb.verb == "reads"] == ["forbid stale reads"]
     spent = at("opening-bell", 24, "3s reads n3 stale", "23s reads n3 strong", offer="raft")
-    assert may_skip(spent, replace(build_shift_view(spent), forecast=None))
+    assert skip_target(spent, replace(build_shift_view(spent), forecast=None)) is None
 
 
 @pytest.mark.parametrize(("name", "seconds"), [("cash-in-hand", 10), ("closing-night", 10)])

@@ -1,0 +1,143 @@
+"""The main line's shape, and the four levels in which the player designs the cluster."""
+
+from functools import cache
+from itertools import pairwise
+
+import pytest
+
+from capgame.errors import BadInput
+from capgame.game.headless import RunChoices
+from capgame.levels.campaign import levels_in_campaign, main_line
+from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.levels.loader import load_text
+from capgame.levels.nights import resolve_play, seeds_with_cause
+from capgame.levels.placement import format_placement, role_knob_names
+from capgame.levels.reference_plays import winning_offers, winning_plays
+from capgame.lint.variations import reference_play
+from capgame.moves.parser import parse_timed_move
+from capgame.playground.opening import playground_text
+from capgame.strategies import STRATEGIES
+from capgame.trials.runner import Runner
+from tests.placement.support import open_level
+
+CHAOTIC = ["rolling-blackouts", "storm-warning", "aftershocks"]
+DESIGNED = ["moving-day", *CHAOTIC]
+CAUSES = {"calm": {"was": "Calm."}, "rush": {"was": "A rush."}, "fog": {"was": "Fog."}}
+
+
+def line():
+    return main_line(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN))
+
+
+@cache
+def three_star_results(name):
+    level = find_level(name)
+    results = (RunChoices.of_play(play).run(level, traced=False).result for play in winning_plays(level))
+    return [result for result in results if result.stars == 3]
+
+
+def designs(level):
+    for offer in level.offers:
+        roles = role_knob_names(STRATEGIES[offer.strategy])
+        for placement in level.placement.placements():
+            place = ("place", format_placement(placement))
+            leaders = [((role, region),) for role in roles for region, count in placement if count]
+            for leader in leaders or [()]:
+                yield RunChoices(offer.name, level.seed, tuple(sorted((place, *leader))))
+
+
+def test_the_line_is_short_and_has_a_design_early_and_last():
+    ids = [level.id for level in line()]
+    assert len(ids) <= 14
+    assert [level.id for level in line() if level.placement] == DESIGNED
+    assert ids.index(DESIGNED[0]) < 4
+    assert ids[-1] == DESIGNED[-1]
+
+
+@pytest.mark.slow
+def test_two_levels_in_a_row_never_have_one_winning_offer():
+    def has_choice(level):
+        if len(winning_offers(level)) > 1:
+            return True
+        results = (RunChoices.of_play(play).run(level, traced=False).result for play in level.plays)
+        return len({result.offer for result in results if result.won}) > 1
+
+    choices = [(level.id, has_choice(level)) for level in line()]
+    assert [(one[0], other[0]) for one, other in pairwise(choices) if not (one[1] or other[1])] == []
+
+
+def test_a_level_needs_at_most_one_move_that_no_earlier_level_offered():
+    met = set()
+    for level in line():
+        play = reference_play(level)
+        moves = (text.partition(" if ")[0] for text in play.written or play.moves)
+        needed = {parse_timed_move(f"0s {text.split('s ', 1)[1]}").row.origin.name for text in moves}
+        assert len(needed - met) <= 1, level.id
+        met.update(level.moves.allow)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", DESIGNED)
+def test_three_offers_win_and_two_earn_three_stars_with_different_placements(name):
+    assert len(winning_offers(find_level(name))) >= 3
+    best = [(result.offer, result.knobs["place"]) for result in three_star_results(name)]
+    assert any(one[0] != other[0] and one[1] != other[1] for one in best for other in best)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CHAOTIC)
+def test_one_three_star_design_spends_uptime_and_another_correctness(name):
+    spends_correctness = set()
+    for result in three_star_results(name):
+        assert result.moves_done
+        spends_correctness.add(result.truth.spent / result.truth.budget > result.uptime.spent / result.uptime.budget)
+    assert spends_correctness == {True, False}
+
+
+@pytest.mark.parametrize(("name", "count"), [("rolling-blackouts", 2), ("storm-warning", 1)])
+def test_the_reference_changes_its_design_only_with_the_forecast(name, count):
+    level = find_level(name)
+    seeds = [next(seeds_with_cause(level, cause.name)) for cause in level.causes]
+    assert len({resolve_play(level, reference_play(level), seed).knobs for seed in seeds}) == count
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", DESIGNED)
+def test_few_designs_win_without_moves_and_none_earns_three_stars(name):
+    level = find_level(name)
+    outcomes = Runner(level).measure(designs(level)).values()
+    assert 0 < sum(outcome.won for outcome in outcomes) <= 0.4 * len(outcomes)
+    assert max(outcome.stars for outcome in outcomes) < 3
+
+
+def level_with_play(**play):
+    keys = {"strategies": {"raft": {}, "crdt": {}}, "causes": CAUSES, "plays": [{"name": "p", **play}]}
+    return open_level(place={"max": {"eu": 2}}, **keys)
+
+
+def test_a_causes_knobs_replace_the_plays_and_belong_to_that_causes_offer():
+    by_cause = {"strategy-by-cause": {"rush": "crdt"}, "knobs-by-cause": {"rush": {"place": {"us": 5}}}}
+    level = level_with_play(knobs={"place": "asia:3 eu:2", "leader": "eu"}, **by_cause)
+    play = level.plays[0]
+    usual = {"leader": "eu", "place": "asia:3 eu:2 us:0"}
+    for cause, knobs in (("rush", {"place": "asia:0 eu:0 us:5"}), ("fog", usual)):
+        play = resolve_play(level, play, next(seeds_with_cause(level, cause)))
+        assert dict(play.knobs) == knobs
+    assert load_text(playground_text(level.source)).causes == ()
+
+
+@pytest.mark.parametrize(
+    ("by_cause", "complaint"),
+    [
+        ({"rusj": {}}, "did you mean rush"),
+        ({"rush": {"place": "us:4"}}, "add up to 4"),
+        ({"rush": {"place": "eu:5"}}, "knobs-by-cause.rush.place"),
+        ({"rush": {"place": "us:5", "leader": "eu"}}, "not a region with a machine"),
+        ({"rush": {"gossip": "1s"}}, "gossip"),
+        ("rush", "mapping"),
+    ],
+)
+def test_bad_knobs_of_a_cause_are_refused(by_cause, complaint):
+    with pytest.raises(BadInput, match=complaint):
+        level_with_play(**{"knobs-by-cause": by_cause})
