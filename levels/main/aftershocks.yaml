@@ -33,7 +33,7 @@ seed: RIFT
 
 faults:
   - {at: 2s, for: 6s, cut: hills | port city, flap: {down: 2s, every: 3s}, page: never}
-  - {at: 10s, crash: leader, page: 100ms, say: "A shelf has fallen on the machine in charge. It won't be back tonight."}
+  - {at: 10s, crash: leader, page: 100ms, say: "A shelf has fallen on one of your machines. It won't be back tonight."}
   - {at: 13s, for: 12s, slow: port, factor: 150, page: never}
   - {at: 27s, for: 10s, cut: port | city hills, page: never}
   - {at: 35s, for: 13s, crash: city, page: never}

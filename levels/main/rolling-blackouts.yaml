@@ -45,7 +45,7 @@ faults:
   - {at: 11s, for: 5s, crash: glen, page: never, if: cape-adrift}
   - {at: 18s, for: 5s, crash: cape, page: never, if: bay-adrift}
   - {at: 18s, for: 5s, crash: bay, page: never, if: cape-adrift}
-  - {at: 25s, crash: leader, page: 100ms, say: "The machine that worked hardest has overheated, and won't be back tonight."}
+  - {at: 25s, crash: leader, page: 100ms, say: "One of your machines has overheated, and won't be back tonight."}
   - {at: 38s, for: 14s, cut: bay | mesa glen cape, page: never, if: bay-adrift}
   - {at: 38s, for: 14s, cut: cape | bay mesa glen, page: never, if: cape-adrift}
 forecast:

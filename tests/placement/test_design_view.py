@@ -107,3 +107,12 @@ def test_a_cut_keeps_the_name_that_the_forecast_gave_it(counts, cut):
     level = open_level(faults=[{"at": "1s", "cut": cut}])
     result = run_level(level, knobs={"place": place(counts)}, until_us=2_000_000).result
     assert all(span.label.startswith("ASIA cut off") for span in debrief_view(result, level, None, None).faults)
+
+
+def test_adding_a_machine_spares_the_regions_that_the_player_has_filled():
+    rules = open_level((0, 5, 0)).placement
+    draft = PlacementDraft(rules, rules.start)
+    for region in ("asia", "asia", "us", "us"):
+        draft.select(region)
+        draft.add()
+    assert dict(draft.placement) == {"asia": 2, "eu": 1, "us": 2}

@@ -86,3 +86,9 @@ def test_the_failover_that_a_calm_page_announces_has_happened(offer):
         session = run_level(level, strategy=offer, seed=seed, until_us=page.at).session
         if read_page(session, page) == (level.show.calm_page,):
             assert session.service.statuses()["n3"].leads, seed
+
+
+@pytest.mark.slow
+def test_an_announced_fault_gets_one_stop_and_its_end_none_once_a_route_is_undone():
+    moves = "12s route port n4", "25s route port home"
+    assert skips("aftershocks", "majority", 26, *moves, knobs={"place": "3-2-2"}) == [33, 49, 51.1]

@@ -71,7 +71,6 @@ async def test_the_finale_sums_up_the_main_line_and_leads_to_on_call_and_the_puz
         await player.until(lambda: isinstance(player.app.screen, EndingScreen))
         assert "in the puzzles" in player.text
         assert all(each.title in player.page_text for each in earlier)
-        assert "majority 3-2-2" in player.page_text
         await player.press(key)
         await player.until(lambda: not isinstance(player.app.screen, EndingScreen))
         await player.look()

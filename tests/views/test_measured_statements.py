@@ -26,7 +26,7 @@ from capgame.views.debrief.hindsight import needs_hindsight
 from capgame.views.debrief.view import WinScore
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.decisions import TIMING_STEP_US, skip_target
+from capgame.views.shift.decisions import skip_target
 from tests.account.reading import cause_seconds, main_view
 from tests.support.previews import change, outlook_of
 
@@ -106,7 +106,7 @@ def test_a_shift_can_be_skipped_as_soon_as_the_replay_is_ordered():
     level = find_level("two-box-offices")
     heal = (level.faults[0].at + level.faults[0].for_us) / S
     session = session_at(replace(level, moves=replace(level.moves, budget=9)), heal + 1, "10s promote n2")
-    assert skip_target(session, build_shift_view(session)) == session.now + TIMING_STEP_US
+    assert skip_target(session, build_shift_view(session)) == session.now + S
     assert session.submit("reconcile all replay").accepted
     assert skip_target(session, build_shift_view(session)) == session.duration
 

@@ -12,6 +12,7 @@ class PlacementDraft:
     def __init__(self, rules: PlacementRules, placement: Placement) -> None:
         self._rules = rules
         self._counts = dict(placement)
+        self._filled: set[str] = set()  # the regions in which the player has put a machine down
         self.region = rules.regions[0]
         self.problem = ""
 
@@ -25,11 +26,14 @@ class PlacementDraft:
 
     @property
     def donor(self) -> str:
-        """The fullest other region; "" if all are empty, or the selected one is at its limit."""
+        """The fullest other region, but last one that the player has filled, so that `+` doesn't undo an earlier one.
+
+        It is "" if all others are empty, or the selected one is at its limit.
+        """
         if self._counts[self.region] >= self._rules.limit(self.region):
             return ""
         others = [region for region, count in self._counts.items() if count and region != self.region]
-        return max(others, key=self._counts.__getitem__, default="")
+        return max(others, key=lambda region: (region not in self._filled, self._counts[region]), default="")
 
     def restore(self, placement: Placement) -> None:
         self._counts = dict(placement)
@@ -59,6 +63,7 @@ class PlacementDraft:
             if not self.unplaced:
                 self._counts[self.donor] -= 1
             self._counts[self.region] += 1
+            self._filled.add(self.region)
             self.problem = ""
 
     def check_has_machine(self) -> bool:

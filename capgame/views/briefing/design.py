@@ -101,7 +101,7 @@ def design_view(
         links=_links(level, scene, target),
         machines=rules.machines,
         has_leader=bool(config and config.design and config.design.roles),
-        fault=_describe_scene(scene, damage, target, is_leaderless=is_leaderless) if scene else "",
+        fault=_describe_scene(scene, level.cluster.topology, target, is_leaderless=is_leaderless) if scene else "",
         fault_index=scene.index if scene else None,
         has_sides=bool(damage.cut),
     )
@@ -171,10 +171,13 @@ def _stops_customers(topology: Topology, damage: Damage, one: str, other: str) -
     )
 
 
-def _describe_scene(scene: FaultScene, damage: Damage, target: str, *, is_leaderless: bool) -> str:
+def _describe_scene(scene: FaultScene, topology: Topology, target: str, *, is_leaderless: bool) -> str:
+    damage = find_damage(scene.faults, topology, target)
     notes = [] if scene.is_certain else [tr("placement.uncertain")]
-    if not damage.is_complete:
+    if not find_damage(scene.faults[:1], topology, target).is_complete:
         notes.append(tr("placement.target-unknown"))
+    elif not damage.is_complete:
+        notes.append(tr("placement.earlier-unknown"))
     elif not (damage.marks or damage.cut or damage.degraded):
         notes.append(tr("placement.hits-no-machine"))
     elif scene.follows_leader:

@@ -21,10 +21,11 @@ class ComingFault:
 
     @property
     def sentence(self) -> str:
+        fault = self.labels[0] if self.certain else tr("forecast.maybe", fault=self.labels[0].rstrip("?？"))
         if self.ends is None or self.ends == self.begins:
-            return tr("forecast.fault-at", fault=self.labels[0], start=format_times(self.begins))
+            return tr("forecast.fault-at", fault=fault, start=format_times(self.begins))
         times = {"start": format_times(self.begins), "end": format_times(self.ends)}
-        return tr("forecast.fault-between", fault=self.labels[0], **times)
+        return tr("forecast.fault-between", fault=fault, **times)
 
 
 @dataclass(frozen=True, slots=True)

@@ -42,8 +42,7 @@ def is_only_watching(session: Session) -> bool:
 
 def timing_matters(session: Session) -> bool:
     """Return whether the level is about a move's timing, and the player could pay for one now."""
-    show = session.level.show
-    if show is None or ScreenDetail.CLOCK not in show.details or session.operator.too_soon(session.now):
+    if not _is_about_timing(session.level) or session.operator.too_soon(session.now):
         return False
     attention = session.operator.attention.at(session.now).have
     verbs = (verb for verb in session.legal_moves.verbs if not session.operator.outside_window(verb.name, session.now))
@@ -72,7 +71,9 @@ def skip_target(session: Session, view: ShiftView, *, has_plan: bool = False) ->
     target = next_decision_time(session)
     if has_plan or not _is_timing_open(session, view):
         return target
-    return min(target, session.now // SECOND_US * SECOND_US + TIMING_STEP_US)
+    can_replay = any(verb.recovers and not verb.compensates for verb in _usable_verbs(session))
+    is_urgent = bool(view.aftermath) and can_replay  # new customers take the room that a replay needs
+    return min(target, session.now // SECOND_US * SECOND_US + (SECOND_US if is_urgent else TIMING_STEP_US))
 
 
 def next_decision_time(session: Session) -> int:
@@ -122,39 +123,53 @@ def _is_timing_open(session: Session, view: ShiftView) -> bool:
         return False
     has_moved = any(record.done or record.pending for record in session.operator.records)
     is_recovering = any(record.pending and record.move.row.recovers for record in session.operator.records)
-    has_trouble = (bool(view.aftermath) and not is_recovering) or any(fault.ends is None for fault in view.faults)
+    can_recover = not is_recovering and any(verb.recovers for verb in _usable_verbs(session))
+    has_trouble = (bool(view.aftermath) and can_recover) or any(fault.ends is None for fault in view.faults)
     if has_moved and not has_trouble:
         return False
     return bool(view.stars or view.savable) and timing_matters(session)
 
 
 def _fault_stops(session: Session, fault: Fault) -> Iterator[int]:
-    """Yield the start and the end of a fault that the map shows, unless a page stands for them."""
+    """Yield the start and the end of a fault that the map shows, if a move may be due then."""
     if fault.unseen_us:
         return
     pages = [page.at for page in session.pages]
     delay_us = fault.page_us if fault.page_us and fault.at + fault.page_us in pages else PAGE_DELAY_US
     is_paged = any(0 <= at - fault.at <= delay_us for at in pages)
-    if not is_paged and not _is_too_late_at(session, fault):
+    # The stop before an announced fault is enough, unless the level is about the very second.
+    is_prepared = bool(session.level.forecast) and is_foretold(session.level, fault, fault.at - 1)
+    if not (is_paged or _is_too_late_at(session, fault) or (is_prepared and not _is_about_timing(session.level))):
         yield fault.at
     if not fault.for_us or (heal := fault.at + fault.for_us) in pages:
         return
-    if not is_foretold(session.level, fault, fault.at - 1) or _may_need_clean_up(session):
+    if not session.level.forecast or _may_need_clean_up(session):
         yield heal + CATCH_UP_US  # at the heal itself, nothing waits for recovery yet
 
 
 def _may_need_clean_up(session: Session) -> bool:
     """Return whether the player has a move for after a heal: one that repairs, or that undoes an earlier move."""
-    if any(verb.recovers or verb.name == MoveKind.REPAIR for verb in session.legal_moves.verbs):
+    usable = _usable_verbs(session)
+    if any(verb.recovers or verb.undoes or verb.name == MoveKind.REPAIR for verb in usable):
         return True
-    made = (record.move.row for record in session.operator.records if record.accepted)
-    return any(verb.undone_by or verb.again is RepeatEffect.SETS for verb in made)
+    latest = {}  # by the verb and what it is about, such as a node or a knob
+    for record in session.operator.records:
+        if record.accepted and record.move.row in usable and record.move.row.again is RepeatEffect.SETS:
+            latest[record.move.verb, record.move.args[0]] = record.move
+    return any(not (move.row.is_reset(move.args) or move.row.undone_by) for move in latest.values())
 
 
 def _is_too_late_at(session: Session, fault: Fault) -> bool:
     """Return whether a fault is a cut, and all the moves that are left must be made before one, as `rebalance` must."""
-    verbs = (verb for verb in session.legal_moves.verbs if _can_still_use(session, verb))
-    return fault.cuts_links and all(verb.has_trait(MoveTrait.PREPARES) for verb in verbs)
+    return fault.cuts_links and all(verb.has_trait(MoveTrait.PREPARES) for verb in _usable_verbs(session))
+
+
+def _is_about_timing(level: Level) -> bool:
+    return level.show is not None and ScreenDetail.CLOCK in level.show.details
+
+
+def _usable_verbs(session: Session) -> list[Verb]:
+    return [verb for verb in session.legal_moves.verbs if _can_still_use(session, verb)]
 
 
 def _can_still_use(session: Session, verb: Verb) -> bool:
