@@ -104,7 +104,7 @@ def _unlocked_in(acts: Sequence[Sequence[str]], wins: Sequence[str]) -> list[str
 def _unlocked_in_order_3(document: dict[str, Any], opened: Sequence[str]) -> list[str]:
     """Return the levels of that main line that were played, `opened` or followed a win, each with its side levels."""
     line = tuple(_ORDER_3)
-    reached = {*_unlocked_in([line], _wins(document, [line])), *document.get("levels", {}), *opened}
+    reached = [*_unlocked_in([line], _wins(document, [line])), *document.get("levels", {}), *opened]
     unlocked = []
     for name, side_levels in _ORDER_3.items():
         if name in reached:
