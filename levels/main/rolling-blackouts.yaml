@@ -5,7 +5,7 @@ title: Rolling Blackouts
 act: 2
 number: 5
 teaches: >
-  To outlive any one region, a majority must fit in the others. But every commit has to reach that majority, and distance takes time.
+  To outlive any one region, keep what you need in the others: a majority, or a successor. The farther away that is, the longer a commit takes.
 story: >
   You quote the price of power in a heatwave, and four towns in a row each get a bad turn. An answer that takes over
   155 ms counts as failed.

@@ -37,19 +37,20 @@ duration: 44s
 seed: GALE
 
 x-storm: &storm {at: 3s, for: 14s, flap: {down: 4s, every: 5s}, page: 1s}
-x-spray: &spray {for: 9s, factor: 150, page: 100ms}
+x-spray: &spray {for: 9s, factor: 150, page: never}
 faults:
   - {<<: *storm, cut: north | town south, if: north-storm, say: "The storm has hit the north. Its cable will come and go until 0:17."}
   - {<<: *storm, cut: town | north south, if: town-storm, say: "The storm has hit the town. Its cable will come and go until 0:17."}
   - {<<: *storm, cut: south | north town, if: south-storm, say: "The storm has hit the south. Its cable will come and go until 0:17."}
-  - {<<: *spray, at: 21s, slow: town, if: north-storm, say: "Any machine in the town will crawl until 0:30. The cables are fine."}
-  - {<<: *spray, at: 21s, slow: south, if: town-storm, say: "Any machine in the south will crawl until 0:30. The cables are fine."}
-  - {<<: *spray, at: 21s, slow: north, if: south-storm, say: "Any machine in the north will crawl until 0:30. The cables are fine."}
-  - {<<: *spray, at: 33s, slow: south, if: north-storm, say: "Now any machine in the south will crawl, until 0:42."}
-  - {<<: *spray, at: 33s, slow: north, if: town-storm, say: "Now any machine in the north will crawl, until 0:42."}
-  - {<<: *spray, at: 33s, slow: town, if: south-storm, say: "Now any machine in the town will crawl, until 0:42."}
+  - {<<: *spray, at: 21s, slow: town, if: north-storm}
+  - {<<: *spray, at: 21s, slow: south, if: town-storm}
+  - {<<: *spray, at: 21s, slow: north, if: south-storm}
+  - {<<: *spray, at: 33s, slow: south, if: north-storm}
+  - {<<: *spray, at: 33s, slow: north, if: town-storm}
+  - {<<: *spray, at: 33s, slow: town, if: south-storm}
 forecast:
   - {faults: range}
+  - {from: page 1, faults: exact}  # too late for the design, but in time for a route
 
 moves: {budget: 3, refill: 15m, allow: [route, transfer]}
 
@@ -69,12 +70,12 @@ plays:
     strategy: r3-w3
     knobs: {place: "north:2 town:2 south:1"}
     moves: &routes
-      - page 2 + 0s route town n1 if north-storm
-      - page 3 + 0s route south n1 if north-storm
-      - page 2 + 0s route south n3 if town-storm
-      - page 3 + 0s route north n3 if town-storm
-      - page 2 + 0s route north n5 if south-storm
-      - page 3 + 0s route town n5 if south-storm
+      - 20s route town n1 if north-storm
+      - 32s route south n1 if north-storm
+      - 20s route south n3 if town-storm
+      - 32s route north n3 if town-storm
+      - 20s route north n5 if south-storm
+      - 32s route town n5 if south-storm
     expect: [stars is 3]
   - {name: best r2-w2, strategy: r2-w2, knobs: {place: "north:2 town:1 south:2"}, moves: *routes, expect: [stars is 3]}
   - {name: best r1-w3, strategy: r1-w3, knobs: {place: "north:2 town:2 south:1"}, moves: *routes, expect: [stars is 3]}
@@ -85,19 +86,19 @@ plays:
       - 19s transfer n1 if north-storm
       - 19s transfer n3 if town-storm
       - 19s transfer n5 if south-storm
-      - page 2 + 0s route town n1 if north-storm
-      - page 3 + 0s route south n1 if north-storm
-      - page 2 + 0s route south n3 if town-storm
-      - page 3 + 0s route north n3 if town-storm
-      - page 2 + 0s route north n5 if south-storm
-      - page 3 + 0s route town n5 if south-storm
+      - 20s route town n1 if north-storm
+      - 32s route south n1 if north-storm
+      - 20s route south n3 if town-storm
+      - 32s route north n3 if town-storm
+      - 20s route north n5 if south-storm
+      - 32s route town n5 if south-storm
     expect: [stars is 3]
-lesson: {choice: on, without: plan}
+lesson: {choice: on, without: plan, foresight: The faults are in the forecast.}
 
 hints:
   - Press f to draw each fault that might come. Whichever harbour is hit, are enough machines left for a read and a write?
   - With at most two machines in a harbour, a quorum of three survives any of them. A slow machine still answers, so its customers don't leave by themselves.
-  - Place the machines 2-2-1, and pick r3-w3. When a harbour turns slow, route its customers to a machine in the harbour that the storm has left.
+  - Place the machines 2-2-1, and pick r3-w3. Just before a harbour turns slow, route its customers to a machine in the harbour that the storm has left.
 
 debrief:
   aha: >
