@@ -129,11 +129,11 @@ def enumerate_points(
 
 
 def enumerate_play_points(level: Level, play: Play, knobs: Mapping[str, str], seeds: int) -> Iterator[SweepPoint]:
-    """Yield the play on each seed and with each knob value. Its moves are those for each night's cause."""
+    """Yield the play on each seed and with each knob value. Its plan and moves are those for each night's cause."""
     for point in enumerate_points(level, [find_offer(level, play.strategy).name], knobs, seeds):
         tonight = resolve_play(level, play, point.seed)
         yield replace(
-            point, offer=find_offer(level, tonight.strategy).name, moves=tonight.moves, fixed_knobs=play.knobs
+            point, offer=find_offer(level, tonight.strategy).name, moves=tonight.moves, fixed_knobs=tonight.knobs
         )
 
 

@@ -41,9 +41,10 @@ class Tuner:
         self.plans_ahead = False  # whether a slow player answers the forecast in time
         self.kept_promises: tuple[str, ...] = ()
         self.kept_reference: RunChoices | None = None
+        self._by_cause = {written_choices(level, play): play for play in level.plays if play.knobs_by_cause}
 
     def confirm(self, plays: Iterable[RunChoices]) -> None:
-        runs = {play: [replace(play, seed=seed) for seed in self._seeds] for play in plays if play not in self.plays}
+        runs = {play: [self._on_night(play, seed) for seed in self._seeds] for play in plays if play not in self.plays}
         results = self._runner.measure(run for nights in runs.values() for run in nights)
         for play, nights in runs.items():
             if nights[0] in results:
@@ -66,9 +67,16 @@ class Tuner:
                 return replace(targets, winning_offers=winning_offers(targets.promises, plays))
             self.plays[play.choices] = replace(play, vetting=self._vet(play.choices))
 
+    def _on_night(self, choices: RunChoices, seed: str) -> RunChoices:
+        """Return the choices with this seed. An author's play may have another plan for that night's cause."""
+        if choices not in self._by_cause:
+            return replace(choices, seed=seed)
+        return RunChoices.of_play(resolve_play(self._level, self._by_cause[choices], seed))
+
     def _vet(self, choices: RunChoices) -> Vetting:
         level = self._level
-        play = resolve_play(level, Play(REFERENCE_PLAY, choices.offer, choices.knobs, moves=choices.moves))
+        plain = Play(REFERENCE_PLAY, choices.offer, choices.knobs, moves=choices.moves)
+        play = resolve_play(level, self._by_cause.get(choices, plain))
         per_cause = play_per_cause(level, play).values()
         try:
             groups = (

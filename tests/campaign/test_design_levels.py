@@ -7,6 +7,7 @@ import pytest
 
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
+from capgame.game.sweep import enumerate_play_points, sweep_seeds
 from capgame.levels.campaign import levels_in_campaign, main_line
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
@@ -17,6 +18,7 @@ from capgame.levels.reference_plays import winning_offers, winning_plays
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.opening import playground_text
+from capgame.search.tuning import Tuner, written_choices
 from capgame.strategies import STRATEGIES
 from capgame.trials.runner import Runner
 from tests.placement.support import open_level
@@ -141,3 +143,18 @@ def test_a_causes_knobs_replace_the_plays_and_belong_to_that_causes_offer():
 def test_bad_knobs_of_a_cause_are_refused(by_cause, complaint):
     with pytest.raises(BadInput, match=complaint):
         level_with_play(**{"knobs-by-cause": by_cause})
+
+
+@pytest.mark.slow
+def test_a_sweep_and_the_tuner_use_each_nights_own_design():
+    level = find_level("rolling-blackouts")
+    play = reference_play(level)
+    seeds = sweep_seeds(level, 4)
+    expected = [RunChoices.of_play(resolve_play(level, play, seed)).config(level).placement for seed in seeds]
+    assert len(set(expected)) == 2
+    points = enumerate_play_points(level, play, {}, len(seeds))
+    assert [level.placement.placement_in(dict(point.fixed_knobs)) for point in points] == expected
+    tuner = Tuner(level, Runner(level), seeds)
+    tuner.confirm([written_choices(level, play)])
+    (confirmed,) = tuner.plays.values()
+    assert [level.placement.placement_in(night.result.knobs) for night in confirmed.nights] == expected
