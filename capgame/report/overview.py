@@ -148,7 +148,7 @@ def _cause(captured: CapturedRun) -> tuple[str, ...]:
     """Return the sentences that explain the result: the broken limits, the largest harms and the theorem."""
     items = leading_items(captured.items)
     broken_limits = describe_broken_limits(captured.level, captured.result)
-    stale_reads = None if captured.level.products else count_allowed_stale_reads(captured.run.service)
+    stale_reads = count_allowed_stale_reads(captured.run.session.services)
     theorem = theorem_remark(items, captured.trade_off.compared, stale_reads)
     return broken_limits, *(view.text for view in items), theorem
 

@@ -7,6 +7,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.views.debrief.theorem import count_allowed_stale_reads
+from tests.placement.support import fixed_level
 from tests.support.result_screen import result_on_screen
 
 LEVEL = """
@@ -39,7 +40,7 @@ score: {%s, uptime: 10%%, correctness: 10%%}
     ],
 )
 def test_the_stale_reads_that_cost_nothing_are_counted(workload, score, count):
-    assert count_allowed_stale_reads(run_level(load_text(LEVEL % (*workload, score))).service) == count
+    assert count_allowed_stale_reads(run_level(load_text(LEVEL % (*workload, score))).session.services) == count
 
 
 @pytest.mark.slow
@@ -58,3 +59,12 @@ async def test_the_result_cites_the_theorem_only_if_no_row_contradicts_it(tmp_pa
         await player.look()
         assert message in player.text
         assert ("CAP theorem" in player.text) == (name == "sold-out")
+
+
+def test_a_model_that_charges_stale_reads_under_another_name_allows_none():
+    level = fixed_level(
+        (1, 1, 1),
+        workload={"kind": "tickets", "seats": 9, "reserve": "50%", "list": "50%"},
+        score={"model": "invariant", "uptime": "50%"},
+    )
+    assert count_allowed_stale_reads(run_level(level).session.services) is None

@@ -16,6 +16,7 @@ from capgame.game.service import Service
 from capgame.i18n import current_wording
 from capgame.levels.level import Level
 from capgame.views.debrief.outcome import Outcome, read_outcome
+from capgame.views.debrief.theorem import count_allowed_stale_reads
 
 MAX_UNFINISHED = 2  # a result and a shift may ask at the same time, and must not restart each other's work
 
@@ -63,7 +64,8 @@ def _turns(level: Level, choices: RunChoices, stopped_us: int | None) -> Generat
         weakest = min(session.services, key=_standing)
         investigation = Investigation(recording, [weakest.name], player.rerun)
         digest = recording.history_digest(is_stopped=stopped_us is not None)
-        progress = AccountProgress(investigation.so_far(), read_outcome(weakest), digest)
+        outcome = read_outcome(weakest)._replace(allowed_stale_reads=count_allowed_stale_reads(session.services))
+        progress = AccountProgress(investigation.so_far(), outcome, digest)
         account = None
         while account is None:
             yield progress

@@ -10,7 +10,6 @@ from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Mark, Part, Scale
-from capgame.views.debrief.theorem import count_allowed_stale_reads
 from capgame.views.shift.copies.amounts import add_up, compose, describe_levels, find_blocks
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.sight import Standing
@@ -44,7 +43,7 @@ class Outcome(NamedTuple):
     picture: CopyPicture
     regions: tuple[RegionOutcome, ...]
     has_harmed_data: bool  # updates were lost, oversold or recovered
-    allowed_stale_reads: int | None = None  # None if the level allows none
+    allowed_stale_reads: int | None = None  # of all products; None if the level allows none
 
     @property
     def all_regions(self) -> RegionOutcome:
@@ -61,7 +60,7 @@ def read_outcome(service: Service) -> Outcome:
     if (limit := service.workload.reader.limit) and picture.number(Mark.OVER):  # its value repeats that count
         picture = picture._replace(values=(tr("unit.stock", count=limit.size * len(stored_keys(service))),))
     has_harmed_data = any(count.mark in _NOTABLE_MARKS for count in picture.counts)
-    return Outcome(picture, region_outcomes(service), has_harmed_data, count_allowed_stale_reads(service))
+    return Outcome(picture, region_outcomes(service), has_harmed_data)
 
 
 def region_outcomes(service: Service) -> tuple[RegionOutcome, ...]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
@@ -13,27 +13,17 @@ from capgame.i18n import tr
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.views.account.items import ItemView, describe_theorem
 from capgame.views.debrief.plays import PlayPoint
+from capgame.workloads.base import REAL_TIME_MODELS
 
 STRICT_MODEL = "linearizable"
 STALE_KINDS = (AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION)
 NEGLIGIBLE_SHARE = 0.1  # of the main item's count; so few failed requests don't look like its price
 
 
-def count_allowed_stale_reads(service: Service) -> int | None:
+def count_allowed_stale_reads(services: Iterable[Service]) -> int | None:
     """Return how many of the customers' reads were stale at no cost; None if the level charges for every one."""
-    score = service.level.score
-    workload = build_workload(service.level)  # a new one, because a workload remembers its checker
-    is_free = any(service.judge.prices.get(kind) == 0 for kind in STALE_KINDS)
-    if (score.model == STRICT_MODEL and not is_free) or STRICT_MODEL not in workload.models:
-        return None
-    reads = {op.id for op in service.judge.offered if op.f in READ_OPERATIONS}
-    if not reads:
-        return None
-    charged = {charge.anomaly.operations[0] for charge in service.judge.charges if charge.price}
-    operations = service.judge.history.operations
-    anomalies = replay_anomalies(workload.referee(STRICT_MODEL), operations, CheckBudget.of(len(operations)))
-    stale = {anomaly.operations[0] for anomaly in anomalies if anomaly.kind in STALE_KINDS}
-    return len((stale & reads) - charged)
+    counts = [count for count in map(_count_in_product, services) if count is not None]
+    return sum(counts) if counts else None
 
 
 def theorem_remark(items: Sequence[ItemView], rows: Sequence[PlayPoint], allowed_stale_reads: int | None) -> str:
@@ -44,6 +34,22 @@ def theorem_remark(items: Sequence[ItemView], rows: Sequence[PlayPoint], allowed
         return describe_theorem(items)
     is_in_question = allowed_stale_reads is not None and items[0].item.needs_partition
     return tr("account.stale-not-counted") if is_in_question else ""
+
+
+def _count_in_product(service: Service) -> int | None:
+    workload = build_workload(service.level)  # a new one, because a workload remembers its checker
+    is_checked = workload.checked_as(service.level.score.model) in REAL_TIME_MODELS
+    is_free = any(service.judge.prices.get(kind) == 0 for kind in STALE_KINDS)
+    if (is_checked and not is_free) or STRICT_MODEL not in workload.models:
+        return None
+    reads = {op.id for op in service.judge.offered if op.f in READ_OPERATIONS}
+    if not reads:
+        return None
+    charged = {charge.anomaly.operations[0] for charge in service.judge.charges if charge.price}
+    operations = service.judge.history.operations
+    anomalies = replay_anomalies(workload.referee(STRICT_MODEL), operations, CheckBudget.of(len(operations)))
+    stale = {anomaly.operations[0] for anomaly in anomalies if anomaly.kind in STALE_KINDS}
+    return len((stale & reads) - charged)
 
 
 def _pays_neither_price(play: PlayPoint, main: ItemView) -> bool:
