@@ -75,6 +75,7 @@ def test_a_first_page_reports_no_harm_while_all_are_served_but_scripts_get_its_t
     assert is_calm == (not any(group.late or group.refused or group.unanswered for group in groups))
     assert for_scripts == page.says[0]
     assert read_page(session, page) == ((level.show.calm_page,) if is_calm else page.says)
+    assert read_page(run_level(level, seed=seed).session, page) == read_page(session, page)
 
 
 @pytest.mark.slow

@@ -185,15 +185,16 @@ async def test_the_weeks_coffee_is_not_drunk_unasked(tmp_path):
         assert player.app.screen.week_attempt.record.coffee == 0
 
 
-async def test_a_level_about_timing_can_be_skipped_after_the_move(tmp_path):
+async def test_a_level_about_timing_is_skipped_in_short_steps_until_the_move(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         await open_scene(player, "ShiftScreen", OpenBriefing("mind-the-gap"), StartShift("primary-backup"))
         await player.until_it_stops()
+        paged_at = player.shift.live.session.now
         await write(player, "j")
-        assert not player.shift.live.skipping
+        assert await player.until_it_stops() <= paged_at + 5_000_000
         await player.shift.move_input.submit(parse_move("promote n3"))
         await write(player, "j")
-        assert player.shift.live.skipping
+        assert player.shift.live.skips_to_result or player.shift.live.stop_at_us > paged_at + 10_000_000
 
 
 async def test_a_level_about_timing_can_be_skipped_once_it_is_lost(tmp_path):

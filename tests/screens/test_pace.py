@@ -99,8 +99,10 @@ def test_a_quiet_stretch_is_fast_forwarded_unless_the_level_is_about_timing():
 
 
 def test_a_skip_stops_at_pages_and_at_faults_that_have_none():
-    stops = [next_decision_time(session_at("home-crowd", "escrow", seconds)) // S for seconds in (0, 3, 13, 31.5)]
-    assert stops == [3, 13, 31, 32]
+    level = find_level("home-crowd")
+    level = replace(level, duration_us=40 * S, forecast=(), moves=replace(level.moves, allow=("freeze",)))
+    stops = [next_decision_time(session_at(level, "escrow", seconds)) // S for seconds in (0, 3, 13, 31.5)]
+    assert stops == [3, 13, 31, 40]
 
 
 def test_a_skip_does_not_stop_for_a_hidden_fault():

@@ -14,8 +14,11 @@ from capgame.moves.parser import parse_immediate_move
 from capgame.records import daily
 from capgame.records.progress import Progress
 from capgame.tui.messages import CodePasted, FollowLink
+from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.week.night import NightAutoPause
 from capgame.tui.week.screens import DayScreen, NightScreen, WeekListScreen, opening_screen
+from capgame.views.shift.decisions import no_decision_left
 from capgame.week import Week, WeekRecord
 from capgame.week.editions import EDITIONS
 from capgame.week.troubles import NightPlan
@@ -329,3 +332,21 @@ def test_home_shows_this_week_even_if_it_began_in_an_earlier_edition(tmp_path, m
 
     level = find_level("first-cut")
     assert Campaign(level, Progress(tmp_path)).home().week == "✗"
+
+
+def test_a_page_stops_a_night_whose_attention_is_spent_because_more_can_be_borrowed():
+    week = Week("FIG", fair=False)
+    week.begin_night()
+    week.play(week.tonight.runbook_scripts[-1])
+    week.end_night()
+    week.begin_night()
+    week.advance(week.tonight.first_page_us)
+    for move in ("restart {far}", "route eu {far}"):
+        week.submit(week.tonight.aim.fill(move))
+        week.advance(week.tonight.now + 600_000)
+    week.advance(16_000_000)
+    session = week.session
+    page = session.pages_between(session.now, session.duration)[0]
+    week.advance(week.tonight.now + page.at - session.now - 1)
+    assert no_decision_left(session)
+    assert NightAutoPause(PlayerOptions()).next_page_time(session, page.at + 1) == page.at

@@ -90,12 +90,16 @@ class AutoPause:
         """Return the reason for a pause at exactly this time, if there was one."""
         return self.last if self.last is not None and self.last.at == now else None
 
+    def may_stop(self, session: Session) -> bool:
+        """Return whether a page, a loss or a split brain is worth a pause now."""
+        return stops_are_of_use(session)
+
     def next_page_time(self, session: Session, until: int) -> int | None:
         """Return the time of the next pause for a page, a finding or the forecast; None if there is none by `until`."""
         if not self.options.stop_at_pages:
             return None
         pages = [page.at for page in session.pages_between(session.now, until)]
-        if pages and not stops_are_of_use(session):
+        if pages and not self.may_stop(session):
             pages = []
         pages += [at for at in forecast_stops(session) if session.now < at <= until]
         return min(pages + session.discovery.reports(session.now, until), default=None)
@@ -174,7 +178,7 @@ class AutoPause:
 
         Call this repeatedly, because it tracks changes. Unlike an outage, it can pause right after another pause.
         """
-        if not self.options.stop_at_losses or session.operator.too_soon(session.now) or not stops_are_of_use(session):
+        if not self.options.stop_at_losses or session.operator.too_soon(session.now) or not self.may_stop(session):
             return None
         if self.last is not None and self.last.kind == "split" and 0 < session.now - self.last.at < COOLDOWN_US:
             return None  # its consequences are reported in that pause, or later

@@ -35,6 +35,10 @@ from capgame.week import Week, day_name
 class NightAutoPause(AutoPause):
     """Ends a frame wherever a page may be scheduled, because some are known only just before they fire."""
 
+    def may_stop(self, session: Session) -> bool:  # noqa: ARG002 (the base class's)
+        """Always, because a player without attention can still borrow some."""
+        return True
+
     def next_page_time(self, session: Session, until: int) -> int | None:
         assert isinstance(session, weeks.WeekSession)
         times = (*session.automatic_event_times, *(item.due for item in session.operator.records if item.pending))

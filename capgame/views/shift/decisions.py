@@ -24,7 +24,7 @@ from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.view import ShiftView
 
 TIMING_STEP_US = 5 * SECOND_US
-LAST_STOP_US = 2 * SECOND_US  # before the end of the shift; a move after that changes only a few requests
+LAST_STOP_US = 2 * SECOND_US  # before the end of the shift; a new move after that changes only a few requests
 PAGE_READING_US = 4 * SECOND_US
 
 
@@ -84,7 +84,7 @@ def next_decision_time(session: Session) -> int:
     """
     times = [*(page.at for page in session.pages), *forecast_stops(session)]
     for fault in () if session.level.cluster.fog else session.level.effective_faults:
-        times += (at for at in _fault_stops(session, fault) if at < session.duration - LAST_STOP_US)
+        times += _fault_stops(session, fault)
     window = session.level.moves.refund_window
     if window and window.from_us + CATCH_UP_US not in times:  # one that opens at a heal shares its stop
         times.append(window.from_us)
@@ -143,7 +143,8 @@ def _fault_stops(session: Session, fault: Fault) -> Iterator[int]:
         yield fault.at
     if not fault.for_us or (heal := fault.at + fault.for_us) in pages:
         return
-    if not session.level.forecast or _may_need_clean_up(session):
+    is_news = not session.level.forecast and heal < session.duration - LAST_STOP_US
+    if is_news or _may_need_clean_up(session):
         yield heal + CATCH_UP_US  # at the heal itself, nothing waits for recovery yet
 
 

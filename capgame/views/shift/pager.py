@@ -29,6 +29,7 @@ from capgame.i18n import (
 from capgame.levels.paging import PageCall
 from capgame.nemesis.descriptions import describe_ended_fault, describe_fault, describe_fault_end, fault_label
 from capgame.nemesis.runner import NOBODY, ActiveFault
+from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_clock
 from capgame.views.claims import ErrorReceived, FaultActive, TookOver
 from capgame.views.shift.view import PagerKind, PagerLine
@@ -52,6 +53,8 @@ def pager_lines(
 
 def read_page(session: Session, page: PageCall, *, for_script: bool = False) -> tuple[str, ...]:
     """Return a page's translated lines, with placeholders such as `leader` replaced by the actual nodes."""
+    if not for_script and (calm_text := _calm_text(session, page.at)):
+        return (calm_text,)
     regions = tuple(session.nemesis.topology.regions)
     lines = []
     for event in session.page_events(page):
@@ -100,11 +103,11 @@ def describe_discovery(faults: Sequence[ActiveFault], regions: Sequence[str] = (
 def _as_things_stood(session: Session, event: events.Event, line: PagerLine) -> PagerLine:
     """Reword the line of a page that was untrue when it rang. Return any other line as it is."""
     match event:
+        case events.PageRang() if calm_text := _calm_text(session, event.at):
+            return line._replace(text=calm_text)
         case events.PageRang(line=ActiveFault() as active) if _was_over(session, active, event.at):
             regions = tuple(session.nemesis.topology.regions)
             return line._replace(text=capitalize_regions(describe_ended_fault(active), active.target, regions))
-        case events.PageRang(line=str()) if calm_text := _calm_text(session, event.at):
-            return line._replace(text=calm_text)
     return line
 
 
@@ -122,7 +125,8 @@ def _served_all(service: Service, since_us: int, until_us: int) -> bool:
     wrong = {charge.anomaly.operations[0] for charge in service.judge.charges}
     for op in takewhile(lambda op: op.at < until_us, service.judge.history.operations):
         is_due = since_us <= op.at + op.deadline_us < until_us
-        if is_due and (op.id in wrong or response_status(op) is not ResponseStatus.IN_TIME):
+        is_wrong = op.f in READ_OPERATIONS and op.id in wrong  # an update's loss is charged only later
+        if is_due and (is_wrong or response_status(op) is not ResponseStatus.IN_TIME):
             return False
     return True
 
