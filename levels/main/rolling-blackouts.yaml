@@ -91,8 +91,8 @@ lesson: {choice: on, without: plan, foresight: The faults are in the forecast.}
 
 hints:
   - Press f to draw each fault. Are three machines still together in every one of them, and how far apart are those three?
-  - Raft needs at most two machines in any town, and a leader in the middle. Each election stops everybody, but a transfer doesn't.
-  - "Pick raft, with two machines in each middle town and one at an end. Lead from the middle town that goes dark second, and transfer to the other at 0:10. Or pick primary-backup, with the primary and a spare in the town that will be cut off, and three machines next door. Promote one of those three at the page."
+  - Raft needs at most two machines in any town, and a leader in the middle; a transfer saves an election. A primary is safest in the town that keeps its power.
+  - "Pick primary-backup. Put the primary and a spare in the town that will be cut off, and three machines next door. At the page, promote one of those three."
 
 debrief:
   aha: >

@@ -7,8 +7,8 @@ number: 7
 teaches: >
   Of N replicas, a read waits for R and a write for W. Smaller quorums keep a cut-off side open, but if R + W <= N its reads can be stale.
 story: >
-  Three harbours bid in one fish auction. A storm will cut one off, and nobody knows which. Afterwards, salt spray
-  will slow the other two to a crawl, one after the other. Customers stay with a slow machine unless you route them.
+  Three harbours bid in one fish auction. A storm will cut one off twice, and nobody knows which. In between, salt
+  spray will slow the machines of the other two to a crawl, one harbour after the other.
 
 cluster:
   regions:
@@ -20,7 +20,7 @@ cluster:
 
 causes:
   north-storm: {was: "The storm cut off the north. Then the town was slow, and then the south."}
-  town-storm: {was: "The storm cut off the town. Then the south was slow, and then the north."}
+  town-storm: {was: "The storm cut off the town. Then the south was slow, and then the north.", third-star: 820}
   south-storm: {was: "The storm cut off the south. Then the north was slow, and then the town."}
 
 plan: {place: on}
@@ -33,21 +33,25 @@ strategies:
 
 workload: {kind: register, keys: 4, reads: 70%}
 deadline: 400ms
-duration: 44s
+duration: 50s
 seed: GALE
 
-x-storm: &storm {at: 3s, for: 14s, flap: {down: 4s, every: 5s}, page: 1s}
+x-storm: &storm {at: 3s, for: 9s, flap: {down: 4s, every: 5s}, page: 1s}
 x-spray: &spray {for: 9s, factor: 150, page: never}
+x-return: &return {at: 41s, for: 8s, page: never}
 faults:
-  - {<<: *storm, cut: north | town south, if: north-storm, say: "The storm has hit the north. Its cable will come and go until 0:17."}
-  - {<<: *storm, cut: town | north south, if: town-storm, say: "The storm has hit the town. Its cable will come and go until 0:17."}
-  - {<<: *storm, cut: south | north town, if: south-storm, say: "The storm has hit the south. Its cable will come and go until 0:17."}
-  - {<<: *spray, at: 21s, slow: town, if: north-storm}
-  - {<<: *spray, at: 21s, slow: south, if: town-storm}
-  - {<<: *spray, at: 21s, slow: north, if: south-storm}
-  - {<<: *spray, at: 33s, slow: south, if: north-storm}
-  - {<<: *spray, at: 33s, slow: north, if: town-storm}
-  - {<<: *spray, at: 33s, slow: town, if: south-storm}
+  - {<<: *storm, cut: north | town south, if: north-storm, say: "The storm has hit the north. Its cable will come and go until 0:12."}
+  - {<<: *storm, cut: town | north south, if: town-storm, say: "The storm has hit the town. Its cable will come and go until 0:12."}
+  - {<<: *storm, cut: south | north town, if: south-storm, say: "The storm has hit the south. Its cable will come and go until 0:12."}
+  - {<<: *spray, at: 16s, slow: town, if: north-storm}
+  - {<<: *spray, at: 16s, slow: south, if: town-storm}
+  - {<<: *spray, at: 16s, slow: north, if: south-storm}
+  - {<<: *spray, at: 28s, slow: south, if: north-storm}
+  - {<<: *spray, at: 28s, slow: north, if: town-storm}
+  - {<<: *spray, at: 28s, slow: town, if: south-storm}
+  - {<<: *return, cut: north | town south, if: north-storm}
+  - {<<: *return, cut: town | north south, if: town-storm}
+  - {<<: *return, cut: south | north town, if: south-storm}
 forecast:
   - {faults: range}
   - {from: page 1, faults: exact}  # too late for the design, but in time for a route
@@ -56,7 +60,7 @@ moves: {budget: 3, refill: 15m, allow: [route, transfer]}
 
 score:
   model: linearizable
-  uptime: 75%
+  uptime: 76%
   correctness: 84%
   stars: [700, 790]
 
@@ -70,35 +74,43 @@ plays:
     strategy: r3-w3
     knobs: {place: "north:2 town:2 south:1"}
     moves: &routes
-      - 20s route town n1 if north-storm
-      - 32s route south n1 if north-storm
-      - 20s route south n3 if town-storm
-      - 32s route north n3 if town-storm
-      - 20s route north n5 if south-storm
-      - 32s route town n5 if south-storm
+      - 15s route town n1 if north-storm
+      - 27s route south n3 if north-storm
+      - 39s route town home if north-storm
+      - 15s route south n3 if town-storm
+      - 27s route north n5 if town-storm
+      - 39s route south home if town-storm
+      - 15s route north n5 if south-storm
+      - 27s route town n1 if south-storm
+      - 39s route north home if south-storm
     expect: [stars is 3]
   - {name: best r2-w2, strategy: r2-w2, knobs: {place: "north:2 town:1 south:2"}, moves: *routes, expect: [stars is 3]}
   - {name: best r1-w3, strategy: r1-w3, knobs: {place: "north:2 town:2 south:1"}, moves: *routes, expect: [stars is 3]}
+  - name: everybody to the storm
+    strategy: r3-w3
+    knobs: {place: "north:2 town:2 south:1"}
+    moves: [15s route town n1, 27s route south n1]
+    expect: [stars < 3]
   - name: best raft
     strategy: raft
     knobs: {place: "north:2 town:2 south:1"}
     moves:
-      - 19s transfer n1 if north-storm
-      - 19s transfer n3 if town-storm
-      - 19s transfer n5 if south-storm
-      - 20s route town n1 if north-storm
-      - 32s route south n1 if north-storm
-      - 20s route south n3 if town-storm
-      - 32s route north n3 if town-storm
-      - 20s route north n5 if south-storm
-      - 32s route town n5 if south-storm
-    expect: [stars is 3]
+      - 14s transfer n1 if north-storm
+      - 14s transfer n3 if town-storm
+      - 14s transfer n5 if south-storm
+      - 15s route town n1 if north-storm
+      - 15s route south n3 if town-storm
+      - 15s route north n5 if south-storm
+      - 39s route town home if north-storm
+      - 39s route south home if town-storm
+      - 39s route north home if south-storm
+    expect: [outcome is won]
 lesson: {choice: on, without: plan, foresight: The faults are in the forecast.}
 
 hints:
   - Press f to draw each fault that might come. Whichever harbour is hit, are enough machines left for a read and a write?
   - With at most two machines in a harbour, a quorum of three survives any of them. A slow machine still answers, so its customers don't leave by themselves.
-  - Place the machines 2-2-1, and pick r3-w3. Just before a harbour turns slow, route its customers to a machine in the harbour that the storm has left.
+  - Place the machines 2-2-1, and pick r3-w3. Route the first slow harbour to the one that the storm hit, and the second to the first. Bring the first home before the storm returns.
 
 debrief:
   aha: >

@@ -207,7 +207,7 @@ def test_a_stepped_game_keeps_its_placement_when_faults_and_requests_are_added()
 def test_a_lost_run_says_why_but_keeps_the_better_placement_to_itself():
     text = " ".join(command("run", "moving-day").stdout.split())
     assert "No replica was on the customers' side of the cut." in text
-    assert "escrow (another placement)" in text
+    assert "escrow (another placement" in text
     assert "east:2" not in text
     assert "CAP theorem" not in text
 

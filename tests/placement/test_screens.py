@@ -129,7 +129,7 @@ async def test_the_result_lists_this_nights_designs_and_hides_the_best_until_ask
     async with result_on_screen(tmp_path, find_level("moving-day"), *attempts) as (player, analysis):
         names = [row.name for row in analysis.table.runs]
         assert [name.split(": ")[1] for name in names] == ["escrow 2-0-1", "raft 0-0-3 ♛east", "crdt 2-1-0"]
-        assert tr("result.needs-placement", score=845) in player.text
+        assert tr("result.needs-placement-and-more", score=845) in player.text
         assert "1-0-2" not in player.text
         await player.until_analysed()
         assert tr("whatif.name-placement") in analysis.trade_off.mistake

@@ -105,7 +105,7 @@ async def test_the_debrief_opens_on_the_trade_off_and_one_key_replays_the_night(
         await player.end_with(lost)
         await player.until(lambda: quote("account.theorem-answered") in player.text)
         assert quote("result.needs-strategy") in player.text
-        await player.press("w")
+        await player.press("w", "escape", "w")  # the first press shows the better play
         await player.until(lambda: quote("whatif.name-strategy", offer="crdt") in player.text)
         await player.press("escape", "d")
         assert quote("report.happened") in player.text
@@ -128,7 +128,7 @@ async def test_advice_that_arrives_while_the_what_if_opens_is_shown(tmp_path, mo
     async with briefed(tmp_path) as player:
         await player.end_with(idle_result("sold-out", strategy="crdt", seed="MANGO"))
         await player.until_analysed()
-        await player.press("w")
+        await player.press("w", "escape", "w")  # the first press shows the better play
         assert quote("whatif.name-strategy", offer="crdt") in player.text
 
 

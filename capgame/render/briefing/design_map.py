@@ -33,7 +33,8 @@ _FRAME_ROWS = 4  # of a region: its name, its customers, its side and its button
 _MACHINE_ROWS_MAX = 6
 _WALL_WIDTH = 2
 _CARD_WIDTH, _CARD_HEIGHT = 8, 3
-_CELL_SIZES = ((_CARD_WIDTH, _CARD_HEIGHT), (len("♙ n1  "), 1), (len("♙n1 "), 1), (len("♙ "), 1))
+_NAMED_WIDTH = len("♙n1 ")  # the least in which a machine has its name
+_CELL_SIZES = ((_CARD_WIDTH, _CARD_HEIGHT), (len("♙ n1  "), 1), (_NAMED_WIDTH, 1), (len("♙ "), 1))
 
 
 class DesignCursor(NamedTuple):
@@ -47,12 +48,13 @@ def draw_design_map(canvas: Canvas, view: DesignView, cursor: DesignCursor) -> N
     """Draw a line on what to do or on the selected fault, the regions side by side, and the links below them."""
     link_rows = _link_rows(view.links)
     spare_rows = canvas.height - 1 - _FRAME_ROWS
-    if spare_rows <= len(link_rows):
+    pitch = (canvas.width + _WALL_WIDTH) // len(view.regions)
+    names_per_row = max(1, (pitch - _WALL_WIDTH - 3) // _NAMED_WIDTH)
+    if spare_rows < len(link_rows) + ceil(view.machines / names_per_row):  # the machines' names come first
         link_rows = []
     machine_rows = max(1, min(_MACHINE_ROWS_MAX, spare_rows - len(link_rows)))
     top = max(0, spare_rows - machine_rows - len(link_rows)) // 2
     _draw_heading(canvas, top, view, cursor)
-    pitch = (canvas.width + _WALL_WIDTH) // len(view.regions)
     height = _FRAME_ROWS + machine_rows
     boxes = [Rect(index * pitch, top + 1, pitch - _WALL_WIDTH, height) for index in range(len(view.regions))]
     for region, box in zip(view.regions, boxes, strict=True):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from capgame.i18n import tr
+from capgame.i18n import punctuate, tr
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.nemesis.variation import TimeRange
 from capgame.values.units import format_instant
@@ -21,7 +21,11 @@ class ComingFault:
 
     @property
     def sentence(self) -> str:
-        fault = self.labels[0] if self.certain else tr("forecast.maybe", fault=self.labels[0].rstrip("?？"))
+        fault = (
+            self.labels[0]
+            if self.certain
+            else tr("forecast.maybe", fault=self.labels[0].removesuffix(punctuate("{}?", "")))
+        )
         if self.ends is None or self.ends == self.begins:
             return tr("forecast.fault-at", fault=fault, start=format_times(self.begins))
         times = {"start": format_times(self.begins), "end": format_times(self.ends)}
