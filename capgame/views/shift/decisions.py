@@ -153,6 +153,8 @@ def _may_need_clean_up(session: Session) -> bool:
     usable = _usable_verbs(session)
     if any(verb.recovers or verb.undoes or verb.name == MoveKind.REPAIR for verb in usable):
         return True
+    if any(record.pending and record.move.row.undone_by for record in session.operator.records):
+        return True
     latest = {}  # by the verb and what it is about, such as a node or a knob
     for record in session.operator.records:
         if record.accepted and record.move.row in usable and record.move.row.again is RepeatEffect.SETS:
