@@ -30,7 +30,7 @@ from capgame.views.briefing.cards import (
 )
 from capgame.views.briefing.fault_scenes import FaultScene, fault_scenes
 from capgame.views.briefing.limits import LimitsView, limits_view
-from capgame.views.briefing.plan import PlanKnob, knob_label, plan_knobs
+from capgame.views.briefing.plan import PlanKnob, knob_label, plan_knobs, slider_knobs
 from capgame.views.briefing.start import StartView, start_view
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.forecast.view import ForecastView, format_times
@@ -137,7 +137,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
     config = configure_run(level, offer=picked.name)
     offered = offered_moves(config)
     verbs, knobs = (offered.allow, tuple(offered.knobs)) if is_complete else (level.moves.allow, level.moves.knobs)
-    knob_counts = [len(plan_knobs(configure_run(level, offer=offer.name))) for offer in visible]
+    knob_counts = [len(slider_knobs(configure_run(level, offer=offer.name))) for offer in visible]
     return ChooserView(
         tr_prose(level.story).strip(),
         products,

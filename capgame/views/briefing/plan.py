@@ -54,17 +54,22 @@ def describe_presets(config: RunConfig) -> str:
 
 
 def plan_knobs(config: RunConfig, *, tried: bool = True) -> tuple[PlanKnob, ...]:
-    """Return the knobs that the level lets the player plan and that the chosen strategy has.
+    """Return the view of each of `slider_knobs`."""
+    return tuple(_plan_knob(config, part, name, tried=tried) for part, name in slider_knobs(config))
+
+
+def slider_knobs(config: RunConfig) -> list[tuple[RunConfig, str]]:
+    """Return the product and name of each knob that the level lets the player plan and that the strategy has.
 
     Those of a design are left out, because the player sets them on the map.
     """
     on_map = config.design.settings if config.design else {}
-    return tuple(
-        _plan_knob(config, part, name, tried=tried)
+    return [
+        (part, name)
         for part in config.parts
         for name in part.level.plan_knobs
         if name in part.strategy.knobs and name not in on_map
-    )
+    ]
 
 
 def _plan_knob(config: RunConfig, part: RunConfig, name: str, *, tried: bool) -> PlanKnob:
