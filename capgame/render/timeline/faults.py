@@ -102,7 +102,7 @@ def _place_labels(
     on_top = {x: bar for bar in _bottom_first(bars) for x in bar.columns}
     runs = [(bar, list(xs)) for bar, xs in groupby(range(axis.left, axis.right), on_top.get) if bar]
     unnamed, placed = list(bars), []
-    with_room = [bar for bar, xs in runs if len(xs) >= text_width(bar.labels[1]) + _LABEL_MARGIN]
+    with_room = _bars_with_room(runs)
     for bar, xs in sorted(runs, key=lambda run: (run[0].selected, -len(run[1]))):
         if bar not in unnamed and not bar.selected:
             continue
@@ -120,6 +120,11 @@ def _place_labels(
                 unnamed = [other for other in unnamed if other not in named]
                 break
     return tuple(placed)
+
+
+def _bars_with_room(runs: Sequence[tuple[FaultBar, Sequence[int]]]) -> list[FaultBar]:
+    """Return the bars of which enough columns are in sight for a label of their own."""
+    return [bar for bar, columns in runs if len(columns) >= text_width(bar.labels[1]) + _LABEL_MARGIN]
 
 
 def _places(bar: FaultBar, names: Sequence[str], run: range, after: range, cursor_x: int) -> Iterator[tuple[int, str]]:

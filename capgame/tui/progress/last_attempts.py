@@ -26,6 +26,11 @@ class Retry:
     # By a move's text, the placement under which the player chose it. That is empty if the level has none.
     placements: Mapping[str, Placement] = field(default_factory=dict, hash=False)
 
+    def placements_still_waiting(self, moves: TimedMoves, now_us: int) -> dict[str, Placement]:
+        """Return the `placements` of those of `moves` that are unchanged since this plan, and not yet due."""
+        waiting = (move for at, move in moves if at >= now_us and (at, move) in self.moves)
+        return {move.text: self.placements[move.text] for move in waiting}
+
 
 class LastAttempts:
     def __init__(self) -> None:
@@ -85,8 +90,7 @@ class LastAttempts:
             selected = next(changed, min(before.selected, len(moves) - 1))
             placements = {move.text: placement for _, move in moves}
             if result is None and kept is not None:
-                waiting = (move for at, move in moves if at >= until_us and (at, move) in kept.moves)
-                placements |= {move.text: kept.placements[move.text] for move in waiting}
+                placements |= kept.placements_still_waiting(moves, until_us)
             self._plans[*key, offer] = Retry(moves, selected=selected, placements=placements)
 
 

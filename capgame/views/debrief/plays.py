@@ -148,11 +148,8 @@ def compared_plays(
     winners = list(plays_on_night(level, winning_plays(level), own.seed))
     plays = known_plays(level, own.seed, product, offers)
     plays += [play for play in winners if product or play.offer in offers]
-    borrowers = list(offers)
-    if level.placement is not None:  # an offer's own winning design suits it better than another's
-        borrowers = [offer for offer in offers if all(play.offer != offer for play in winners)]
-        placement = tuple(knob for knob in own.knobs if knob[0] == PLACE)
-        plays += [canonical_choices(level, RunChoices(offer, own.seed, placement)) for offer in borrowers]
+    borrowers = _offers_without_design(level, offers, winners)
+    plays += _on_own_placement(level, own, borrowers)
     yield from plays
     if (best := best_of(plays, measured)) is None:
         return
@@ -169,6 +166,21 @@ def compared_plays(
     if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either
         for play in _best_refunding_plays([best.choices, *plays, *borrowed], measured):
             yield from _with_exact_refund(play, measured)
+
+
+def _offers_without_design(level: Level, offers: Sequence[str], winners: Sequence[RunChoices]) -> list[str]:
+    """Return the offers that may borrow another's play. With placement, their own winning design suits them better."""
+    if level.placement is None:
+        return list(offers)
+    return [offer for offer in offers if all(play.offer != offer for play in winners)]
+
+
+def _on_own_placement(level: Level, own: RunChoices, offers: Sequence[str]) -> list[RunChoices]:
+    """Return each offer with the player's placement and no moves; nothing if the level has no placement."""
+    if level.placement is None:
+        return []
+    placement = tuple((name, text) for name, text in own.knobs if name == PLACE)
+    return [canonical_choices(level, RunChoices(offer, own.seed, placement)) for offer in offers]
 
 
 def _best_refunding_plays(plays: Sequence[RunChoices], measured: Measurements) -> Iterator[RunChoices]:
