@@ -47,6 +47,14 @@ def run(level, offer, seconds, move=""):
     return session
 
 
+def run_reference_design(level, seconds):
+    play = next(play for play in level.plays if play.name == "reference")
+    config = configure_run(level, offer=play.strategy, knobs=dict(play.knobs))
+    session = Session(config, kernel="stepped", watched=True)
+    run_stepped(session.advance(seconds * SECOND))
+    return session
+
+
 def screen(session, size=(120, 40)):
     return draw_shift(size, build_shift_view(session), RenderState(reduced_motion=True)).text()
 
@@ -225,15 +233,24 @@ def test_a_level_without_moves_has_no_move_bar(show):
 def test_a_main_level_shows_data_and_whole_budgets_on_the_smallest_screen(name, language):
     level = find_level(name)
     with using_language(language):
-        session = run(level, level.offers[0].name, 9)
+        session = run_reference_design(level, 2) if level.placement else run(level, level.offers[0].name, 9)
         seen, text = build_shift_view(session), screen(session, (80, 24))
-    shown = [copy.values[0] for copy in seen.copies]
-    assert shown
-    assert all(value in text for value in shown)
+    assert seen.copies
+    for copy in seen.copies:
+        wordings = copy.values if level.placement else copy.values[:1]  # a region of several machines abbreviates
+        assert any(wording in text for wording in wordings)
     for budget in (seen.uptime, seen.truth):
         assert any(wording in text for wording in budget.usage.label.status)
         assert budget.name.lower() in text
         assert not re.search(r"\d\.\d", budget.usage.texts[0])
+
+
+@pytest.mark.parametrize("name", [name for name in MAIN_IDS if find_level(name).placement])
+def test_the_smallest_screen_names_every_machine_of_a_design_that_has_them_all_in_one_region(name):
+    level = find_level(name)
+    session = run(level, level.offers[0].name, 1)
+    text = screen(session, (80, 24))
+    assert all(re.search(rf"[♙♛] {node}\b", text) for node in statuses(session))
 
 
 def test_simple_screen_matches_its_golden():

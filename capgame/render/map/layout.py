@@ -26,6 +26,7 @@ FRAMED_CHIP_HEIGHT = 9  # a lower chip has no rows to spare for edges
 _MAX_CHIP_HEIGHT, _MAX_LOW_CHIP_HEIGHT = 14, 4
 _MIN_CHIP_WIDTH = 12
 _GRID_CHIP_WIDTH, _GRID_CHIP_HEIGHT = 19, 5  # for less, the titles and the customers become compact
+_GRID_COLUMNS = 3
 _STATUS_CHIP_WIDTH = 23  # holds a name and any status; a chip gets this much even if others are narrower
 _GUTTER_SHARE, _MAX_GUTTER_WIDTH = 0.15, 22
 _MIN_RING_WIDTH = 56
@@ -201,9 +202,10 @@ def _arrangements(rect: Rect, count: int, compact: bool, in_left_column: bool, c
     if clear.widest(least_height) >= _GRID_CHIP_WIDTH:
         return [clear]
     whole = Rect(rect.x + 2, top, rect.width - 4, height)
+    most_columns = max(_GRID_COLUMNS, math.ceil(count / max(1, height)))  # more only if the rows would run out
     grids = [
         _Arrangement(whole, _grid_points(count, columns), (1, int(height >= 3 * math.ceil(count / columns))), True)
-        for columns in range(2, min(count, 3) + 1)
+        for columns in range(2, min(count, most_columns) + 1)
     ]
     return [clear, column._replace(gap=(rect.width, int(height >= 3 * count))), *grids]
 

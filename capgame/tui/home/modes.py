@@ -23,15 +23,10 @@ class Mode(NamedTuple):
 
 
 def front_modes(home: HomeView) -> list[Mode]:
-    """Once a campaign's main line is won, what follows it comes out from behind "More"."""
-    modes = [
-        Mode("b", tr("home.playground-name"), tr("home.playground-about")),
-        Mode("tab", tr("home.more"), tr("home.more-about")),
-    ]
+    more = tr("home.more-about")
     if home.finished and home.next_pack != home.packs[0]:
-        following = Mode("c", home.next_pack.title, tr("packs.all-won", campaign=home.next_pack.title))
-        return [following, _puzzles_mode(), *modes]
-    return modes
+        more = tr("packs.all-won", campaign=home.next_pack.title)
+    return [Mode("b", tr("home.playground-name"), tr("home.playground-about")), Mode("tab", tr("home.more"), more)]
 
 
 def other_modes(home: HomeView) -> list[Mode]:
@@ -42,7 +37,7 @@ def other_modes(home: HomeView) -> list[Mode]:
     return [
         Mode("c", home.next_pack.title, home.next_pack.description),
         Mode("t", tr("home.week-name"), tr("home.week-about"), week_progress),
-        _puzzles_mode(),
+        Mode("o", tr("home.chair-name"), tr("home.chair-about")),
         Mode("r", tr("home.read-manual"), tr("home.manual-about")),
         Mode("u", tr("tutorial.name"), tr("tutorial.about")),
         Mode("m", tr("home.own-name"), own if home.own_levels else tr("home.own-about")),
@@ -55,10 +50,6 @@ def mode_rows(modes: Sequence[Mode], focus: str, key_labels: Mapping[str, str]) 
     for mode in modes:
         key = key_labels.get(mode.key, mode.key)
         yield [_entry(mode, key, has_focus=mode.key == focus), COLUMN, Span(mode.about, "muted", meta=("key", key))]
-
-
-def _puzzles_mode() -> Mode:
-    return Mode("o", tr("home.chair-name"), tr("home.chair-about"))
 
 
 def _entry(mode: Mode, key: str, *, has_focus: bool) -> StyledText:
