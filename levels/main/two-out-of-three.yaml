@@ -5,8 +5,8 @@ title: Two Out of Three
 act: 2
 number: 22
 teaches: >
-  Of N replicas, a read waits for R and a write for W. If R + W > N they share one, so a read sees the last finished
-  write. A write that fails halfway can still make reads disagree, and so can a stand-in or a wrong clock.
+  If R + W > N, a read shares a replica with the last finished write. A half-done write,
+  a stand-in or a wrong clock can still make reads disagree.
 story: >
   You run a live auction for one very ugly vase. Every bidder must see the latest bid, and be able to top it. Asia's
   replica has a flaky link to the other two. How many replicas should a read or a write wait for?

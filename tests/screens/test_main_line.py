@@ -10,6 +10,7 @@ from capgame.records.best_known import Distinction
 from capgame.records.progress import Progress
 from capgame.records.share_code import encode_run
 from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.debrief.screen import SIDE_LEVEL_KEYS
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.messages import CodePasted, OpenBriefing
@@ -33,7 +34,8 @@ async def arrive(player, screen):
 async def win(player):
     level = player.app.campaign.level
     play = next(play for play in level.plays if play.name == "reference")
-    await player.end_with(run_level(level, strategy=play.strategy, moves=play.moves, seed=play.seed).result)
+    run = run_level(level, strategy=play.strategy, knobs=dict(play.knobs), moves=play.moves, seed=play.seed)
+    await player.end_with(run.result)
     await player.until_analysed()
 
 
@@ -51,9 +53,10 @@ async def test_home_shows_every_level_without_scrolling_and_a_click_selects_it(t
             assert player.app.screen.body.max_scroll_y == 0
 
 
-@pytest.mark.parametrize("parent", soak_except(PARENTS, "just-looking", "two-out-of-three"))
+@pytest.mark.parametrize("parent", soak_except(PARENTS, "just-looking", "rolling-blackouts"))
 async def test_a_win_offers_its_side_levels_without_scrolling(tmp_path, parent):
     sides = [level for level in LEVELS if level.branch and level.branch.parent == parent]
+    sides = sides[: len(SIDE_LEVEL_KEYS)]  # the others are offered once these are won
     async with playing(tmp_path, size=(80, 24), home=True) as player:
         player.app.post_message(OpenBriefing(parent))
         await arrive(player, BriefingScreen)

@@ -146,6 +146,10 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         return self.is_wide and self.is_tall
 
     @property
+    def _has_spare_rows(self) -> bool:
+        return self.app.size.height >= ACT_HEADINGS_ROWS
+
+    @property
     def _has_won_on_call(self) -> bool:
         return self._home.campaign == ON_CALL_CAMPAIGN and all(station.stars for station in self._home.stations)
 
@@ -164,8 +168,8 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
     def _show_levels(self) -> None:
         if self._level_list is None:
             return
-        has_room = self.app.size.height >= ACT_HEADINGS_ROWS
-        self._level_list.show(line_rows(self._home, is_wide=self.is_wide, with_acts=has_room), self._home.stations)
+        rows = line_rows(self._home, is_wide=self.is_wide, with_acts=self._has_spare_rows)
+        self._level_list.show(rows, self._home.stations)
 
     @property
     def _listed_modes(self) -> list[Mode]:
@@ -177,7 +181,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         if self._has_won_on_call:
             goals = describe_remaining_goals(home, has_shell=self.game.platform.desktop)
             return [describe_level(home, share_hint=share), "\n", goals]
-        paragraphs = (home.story, home.lesson) if self.is_tall else (home.lesson or home.story,)
+        paragraphs = (home.story, home.lesson) if self._has_spare_rows else (home.lesson or home.story,)
         return describe_level(home, *paragraphs, share_hint=share)
 
     def action_play(self) -> None:
