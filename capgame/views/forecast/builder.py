@@ -51,11 +51,12 @@ def coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
         kind = fault_tag(fault.variants[0])
         return ComingFault((kind, kind, kind), fault.begins, fault.ends, fault.certain, word=fault.variants[0].word)
     by_length = zip(*(_labels(variant, topology) for variant in fault.variants), strict=True)
-    labels = (join_names(list(dict.fromkeys(names)), "or") for names in by_length)
+    labels = [join_names(list(dict.fromkeys(names)), "or") for names in by_length]
     full, brief, tag = (label if fault.certain else punctuate("{}?", label) for label in labels)
     is_between_replicas = any(_is_between_replicas(variant, topology) for variant in fault.variants)
+    word = fault.variants[0].word
     return ComingFault(
-        (full, brief, tag), fault.begins, fault.ends, fault.certain, is_between_replicas, fault.variants[0].word
+        (full, brief, tag), fault.begins, fault.ends, fault.certain, is_between_replicas, word, name=labels[0]
     )
 
 

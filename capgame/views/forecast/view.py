@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from capgame.i18n import punctuate, tr
+from capgame.i18n import tr
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.nemesis.variation import TimeRange
 from capgame.values.units import format_instant
@@ -18,14 +18,12 @@ class ComingFault:
     certain: bool
     is_between_replicas: bool = False
     word: str = ""  # its kind
+    name: str = ""  # the longest label, without the mark of a fault that may not come
 
     @property
     def sentence(self) -> str:
-        fault = (
-            self.labels[0]
-            if self.certain
-            else tr("forecast.maybe", fault=self.labels[0].removesuffix(punctuate("{}?", "")))
-        )
+        name = self.name or self.labels[0]
+        fault = name if self.certain else tr("forecast.maybe", fault=name)
         if self.ends is None or self.ends == self.begins:
             return tr("forecast.fault-at", fault=fault, start=format_times(self.begins))
         times = {"start": format_times(self.begins), "end": format_times(self.ends)}
