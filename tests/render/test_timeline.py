@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 from capgame.nemesis.variation import TimeRange
 from capgame.render.state import RenderState
 from capgame.render.timeline.axis import TimeAxis, draw_axis
+from capgame.render.timeline.faults import FaultBar, draw_fault_lane
 from capgame.render.timeline.moves import Mark, draw_move_lane, split_into_lanes
 from capgame.render.timeline.shift import draw_timeline
 from capgame.tui.shift.markers import MarkerDrag
@@ -89,3 +90,26 @@ def test_only_the_left_button_drags(button, dragged):
     drag.press(("fault", "4"), 0, button)
     drag.move(S)
     assert drag.release() == dragged
+
+
+def fault_lane(selected=None):
+    """Draw a crash that lasts all night, under a short fault and then a long one."""
+    bars = [
+        FaultBar(("n1 down",) * 3, range(2, 60), is_coming=True),
+        FaultBar(("slow",) * 3, range(4, 26), is_coming=True),
+        FaultBar(("EU",) * 3, range(28, 60), is_coming=True),
+    ]
+    if selected is not None:
+        bars[selected] = bars[selected]._replace(selected=True, expands=False)
+    canvas = RenderState().canvas(61, 1)
+    draw_fault_lane(canvas, 0, AXIS, bars)
+    return re.findall(r"╱ ([^╱]+) ╱", canvas.text())
+
+
+def test_a_covered_fault_is_named_with_the_first_fault_that_covers_it():
+    assert fault_lane() == ["n1 down; slow", "EU"]
+
+
+def test_a_selected_fault_shares_its_label_with_no_other():
+    assert fault_lane(selected=0) == ["n1 down"]
+    assert fault_lane(selected=1) == ["slow", "n1 down; EU"]

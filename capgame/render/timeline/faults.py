@@ -20,8 +20,8 @@ from capgame.render.text import clip, text_width
 from capgame.render.timeline.axis import TimeAxis
 from capgame.views.shift.view import FaultSpan
 
-# The glyph at the start of a fault, by `drawn_as`. A cut needs none: the jagged pattern looks like a wall.
 _LABEL_MARGIN = len("╱  ╱")  # what a label needs around it, inside its bar
+# The glyph at the start of a fault, by `drawn_as`. A cut needs none: the jagged pattern looks like a wall.
 FAULT_GLYPHS = {
     FaultStyle.CUT: "",
     FaultStyle.CRASH: "✕",
@@ -45,6 +45,14 @@ class FaultBar(NamedTuple):
     selected: bool = False
     target: ClickTarget | None = None
     expands: bool = True  # when it is selected, it has its whole label
+
+
+class _Stretch(NamedTuple):
+    """Adjacent columns in which one bar is on top."""
+
+    bar: FaultBar
+    columns: range
+    free_after: range  # the empty columns before the next bar
 
 
 def bar_columns(axis: TimeAxis, begins: int, ends: int | None) -> range:
@@ -98,37 +106,62 @@ def _pattern(bar: FaultBar) -> str:
 def _place_labels(
     axis: TimeAxis, bars: tuple[FaultBar, ...], cursor_x: int, separator: str
 ) -> tuple[tuple[int, str, FaultBar], ...]:
-    """Name each fault at most once, at the widest stretch of it that is in sight."""
-    on_top = {x: bar for bar in _bottom_first(bars) for x in bar.columns}
-    runs = [(bar, list(xs)) for bar, xs in groupby(range(axis.left, axis.right), on_top.get) if bar]
+    """Name each fault at most once, at the widest stretch of it that is in sight.
+
+    A fault that is mostly covered shares the label of the first one that covers it.
+    """
+    stretches = _find_stretches(axis, bars)
     unnamed, placed = list(bars), []
-    with_room = _bars_with_room(runs)
-    for bar, xs in sorted(runs, key=lambda run: (run[0].selected, -len(run[1]))):
-        if bar not in unnamed and not bar.selected:
-            continue
-        run = range(xs[0], xs[-1] + 1)
-        after = range(run.stop, next((x for x in range(run.stop, axis.right) if x in on_top), axis.right))
+    for stretch in sorted(stretches, key=lambda stretch: (stretch.bar.selected, -len(stretch.columns))):
+        bar = stretch.bar
         if bar.selected and bar.expands:
             placed.append((*_place_selected(axis, bar), bar))
             continue
-        overlapping = (other for other in unnamed if run[len(run) // 2] in other.columns)
-        present = [other for other in overlapping if other is bar or other not in with_room]
-        for named in (present, [bar]):
-            names = [separator.join(dict.fromkeys(each)) for each in zip(*(b.labels for b in named), strict=True)]
-            if place := next(_places(bar, names, run, after, cursor_x), None):
+        if bar not in unnamed and not bar.selected:
+            continue
+        sharing = [other for other in unnamed if other is bar or _first_cover(other, stretches) == stretch]
+        for named in (sharing or [bar], [bar]):
+            if place := next(_places(stretch, _joint_labels(named, separator), cursor_x), None):
                 placed.append((*place, bar))
                 unnamed = [other for other in unnamed if other not in named]
                 break
     return tuple(placed)
 
 
-def _bars_with_room(runs: Sequence[tuple[FaultBar, Sequence[int]]]) -> list[FaultBar]:
-    """Return the bars of which enough columns are in sight for a label of their own."""
-    return [bar for bar, columns in runs if len(columns) >= text_width(bar.labels[1]) + _LABEL_MARGIN]
+def _find_stretches(axis: TimeAxis, bars: Sequence[FaultBar]) -> list[_Stretch]:
+    on_top = {x: bar for bar in _bottom_first(bars) for x in bar.columns}
+    stretches = []
+    for bar, group in groupby(range(axis.left, axis.right), on_top.get):
+        if bar is None:
+            continue
+        columns = list(group)
+        stop = columns[-1] + 1
+        next_start = next((x for x in range(stop, axis.right) if x in on_top), axis.right)
+        stretches.append(_Stretch(bar, range(columns[0], stop), range(stop, next_start)))
+    return stretches
 
 
-def _places(bar: FaultBar, names: Sequence[str], run: range, after: range, cursor_x: int) -> Iterator[tuple[int, str]]:
+def _first_cover(bar: FaultBar, stretches: Sequence[_Stretch]) -> _Stretch | None:
+    """Return the stretch whose label also names a bar; None if enough of the bar is in sight for its own label."""
+    needed = text_width(bar.labels[1]) + _LABEL_MARGIN
+    if any(stretch.bar is bar and len(stretch.columns) >= needed for stretch in stretches):
+        return None
+    for stretch in stretches:
+        middle = stretch.columns[len(stretch.columns) // 2]
+        if stretch.bar is not bar and not stretch.bar.selected and middle in bar.columns:
+            return stretch
+    return None
+
+
+def _joint_labels(bars: Sequence[FaultBar], separator: str) -> list[str]:
+    """Return a label of each length that names all the bars."""
+    by_length = zip(*(bar.labels for bar in bars), strict=True)
+    return [separator.join(dict.fromkeys(labels)) for labels in by_length]
+
+
+def _places(stretch: _Stretch, names: Sequence[str], cursor_x: int) -> Iterator[tuple[int, str]]:
     """Yield the column and text of each label that fits, the best first."""
+    bar, run, after = stretch
     inside, padded = run[1:-1], [f" {name} " for name in names]
     if bar.is_growing:
         options = [(room, label) for label in padded for room in (inside, after[1:])]
