@@ -13,6 +13,7 @@ from capgame.views.briefing.design import design_view
 from capgame.views.briefing.details import briefing_view
 from capgame.views.briefing.fault_scenes import fault_scenes
 from capgame.views.debrief.view import debrief_view
+from capgame.views.forecast.builder import forecast_view
 from tests.placement.support import example_level, open_level, place
 
 FORECAST = [{"faults": "range"}]
@@ -116,3 +117,14 @@ def test_adding_a_machine_spares_the_regions_that_the_player_has_filled():
         draft.select(region)
         draft.add()
     assert dict(draft.placement) == {"asia": 2, "eu": 1, "us": 2}
+
+
+def test_a_faults_sentence_says_that_it_flaps_or_may_not_come():
+    flapping = {"at": "1s", "for": "4s", "cut": "us | asia eu", "flap": {"down": "1s", "every": "2s"}}
+    possible = {"at": "7s", "for": "2s", "crash": "asia", "if": "storm"}
+    causes = {"calm": {"was": "Calm."}, "storm": {"was": "A storm."}}
+    level = open_level(faults=[flapping, possible], causes=causes, forecast=FORECAST)
+    assert [fault.sentence for fault in forecast_view(level, 0).faults] == [
+        "From 0:01 until 0:05: US cut off from ASIA and EU, on and off.",
+        "From 0:07 until 0:09: maybe ASIA down.",
+    ]

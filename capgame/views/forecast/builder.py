@@ -54,9 +54,15 @@ def coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
     labels = [join_names(list(dict.fromkeys(names)), "or") for names in by_length]
     full, brief, tag = (label if fault.certain else punctuate("{}?", label) for label in labels)
     is_between_replicas = any(_is_between_replicas(variant, topology) for variant in fault.variants)
-    word = fault.variants[0].word
     return ComingFault(
-        (full, brief, tag), fault.begins, fault.ends, fault.certain, is_between_replicas, word, name=labels[0]
+        (full, brief, tag),
+        fault.begins,
+        fault.ends,
+        fault.certain,
+        is_between_replicas,
+        word=fault.variants[0].word,
+        name=labels[0],
+        flaps=all(variant.flap for variant in fault.variants),
     )
 
 

@@ -19,11 +19,14 @@ class ComingFault:
     is_between_replicas: bool = False
     word: str = ""  # its kind
     name: str = ""  # the longest label, without the mark of a fault that may not come
+    flaps: bool = False
 
     @property
     def sentence(self) -> str:
         name = self.name or self.labels[0]
-        fault = name if self.certain else tr("forecast.maybe", fault=name)
+        fault = tr("forecast.on-and-off", fault=name) if self.flaps else name
+        if not self.certain:
+            fault = tr("forecast.maybe", fault=fault)
         if self.ends is None or self.ends == self.begins:
             return tr("forecast.fault-at", fault=fault, start=format_times(self.begins))
         times = {"start": format_times(self.begins), "end": format_times(self.ends)}
