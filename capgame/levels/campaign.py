@@ -151,16 +151,20 @@ def level_to_resume(levels: Sequence[Level], past: CampaignRecord) -> Level:
     """Return the first unlocked level that is not won yet, or else the last one played.
 
     A main line comes before its side levels. Without any, or if the last level played is in no pack, the search starts
-    at that level and wraps around.
+    at that level and wraps around. After the main campaign's line comes On Call, so its side levels are resumed only
+    by a player who was in one.
     """
     keys = [level_key(level) for level in levels]
     last_index = keys.index(past.last) if past.last in keys else 0
     sides = [level for level in levels if level.branch]
-    if sides and is_in_pack(levels[last_index]):
+    last = levels[last_index]
+    if sides and is_main_level(last) and not last.branch:
+        candidates = list(main_line(levels))
+    elif sides and is_in_pack(last):
         candidates = [*main_line(levels), *sides]
     else:
         candidates = [*levels[last_index:], *levels[:last_index]]
-    return next(_left_to_win(candidates, levels, past), levels[last_index])
+    return next(_left_to_win(candidates, levels, past), last)
 
 
 def _left_to_win(candidates: Sequence[Level], levels: Sequence[Level], past: CampaignRecord) -> Iterator[Level]:

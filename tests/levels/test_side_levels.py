@@ -7,11 +7,13 @@ from capgame.levels.campaign import (
     in_map_order,
     level_to_resume,
     levels_in_campaign,
+    main_line,
     next_level,
     position_label,
     required_level,
 )
 from capgame.levels.catalogue import find_level, load_all_levels, load_catalogue
+from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.packs import format_manifest, read_pack
 from capgame.levels.template import new_level_text
 
@@ -72,3 +74,11 @@ def test_a_users_copy_of_an_on_call_level_keeps_its_place(tmp_path):
         return [(position_label(level), level.id) for level in levels]
 
     assert places([tmp_path]) == places([])
+
+
+def test_after_the_main_campaigns_line_only_a_player_in_a_side_level_resumes_with_one():
+    levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
+    stars = {level.id: 1 for level in main_line(levels)}
+    assert level_to_resume(levels, CampaignRecord(stars, last="aftershocks")).id == "aftershocks"
+    past = CampaignRecord({**stars, "the-like-button": 1}, last="the-like-button")
+    assert level_to_resume(levels, past).id == "nothing-is-broken"

@@ -1,4 +1,4 @@
-"""The home screen's other ways to play: the playground beside the levels, and the rest under "More"."""
+"""The home screen's other ways to play: one or two beside the levels, and the rest under "More"."""
 
 from __future__ import annotations
 
@@ -23,10 +23,14 @@ class Mode(NamedTuple):
 
 
 def front_modes(home: HomeView) -> list[Mode]:
-    more = tr("home.more-about")
-    if home.finished and home.next_pack != home.packs[0]:
-        more = tr("packs.all-won", campaign=home.next_pack.title)
-    return [Mode("b", tr("home.playground-name"), tr("home.playground-about")), Mode("tab", tr("home.more"), more)]
+    """Return the modes beside the levels. Once the main line is won, they are those that its ending leads to."""
+    if not _leads_on(home):
+        return [_playground(), Mode("tab", tr("home.more"), tr("home.more-about"))]
+    return [
+        Mode("c", home.next_pack.title, tr("home.next-campaign")),
+        Mode("o", tr("home.chair-name"), tr("home.next-puzzles")),
+        Mode("tab", tr("home.more"), tr("home.more-after-line")),
+    ]
 
 
 def other_modes(home: HomeView) -> list[Mode]:
@@ -34,7 +38,7 @@ def other_modes(home: HomeView) -> list[Mode]:
     week_progress: StyledText = [" ", week, Span("·" * (NIGHTS - len(week)), "dim")] if week else ""
     earned, total = home.achievements
     own = tr("screens.yours", titles=", ".join(home.own_levels[:OWN_LEVELS_NAMED]))
-    return [
+    modes = [
         Mode("c", home.next_pack.title, home.next_pack.description),
         Mode("t", tr("home.week-name"), tr("home.week-about"), week_progress),
         Mode("o", tr("home.chair-name"), tr("home.chair-about")),
@@ -43,6 +47,9 @@ def other_modes(home: HomeView) -> list[Mode]:
         Mode("m", tr("home.own-name"), own if home.own_levels else tr("home.own-about")),
         Mode("d", tr("home.achievements-name"), f"{earned} {tr('screens.of-most', most=total)}"),
     ]
+    if _leads_on(home):  # it has lost its place beside the levels
+        modes.insert(1, _playground())
+    return modes
 
 
 def mode_rows(modes: Sequence[Mode], focus: str, key_labels: Mapping[str, str]) -> Iterator[StyledText]:
@@ -50,6 +57,14 @@ def mode_rows(modes: Sequence[Mode], focus: str, key_labels: Mapping[str, str]) 
     for mode in modes:
         key = key_labels.get(mode.key, mode.key)
         yield [_entry(mode, key, has_focus=mode.key == focus), COLUMN, Span(mode.about, "muted", meta=("key", key))]
+
+
+def _leads_on(home: HomeView) -> bool:
+    return home.finished and home.next_pack != home.packs[0]
+
+
+def _playground() -> Mode:
+    return Mode("b", tr("home.playground-name"), tr("home.playground-about"))
 
 
 def _entry(mode: Mode, key: str, *, has_focus: bool) -> StyledText:
