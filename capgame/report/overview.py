@@ -20,7 +20,7 @@ from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
 from capgame.views.debrief.ending import correctness_usage, describe_broken_limits
 from capgame.views.debrief.lesson import lesson_view
-from capgame.views.debrief.theorem import count_allowed_stale_reads, theorem_remark
+from capgame.views.debrief.theorem import theorem_remark
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import describe_prices, format_cost, result_correctness
 
@@ -148,8 +148,7 @@ def _cause(captured: CapturedRun) -> tuple[str, ...]:
     """Return the sentences that explain the result: the broken limits, the largest harms and the theorem."""
     items = leading_items(captured.items)
     broken_limits = describe_broken_limits(captured.level, captured.result)
-    stale_reads = count_allowed_stale_reads(captured.run.session.services)
-    theorem = theorem_remark(items, captured.trade_off.compared, stale_reads)
+    theorem = theorem_remark(items, captured.trade_off.compared, captured.summary.allowed_stale_reads)
     return broken_limits, *(view.text for view in items), theorem
 
 

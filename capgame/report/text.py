@@ -53,9 +53,11 @@ def debrief_text(
 
 
 def _note_lines(result: RunResult, level: Level, summary: DebriefSummary, fewest: str) -> list[str]:
-    """Return the notes on this run's hidden costs, luck and ending, and any advice, but not the level's lesson."""
+    """Return the notes on this run's stale reads, hidden costs, luck and ending, and any advice, but no lesson."""
     ending = find_ending(level, result)
+    stale_reads = summary.allowed_stale_reads
     notes = (
+        tr("account.stale-allowed", count=stale_reads) if stale_reads else "",
         join_sentences(describe_hidden_costs(level, result), fewest),
         join_sentences(summary.luck, tr_prose(ending.say).strip() if ending else ""),
         summary.advice,

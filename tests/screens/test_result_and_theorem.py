@@ -6,6 +6,7 @@ from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.report.text import text_report
 from capgame.views.debrief.theorem import count_allowed_stale_reads
 from tests.placement.support import fixed_level
 from tests.support.result_screen import result_on_screen
@@ -41,6 +42,12 @@ score: {%s, uptime: 10%%, correctness: 10%%}
 )
 def test_the_stale_reads_that_cost_nothing_are_counted(workload, score, count):
     assert count_allowed_stale_reads(run_level(load_text(LEVEL % (*workload, score))).session.services) == count
+
+
+@pytest.mark.parametrize(("model", "is_told"), [("eventual", True), ("linearizable", False)])
+def test_the_text_of_a_run_says_how_many_stale_reads_were_allowed(model, is_told):
+    run = run_level(load_text(LEVEL % ("register", "write", f"model: {model}")))
+    assert ("2 reads were stale" in text_report(run)) == is_told
 
 
 @pytest.mark.slow

@@ -15,6 +15,7 @@ from capgame.trials.runner import Runner
 from capgame.views.analysis.luck import describe_luck
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.plays import known_plays, play_point
+from capgame.views.debrief.theorem import count_allowed_stale_reads
 from capgame.views.debrief.trade_off import TradeOffView
 
 MAX_PLAYS_TRIED = 2
@@ -25,6 +26,7 @@ class DebriefSummary:
     account: Account
     advice: str = ""
     luck: str = ""  # after a lucky win: how the same choices go on other nights. The lesson shows it.
+    allowed_stale_reads: int | None = None  # None if the level allows none
 
 
 @in_level_words
@@ -32,7 +34,8 @@ def summarize_run(level: Level, run: HeadlessRun, advice: str | None = None) -> 
     """Summarize a run. A caller that measures the known plays itself passes their `advice`."""
     if advice is None:
         advice = _find_better_play(level, run)
-    return DebriefSummary(account_of(run), advice, describe_luck(level, run.result))
+    stale_reads = count_allowed_stale_reads(run.session.services)
+    return DebriefSummary(account_of(run), advice, describe_luck(level, run.result), stale_reads)
 
 
 def _find_better_play(level: Level, run: HeadlessRun) -> str:
