@@ -131,10 +131,12 @@ async def test_the_result_lists_this_nights_designs_and_hides_the_best_until_ask
         assert [name.split(": ")[1] for name in names] == ["escrow 2-0-1", "raft 0-0-3 ♛east", "crdt 2-1-0"]
         assert tr("result.needs-placement-and-more", score=845) in player.text
         assert "1-0-2" not in player.text
+        assert tr("result.best-known-hidden") in player.text
         await player.until_analysed()
         assert tr("whatif.name-placement") in analysis.trade_off.mistake
         await player.press(WHAT_IF, "escape")
         assert "1-0-2" in player.text
+        assert tr("result.best-known-hidden") not in player.text
         await player.press("down", "down", "enter")
         assert player.app.campaign.knobs(player.app.campaign.offer) == {"place": "west:2 mid:1 east:0"}
 

@@ -104,7 +104,10 @@ def result_table(
             elif view.level.moves.allow and not best.result.moves_done:
                 row = replace(row, remark=tr("screens.no-moves"))
             others.append(row)
-    return table_of_plays(view.config.level, yours, runs, others)
+    table = table_of_plays(view.config.level, yours, runs, others)
+    if yours.design and any(row.remark == _hidden_placement(yours) for row in others):
+        return replace(table, heading=tr("result.best-known-hidden"))
+    return table
 
 
 def table_of_plays(
