@@ -109,7 +109,7 @@ def test_the_reference_changes_its_design_only_with_the_forecast(name, count):
 def test_few_designs_win_without_moves_and_none_earns_three_stars(name):
     level = find_level(name)
     outcomes = Runner(level).measure(designs(level)).values()
-    assert 0 < sum(outcome.won for outcome in outcomes) <= 0.4 * len(outcomes)
+    assert 0 < sum(outcome.won for outcome in outcomes) <= len(outcomes) / 3
     assert max(outcome.stars for outcome in outcomes) < 3
 
 
