@@ -2,8 +2,9 @@
 
 1. An offer starts from the moves of every play of the level, and from the other offers' best.
 2. `Explorer` varies the best of those on one night. A change is kept if it also gains on other nights.
-3. A change applies to every cause that the forecast leaves possible at its time. So a play knows no more of a hidden
-   cause than the written play that it came from, and it keeps that play's probes.
+3. A change applies to every cause that the forecast leaves possible at its time, which for a knob is before the
+   shift. So a play knows no more of a hidden cause than the written play that it came from, and it keeps that play's
+   probes.
 """
 
 from dataclasses import dataclass, replace
@@ -13,7 +14,7 @@ from statistics import mean
 
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
-from capgame.levels.forecast import forecast_at
+from capgame.levels.forecast import BEFORE_SHIFT, forecast_at
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, hides_cause, seeds_with_cause
 from capgame.levels.reference_plays import offer_of_play
 from capgame.levels.sections.plays import moves_for_cause
@@ -32,10 +33,10 @@ FINALISTS = 3  # of the plays that did best on one night, this many are run on t
 
 @dataclass(frozen=True)
 class Plan:
-    """An offer with its moves under each cause. A level without causes has the one cause ""."""
+    """An offer with its knobs and moves under each cause. A level without causes has the one cause ""."""
 
     offer: str
-    knobs: tuple
+    knobs: dict
     scripts: dict
 
     @property
@@ -84,7 +85,8 @@ class OfferSearch:
 
     def plan_of(self, play):
         scripts = {cause: moves_for_cause(play.written or play.moves, cause) for cause in self._nights}
-        return Plan(offer_of_play(self.level, play), play.knobs, scripts)
+        knobs = dict(play.knobs_by_cause) or dict.fromkeys(self._nights, play.knobs)
+        return Plan(offer_of_play(self.level, play), knobs, scripts)
 
     def value(self, plan):
         """Return the mean score on the checked nights, less a little for each move."""
@@ -97,7 +99,7 @@ class OfferSearch:
         return outcome.score - ATTENTION_POINTS * len(plan.scripts[cause])
 
     def _run(self, plan, cause, seed):
-        choices = RunChoices(plan.offer, seed, plan.knobs, plan.scripts[cause])
+        choices = RunChoices(plan.offer, seed, plan.knobs[cause], plan.scripts[cause])
         try:
             return self.runner.measure([choices]).get(choices)
         except BadInput:
@@ -110,7 +112,7 @@ class OfferSearch:
                 starts.append(start)
         cause, seeds = next(iter(self._nights.items()))
         starts.sort(key=lambda plan: -self._value_on(plan, cause, seeds[0]))
-        idle = Plan(offer, (), dict.fromkeys(self._nights, ()))
+        idle = Plan(offer, dict.fromkeys(self._nights, ()), dict.fromkeys(self._nights, ()))
         conditional = [plan for plan in starts if plan.depends_on_cause]  # one night says little about these
         best = max([idle, *starts[:FINALISTS], *conditional], key=self.value)
         return self._without_refused_moves(best)
@@ -121,7 +123,8 @@ class OfferSearch:
         for cause, space in self._spaces.items():
             kept = space.with_offer(self._candidate(plan, cause), offer).moves
             scripts[cause] = tuple(line for line in plan.scripts[cause] if self._move(line, cause) in kept)
-        return Plan(offer, plan.knobs if plan.offer == offer else (), scripts)
+        knobs = plan.knobs if plan.offer == offer else dict.fromkeys(self._nights, ())
+        return Plan(offer, knobs, scripts)
 
     def _improve(self, plan, cause):
         seed = self._nights[cause][0]
@@ -152,7 +155,8 @@ class OfferSearch:
             for name in self._possible_causes(cause, move.at):
                 if line not in scripts[name]:
                     scripts[name].append(line)
-        return Plan(plan.offer, play.knobs, {name: tuple(script) for name, script in scripts.items()})
+        knobs = plan.knobs | dict.fromkeys(self._possible_causes(cause, BEFORE_SHIFT), play.knobs)
+        return Plan(plan.offer, knobs, {name: tuple(script) for name, script in scripts.items()})
 
     def _simplify(self, plan):
         for verb in sorted(plan.verbs, key=lambda verb: verb == MoveKind.PROBE):
@@ -176,7 +180,7 @@ class OfferSearch:
 
     def _candidate(self, plan, cause):
         moves = [self._move(line, cause) for line in plan.scripts[cause]]
-        return Candidate(plan.offer, plan.knobs).with_moves([move for move in moves if move])
+        return Candidate(plan.offer, plan.knobs[cause]).with_moves([move for move in moves if move])
 
     def _move(self, line, cause):
         """Return the move with its time on the cause's first night, or None if it is not made that night."""

@@ -26,6 +26,22 @@ score: {uptime: 60%, stars: [600, 700]}
 plays:
   - {name: reference, moves: [MOVES]}
 """
+PLACED = """
+capgame: 1
+id: either-crowd
+cluster: {regions: {eu: {nodes: n1 n2 n3, clients: 2/s}, ap: {clients: 2/s}}}
+plan: {place: on}
+strategies: [majority]
+workload: {kind: register, keys: 2}
+duration: 10s
+causes: {eu: {was: Europe was busy., clients: {eu: 9/s}}, ap: {was: Asia was busy., clients: {ap: 9/s}}}
+faults: [{at: 1s, for: 8s, cut: eu | ap}]
+forecast: [{faults: exact, crowds: exact}]
+score: {uptime: 60%, stars: [600, 700]}
+plays:
+  - {name: reference}
+  - {name: with the crowd, knobs: {place: "eu:2 ap:1"}, knobs-by-cause: {ap: {place: "eu:1 ap:2"}}}
+"""
 
 
 def searched(text, runs):
@@ -55,3 +71,14 @@ def test_a_new_move_depends_on_the_cause_only_if_the_forecast_tells_it(forecast)
     moves = level.plays[-1].written
     assert moves
     assert all((" if " in move) == bool(forecast) for move in moves)
+
+
+@pytest.mark.slow
+def test_a_design_for_each_cause_is_judged_and_written_as_such():
+    search = OfferSearch(load_text(PLACED), runs=0)
+    plan = search.plan_of(search.level.plays[-1])
+    designs = {"eu": (("place", "eu:2 ap:1"),), "ap": (("place", "eu:1 ap:2"),)}
+    assert plan.knobs == designs
+    written = load_text(with_best_plays(search, {"majority": plan})).plays[-1]
+    assert written.name == "best known"
+    assert dict(written.knobs_by_cause) == designs

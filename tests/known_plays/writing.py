@@ -57,11 +57,13 @@ def _format_entry(entry):
 
 
 def _entry(name, plan, level, old):
+    usual_knobs = next(iter(plan.knobs.values()))
     entry = {
         "name": name,
         "strategy": plan.offer,
         "cause": old.get("cause"),
-        "knobs": dict(plan.knobs),
+        "knobs": dict(usual_knobs),
+        "knobs-by-cause": {cause: dict(knobs) for cause, knobs in plan.knobs.items() if knobs != usual_knobs},
         "moves": _written_moves(plan, level),
         "expect": old.get("expect"),
     }
