@@ -6,7 +6,7 @@ A run that the lint finds winning when it should not is a counterexample, which 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from statistics import median, median_low
 from typing import Any
@@ -73,6 +73,7 @@ class FoundPlay:
     on_frontier: bool
     nights: tuple[TrialOutcome, ...]
     expect: tuple[str, ...]  # its claims on the level's own seed, where a pasted play runs
+    keys_by_cause: Mapping[str, Any] = field(default_factory=dict, hash=False)  # of a play that the author wrote
 
     @property
     def wins(self) -> int:
@@ -218,7 +219,8 @@ def find_shortcut(
 def proposed_keys(level: Level, targets: Targets | Obstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:
     """Return the top-level keys that replace the level's own."""
     score = {"score": score_keys(level, targets)} if isinstance(targets, Targets) else {}
-    return {**score, "plays": [_play_keys(play.name, play, expect=[*play.expect]) for play in plays]}
+    entries = [_play_keys(play.name, play, **play.keys_by_cause, expect=[*play.expect]) for play in plays]
+    return {**score, "plays": entries}
 
 
 def best_play_keys(level: Level, play: SearchedPlay) -> dict[str, Any]:
@@ -467,8 +469,9 @@ def _found_plays(
     level: Level, runner: Runner, tuner: Tuner, targets: Targets | Obstacle, frontier: Sequence[RunChoices]
 ) -> tuple[FoundPlay, ...]:
     ordered = sorted(tuner.plays.values(), key=lambda play: (-play.nights[0].correctness, play.nights[0].uptime))
-    results = runner.measure(replace(play.choices, seed=level.seed) for play in ordered)
-    own_nights = {replace(run, seed=""): night for run, night in results.items()}
+    runs = {play.choices: tuner.on_night(play.choices, level.seed) for play in ordered}
+    results = runner.measure(runs.values())
+    own_nights = {play: results[run] for play, run in runs.items() if run in results}
     promises = targets.promises if isinstance(targets, Targets) else Promises.of_level(level)
     reference = targets.reference if isinstance(targets, Targets) else None
     names = _name_plays(list(own_nights), _best_by_offer(own_nights, promises), reference or tuner.kept_reference)
@@ -477,7 +480,10 @@ def _found_plays(
         stars = targets.stars_for(night) if isinstance(targets, Targets) else night.stars
         expect = (_claim(stars),)
         nights = tuner.plays[play].nights
-        found.append(FoundPlay(names[play], play.offer, play.knobs, play.moves, play in frontier, nights, expect))
+        by_cause = tuner.keys_by_cause(play)
+        found.append(
+            FoundPlay(names[play], play.offer, play.knobs, play.moves, play in frontier, nights, expect, by_cause)
+        )
     return tuple(found)
 
 

@@ -41,10 +41,11 @@ class Tuner:
         self.plans_ahead = False  # whether a slow player answers the forecast in time
         self.kept_promises: tuple[str, ...] = ()
         self.kept_reference: RunChoices | None = None
-        self._by_cause = {written_choices(level, play): play for play in level.plays if play.knobs_by_cause}
+        conditional = (play for play in level.plays if play.offers_by_cause or play.knobs_by_cause)
+        self._by_cause = {written_choices(level, play): play for play in conditional}
 
     def confirm(self, plays: Iterable[RunChoices]) -> None:
-        runs = {play: [self._on_night(play, seed) for seed in self._seeds] for play in plays if play not in self.plays}
+        runs = {play: [self.on_night(play, seed) for seed in self._seeds] for play in plays if play not in self.plays}
         results = self._runner.measure(run for nights in runs.values() for run in nights)
         for play, nights in runs.items():
             if nights[0] in results:
@@ -67,11 +68,19 @@ class Tuner:
                 return replace(targets, winning_offers=winning_offers(targets.promises, plays))
             self.plays[play.choices] = replace(play, vetting=self._vet(play.choices))
 
-    def _on_night(self, choices: RunChoices, seed: str) -> RunChoices:
+    def on_night(self, choices: RunChoices, seed: str) -> RunChoices:
         """Return the choices with this seed. An author's play may have another plan for that night's cause."""
         if choices not in self._by_cause:
             return replace(choices, seed=seed)
         return RunChoices.of_play(resolve_play(self._level, self._by_cause[choices], seed))
+
+    def keys_by_cause(self, choices: RunChoices) -> dict[str, Any]:
+        """Return the keys with which an author's play has another offer or other knobs under some causes."""
+        if (play := self._by_cause.get(choices)) is None:
+            return {}
+        offers = {cause: offer for cause, offer in play.offers_by_cause if offer != choices.offer}
+        knobs = {cause: dict(knobs) for cause, knobs in play.knobs_by_cause if knobs != choices.knobs}
+        return {"strategy-by-cause": offers, "knobs-by-cause": knobs}
 
     def _vet(self, choices: RunChoices) -> Vetting:
         level = self._level
