@@ -17,7 +17,7 @@ from tests.support.result_screen import result_on_screen
 
 METER = r"([█·]+)┃(█*) +([\d,.]+|broken)"
 ROW = re.compile(rf"{METER} +(?:{METER}( pts)?|✕.*?) +(lost|[★☆]{{3}}) +(\d+)")
-SAMPLE = ("overbooked", "keep-the-receipt", "opening-night", "first-cut")
+SAMPLE = ("overbooked", "opening-night", "first-cut")
 LEVELS = [
     pytest.param(level.id, marks=pytest.mark.slow if level.id in SAMPLE else pytest.mark.soak)
     for level in load_all_levels()

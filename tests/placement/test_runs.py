@@ -21,7 +21,7 @@ from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
 from tests.placement.support import RATES, fixed_level, open_level, place
 from tests.support.command import capgame as command
-from tests.support.sampling import seeds
+from tests.support.sampling import seeds, soak_except
 
 TICKETS = {"kind": "tickets", "seats": 100, "reserve": "60%", "list": "40%"}
 ROLE_KNOBS = {"raft": "leader", "primary-backup": "primary", "chain": "head"}
@@ -219,7 +219,7 @@ def test_a_cut_between_the_leader_and_a_region_with_nothing_in_it_is_silent():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("suffix", ["md", "html"])
+@pytest.mark.parametrize("suffix", soak_except(["md", "html"], "html"))
 def test_a_report_names_the_best_placements_only_with_three_stars(tmp_path, suffix):
     def report(*options):
         replay, page = tmp_path / f"{options[0]}.capreplay", tmp_path / f"{options[0]}.{suffix}"

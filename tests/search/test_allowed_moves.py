@@ -11,7 +11,7 @@ from capgame.trials.runner import Runner
 from capgame.trials.space import PlaySpace
 
 BUDGET = 50
-SAMPLE = (2, 5, 35)  # 5 has nothing to replay, and in 35 the replay takes the attention for a better move
+SAMPLE = (5, 35)  # 5 has nothing to replay, and in 35 the replay takes the attention for a better move
 FAILOVER = ["promote", "freeze", "reconcile", "fence", "route", "reads", "repair", "restart"]
 VERBS = {
     "primary-backup: {primary: n1, replication: async}": FAILOVER,
