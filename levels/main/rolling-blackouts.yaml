@@ -84,9 +84,16 @@ plays:
     expect: [stars is 3]
   - name: best crdt
     strategy: crdt
-    knobs: {place: "mesa:4 glen:1"}
-    knobs-by-cause: {cape-adrift: {place: "mesa:1 glen:4"}}
+    knobs: {place: "bay:0 mesa:4 glen:1 cape:0"}
+    knobs-by-cause: {cape-adrift: {place: "bay:1 mesa:1 glen:3 cape:0"}}
     expect: [outcome is won, stars < 3]
+  - name: best known
+    strategy: primary-backup
+    knobs: {place: "bay:1 mesa:3 glen:1 cape:0"}
+    knobs-by-cause: {cape-adrift: {place: "bay:0 mesa:1 glen:3 cape:1", primary: cape}}
+    moves:
+      - page 1 + 0s promote n2
+    expect: [stars is 3]
 lesson: {choice: on, without: plan, foresight: The faults are in the forecast.}
 
 hints:

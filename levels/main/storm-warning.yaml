@@ -84,7 +84,21 @@ plays:
       - 27s route town n1 if south-storm
       - 39s route north home if south-storm
     expect: [stars is 3]
-  - {name: best r2-w2, strategy: r2-w2, knobs: {place: "north:2 town:1 south:2"}, moves: *routes, expect: [stars is 3]}
+  - name: best r2-w2
+    strategy: r2-w2
+    knobs: {place: "north:1 town:3 south:1"}
+    moves:
+      - 15s route town n1 if north-storm
+      - 15s route south n3 if town-storm
+      - 15s route north n5 if south-storm
+      - page 1 + 23s route south n2 if north-storm
+      - 27s route north n5 if town-storm
+      - 27s route town n1 if south-storm
+      - 39s route town home if north-storm
+      - 39s route south home if town-storm
+      - 39s route north home if south-storm
+    expect: [stars is 3]
+  - {name: small quorums, strategy: r2-w2, knobs: {place: "north:2 town:1 south:2"}, moves: *routes, expect: [stars is 3]}
   - {name: best r1-w3, strategy: r1-w3, knobs: {place: "north:2 town:2 south:1"}, moves: *routes, expect: [stars is 3]}
   - name: everybody to the storm
     strategy: r3-w3
