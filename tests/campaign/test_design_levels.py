@@ -18,6 +18,8 @@ from capgame.levels.reference_plays import winning_offers, winning_plays
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.opening import playground_text
+from capgame.runtime.pools.base import InlinePool
+from capgame.search.frontier import proposed_keys, search_frontier
 from capgame.search.tuning import Tuner, written_choices
 from capgame.strategies import STRATEGIES
 from capgame.trials.runner import Runner
@@ -158,3 +160,30 @@ def test_a_sweep_and_the_tuner_use_each_nights_own_design():
     tuner.confirm([written_choices(level, play)])
     (confirmed,) = tuner.plays.values()
     assert [level.placement.placement_in(night.result.knobs) for night in confirmed.nights] == expected
+
+
+@pytest.mark.slow
+def test_a_search_that_rewrites_a_play_keeps_its_plan_for_each_cause():
+    keys = {
+        "strategies": {"majority": {}, "raft": {}},
+        "causes": {"east": {"was": "East."}, "west": {"was": "West."}},
+        "faults": [
+            {"at": "1s", "for": "8s", "crash": "asia", "if": "east"},
+            {"at": "1s", "for": "8s", "crash": "us", "if": "west"},
+        ],
+        "forecast": [{"faults": "exact"}],
+    }
+    written = {
+        "name": "reference",
+        "strategy": "majority",
+        "knobs": {"place": "us:5"},
+        "strategy-by-cause": {"west": "raft"},
+        "knobs-by-cause": {"west": {"place": "asia:5"}},
+    }
+    level = open_level(**keys, plays=[written])
+    result = search_frontier(level, InlinePool(), budget=2, seed_count=2)
+    entries = proposed_keys(level, result.targets, result.plays)["plays"]
+    (entry,) = (entry for entry in entries if entry.get("knobs-by-cause"))
+    (play,) = open_level(**keys, plays=[entry]).plays
+    assert dict(play.offers_by_cause) == {"east": "majority", "west": "raft"}
+    assert dict(play.knobs_by_cause) == dict(level.plays[0].knobs_by_cause)
