@@ -54,6 +54,9 @@ class _Stretch(NamedTuple):
     columns: range
     free_after: range  # the empty columns before the next bar
 
+    def has_room_for(self, label: str) -> bool:
+        return len(self.columns) >= text_width(label) + _LABEL_MARGIN
+
 
 def bar_columns(axis: TimeAxis, begins: int, ends: int | None) -> range:
     """Return at least one column. Without an end, the bar lasts as long as the axis."""
@@ -143,12 +146,13 @@ def _find_stretches(axis: TimeAxis, bars: Sequence[FaultBar]) -> list[_Stretch]:
 
 def _first_cover(bar: FaultBar, stretches: Sequence[_Stretch]) -> _Stretch | None:
     """Return the stretch whose label also names a bar; None if enough of the bar is in sight for its own label."""
-    needed = text_width(bar.labels[1]) + _LABEL_MARGIN
-    if any(stretch.bar is bar and len(stretch.columns) >= needed for stretch in stretches):
+    if any(stretch.bar is bar and stretch.has_room_for(bar.labels[1]) for stretch in stretches):
         return None
     for stretch in stretches:
-        middle = stretch.columns[len(stretch.columns) // 2]
-        if stretch.bar is not bar and not stretch.bar.selected and middle in bar.columns:
+        cover = stretch.bar
+        if cover is bar or cover.selected or not stretch.has_room_for(cover.labels[-1]):
+            continue
+        if stretch.columns[len(stretch.columns) // 2] in bar.columns:
             return stretch
     return None
 
