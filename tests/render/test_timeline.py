@@ -113,3 +113,10 @@ def test_a_covered_fault_is_named_with_the_first_fault_that_covers_it():
 def test_a_selected_fault_shares_its_label_with_no_other():
     assert fault_lane(selected=0) == ["n1 down"]
     assert fault_lane(selected=1) == ["slow", "n1 down; EU"]
+
+
+def test_a_covered_fault_passes_over_a_cover_that_has_no_room_for_its_name():
+    spans = {"slow": range(27, 31), "EU": range(30, 58), "n1 down": range(23, 60)}
+    canvas = RenderState().canvas(61, 1)
+    draw_fault_lane(canvas, 0, AXIS, [FaultBar((name,) * 3, xs, is_coming=True) for name, xs in spans.items()])
+    assert " EU; n1 down " in canvas.text()

@@ -54,9 +54,6 @@ class _Stretch(NamedTuple):
     columns: range
     free_after: range  # the empty columns before the next bar
 
-    def has_room_for(self, label: str) -> bool:
-        return len(self.columns) >= text_width(label) + _LABEL_MARGIN
-
 
 def bar_columns(axis: TimeAxis, begins: int, ends: int | None) -> range:
     """Return at least one column. Without an end, the bar lasts as long as the axis."""
@@ -114,6 +111,7 @@ def _place_labels(
     A fault that is mostly covered shares the label of the first one that covers it.
     """
     stretches = _find_stretches(axis, bars)
+    covers = {bar: _first_cover(bar, stretches, separator) for bar in bars}
     unnamed, placed = list(bars), []
     for stretch in sorted(stretches, key=lambda stretch: (stretch.bar.selected, -len(stretch.columns))):
         bar = stretch.bar
@@ -122,7 +120,7 @@ def _place_labels(
             continue
         if bar not in unnamed and not bar.selected:
             continue
-        sharing = [other for other in unnamed if other is bar or _first_cover(other, stretches) == stretch]
+        sharing = [other for other in unnamed if other is bar or covers[other] == stretch]
         for named in (sharing or [bar], [bar]):
             if place := next(_places(stretch, _joint_labels(named, separator), cursor_x), None):
                 placed.append((*place, bar))
@@ -144,15 +142,16 @@ def _find_stretches(axis: TimeAxis, bars: Sequence[FaultBar]) -> list[_Stretch]:
     return stretches
 
 
-def _first_cover(bar: FaultBar, stretches: Sequence[_Stretch]) -> _Stretch | None:
-    """Return the stretch whose label also names a bar; None if enough of the bar is in sight for its own label."""
-    if any(stretch.bar is bar and stretch.has_room_for(bar.labels[1]) for stretch in stretches):
+def _first_cover(bar: FaultBar, stretches: Sequence[_Stretch], separator: str) -> _Stretch | None:
+    """Return the first stretch over a bar that has room to name both; None if the bar has room for its own label."""
+    needed = text_width(bar.labels[1]) + _LABEL_MARGIN
+    if any(stretch.bar is bar and len(stretch.columns) >= needed for stretch in stretches):
         return None
     for stretch in stretches:
-        cover = stretch.bar
-        if cover is bar or cover.selected or not stretch.has_room_for(cover.labels[-1]):
+        middle = stretch.columns[len(stretch.columns) // 2]
+        if stretch.bar is bar or stretch.bar.selected or middle not in bar.columns:
             continue
-        if stretch.columns[len(stretch.columns) // 2] in bar.columns:
+        if any(_places(stretch, _joint_labels([bar, stretch.bar], separator), cursor_x=-1)):
             return stretch
     return None
 
