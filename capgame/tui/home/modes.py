@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from capgame.i18n import tr
+from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, unbroken
 from capgame.tui.widgets.text import key_cap
@@ -23,14 +24,17 @@ class Mode(NamedTuple):
 
 
 def front_modes(home: HomeView) -> list[Mode]:
-    """Return the modes beside the levels. Once the main line is won, they are those that its ending leads to."""
-    if not _leads_on(home):
-        return [_playground(), Mode("tab", tr("home.more"), tr("home.more-about"))]
-    return [
-        Mode("c", home.next_pack.title, tr("home.next-campaign")),
-        Mode("o", tr("home.chair-name"), tr("home.next-puzzles")),
-        Mode("tab", tr("home.more"), tr("home.more-after-line")),
-    ]
+    """Return the modes beside the levels. After the finale, they are those that its ending leads to."""
+    if _is_after_finale(home):
+        return [
+            Mode("c", home.next_pack.title, tr("home.next-campaign")),
+            Mode("o", tr("home.chair-name"), tr("home.next-puzzles")),
+            Mode("tab", tr("home.more"), tr("home.more-after-line")),
+        ]
+    more = tr("home.more-about")
+    if home.finished and home.next_pack != home.packs[0]:
+        more = tr("packs.all-won", campaign=home.next_pack.title)
+    return [_playground(), Mode("tab", tr("home.more"), more)]
 
 
 def other_modes(home: HomeView) -> list[Mode]:
@@ -47,7 +51,7 @@ def other_modes(home: HomeView) -> list[Mode]:
         Mode("m", tr("home.own-name"), own if home.own_levels else tr("home.own-about")),
         Mode("d", tr("home.achievements-name"), f"{earned} {tr('screens.of-most', most=total)}"),
     ]
-    if _leads_on(home):  # it has lost its place beside the levels
+    if _is_after_finale(home):  # it has lost its place beside the levels
         modes.insert(1, _playground())
     return modes
 
@@ -59,8 +63,8 @@ def mode_rows(modes: Sequence[Mode], focus: str, key_labels: Mapping[str, str]) 
         yield [_entry(mode, key, has_focus=mode.key == focus), COLUMN, Span(mode.about, "muted", meta=("key", key))]
 
 
-def _leads_on(home: HomeView) -> bool:
-    return home.finished and home.next_pack != home.packs[0]
+def _is_after_finale(home: HomeView) -> bool:
+    return home.finished and home.campaign == MAIN_CAMPAIGN
 
 
 def _playground() -> Mode:
