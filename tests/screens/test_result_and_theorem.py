@@ -75,3 +75,8 @@ def test_a_model_that_charges_stale_reads_under_another_name_allows_none():
         score={"model": "invariant", "uptime": "50%"},
     )
     assert count_allowed_stale_reads(run_level(level).session.services) is None
+
+
+def test_the_stale_reads_of_a_workload_with_cas_are_not_searched_for():
+    level = load_text(LEVEL % ("register, read: 50%, write: 25%, cas: 25%", "write", "model: eventual"))
+    assert count_allowed_stale_reads(run_level(level).session.services) is None

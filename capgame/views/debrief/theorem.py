@@ -10,7 +10,7 @@ from capgame.checkers.online import replay_anomalies
 from capgame.game.config import build_workload
 from capgame.game.service import Service
 from capgame.i18n import tr
-from capgame.values.sequential import READ_OPERATIONS
+from capgame.values.sequential import CAS, READ_OPERATIONS
 from capgame.views.account.items import ItemView, describe_theorem
 from capgame.views.debrief.plays import PlayPoint
 from capgame.workloads.base import REAL_TIME_MODELS
@@ -21,7 +21,10 @@ NEGLIGIBLE_SHARE = 0.1  # of the main item's count; so few failed requests don't
 
 
 def count_allowed_stale_reads(services: Iterable[Service]) -> int | None:
-    """Return how many of the customers' reads were stale at no cost; None if the level charges for every one."""
+    """Return how many of the customers' reads were stale at no cost.
+
+    Return None if the level charges for every one, or if its workload has compare-and-set.
+    """
     counts = [count for count in map(_count_in_product, services) if count is not None]
     return sum(counts) if counts else None
 
@@ -41,6 +44,8 @@ def _count_in_product(service: Service) -> int | None:
     is_checked = workload.checked_as(service.level.score.model) in REAL_TIME_MODELS
     is_free = any(service.judge.prices.get(kind) == 0 for kind in STALE_KINDS)
     if (is_checked and not is_free) or STRICT_MODEL not in workload.models:
+        return None
+    if workload.expects(CAS):  # the check is then a search, which can take many times as long as the run
         return None
     reads = {op.id for op in service.judge.offered if op.f in READ_OPERATIONS}
     if not reads:
