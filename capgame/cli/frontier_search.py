@@ -32,6 +32,7 @@ from capgame.runtime.files import unused_path, write_document
 from capgame.runtime.named_files import write_text
 from capgame.runtime.pools.base import Pool
 from capgame.runtime.user_files import load_arguments
+from capgame.search.by_cause import keys_by_cause
 from capgame.search.diagnosis import diagnose_faultless_losses, diagnose_result
 from capgame.search.frontier import (
     DEFAULT_SEEDS,
@@ -248,10 +249,12 @@ def _searched_document(play: SearchedPlay) -> dict[str, object]:
 
 
 def _play_document(play: FoundPlay) -> dict[str, object]:
+    by_cause = {key.replace("-", "_"): causes for key, causes in keys_by_cause(play.choices).items()}
     return {
         "name": play.name,
         "strategy": play.offer,
         "knobs": dict(play.knobs),
+        **by_cause,
         "moves": play.moves,
         "expect": play.expect,
         "on_frontier": play.on_frontier,

@@ -18,6 +18,7 @@ from capgame.search.messages import (
     describe_idle_win,
     describe_other_promises,
     describe_play,
+    describe_steps,
     describe_verdict,
     describe_weak_promises,
 )
@@ -103,8 +104,7 @@ def _row(standing: Standing, result: SearchResult) -> tuple[str, ...]:
 
 
 def _describe_how(play: FoundPlay) -> str:
-    steps = [*(f"{name}={value}" for name, value in play.knobs), *play.moves]
-    how = ", ".join(steps) or tr("search.no-moves")
+    how = ", ".join(describe_steps(play)) or tr("search.no-moves")
     wrong = list(_wrong_answers(play))
     return tr("search.play-with-harm", play=how, harm=join_names(wrong, "")) if wrong else how
 

@@ -15,8 +15,9 @@ from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.export import IDLE_PLAY, replace_generated_plays
 from capgame.runtime.pools.base import InlinePool
+from capgame.search.by_cause import written_choices
 from capgame.search.targets import Obstacle
-from capgame.search.tuning import Tuner, score_keys, written_choices
+from capgame.search.tuning import Tuner, score_keys
 from capgame.trials.plays import trial_of_play
 from capgame.trials.runner import Runner
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from capgame.account.investigation import account_of
@@ -14,6 +14,7 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.lint.promises import weak_promises
 from capgame.runtime.pools.base import Pool
+from capgame.search.by_cause import choices_on_night
 from capgame.search.frontier import SearchResult
 from capgame.search.standings import best_standings
 from capgame.search.targets import Obstacle
@@ -43,12 +44,13 @@ def diagnose_result(level: Level, result: SearchResult, pool: Pool) -> Diagnosis
     worst = min(play.nights, key=lambda night: night.merit)
     if worst.won:
         return None
+    run = choices_on_night(level, play.choices, worst.result.seed)
     if isinstance(result.targets, Obstacle) and play.moves:
         # Its moves may only trade one harm for another, as `freeze` turns stale reads into failed requests.
-        unattended = _diagnose(level, RunChoices(play.offer, worst.result.seed, play.knobs), pool)
+        unattended = _diagnose(level, replace(run, moves=()), pool)
         if unattended and unattended.needs_no_fault:
             return unattended
-    diagnosis = _diagnose(level, RunChoices(play.offer, worst.result.seed, play.knobs, play.moves), pool)
+    diagnosis = _diagnose(level, run, pool)
     if isinstance(result.targets, Obstacle) or weak_promises(result.targets.promises):
         return diagnosis
     return diagnosis if diagnosis and diagnosis.advice else None

@@ -6,7 +6,7 @@ A run that the lint finds winning when it should not is a counterexample, which 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import partial
 from statistics import median, median_low
 from typing import Any
@@ -31,11 +31,12 @@ from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.promises import THIRD_STAR_MIN, Promises, weak_promises
 from capgame.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
 from capgame.runtime.pools.base import Pool
+from capgame.search.by_cause import choices_on_night, keys_by_cause, written_choices
 from capgame.search.designs import design_runs
 from capgame.search.explorer import Explorer, unbeaten
 from capgame.search.saved_runs import NO_SAVED_RUNS, SavedRuns
 from capgame.search.targets import Obstacle, Targets, best_play, propose_targets
-from capgame.search.tuning import Tuner, score_keys, written_choices
+from capgame.search.tuning import Tuner, score_keys
 from capgame.search.writing import NUMBERED_PLAY, own_play_names, with_proposal, written_promises
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.runner import Runner
@@ -67,13 +68,22 @@ class FoundPlay:
     """A play with its results on every seed, the searched one first."""
 
     name: str
-    offer: str
-    knobs: tuple[tuple[str, str], ...]
-    moves: tuple[str, ...]
+    choices: RunChoices  # for any seed
     on_frontier: bool
     nights: tuple[TrialOutcome, ...]
     expect: tuple[str, ...]  # its claims on the level's own seed, where a pasted play runs
-    keys_by_cause: Mapping[str, Any] = field(default_factory=dict, hash=False)  # of a play that the author wrote
+
+    @property
+    def offer(self) -> str:
+        return self.choices.offer
+
+    @property
+    def knobs(self) -> tuple[tuple[str, str], ...]:
+        return self.choices.knobs
+
+    @property
+    def moves(self) -> tuple[str, ...]:
+        return self.choices.moves
 
     @property
     def wins(self) -> int:
@@ -81,7 +91,7 @@ class FoundPlay:
 
     @property
     def is_idle(self) -> bool:
-        return not self.moves and not self.knobs
+        return _is_idle(self.choices)
 
     @property
     def is_beaten_extra(self) -> bool:
@@ -219,7 +229,7 @@ def find_shortcut(
 def proposed_keys(level: Level, targets: Targets | Obstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:
     """Return the top-level keys that replace the level's own."""
     score = {"score": score_keys(level, targets)} if isinstance(targets, Targets) else {}
-    entries = [_play_keys(play.name, play, **play.keys_by_cause, expect=[*play.expect]) for play in plays]
+    entries = [_play_keys(play.name, play, **keys_by_cause(play.choices), expect=[*play.expect]) for play in plays]
     return {**score, "plays": entries}
 
 
@@ -343,7 +353,7 @@ def _may_replace_promises(level: Level, proposed: Promises) -> bool:
 
 
 def _is_idle(play: RunChoices) -> bool:
-    return not play.knobs and not play.moves
+    return not (play.knobs or play.moves or keys_by_cause(play))
 
 
 def _best_by_offer(results: Mapping[RunChoices, TrialOutcome], promises: Promises) -> list[RunChoices]:
@@ -406,9 +416,7 @@ def _commented_plays(level: Level, replaced: Collection[str] = ()) -> list[RunCh
 
 def _worth_writing(level: Level, plays: Sequence[FoundPlay]) -> list[FoundPlay]:
     kept = _commented_plays(level, [play.name for play in plays if not play.name.startswith(NUMBERED_PLAY)])
-    return [
-        play for play in plays if not play.is_beaten_extra or RunChoices(play.offer, "", play.knobs, play.moves) in kept
-    ]
+    return [play for play in plays if not play.is_beaten_extra or play.choices in kept]
 
 
 def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Obstacle:
@@ -469,7 +477,7 @@ def _found_plays(
     level: Level, runner: Runner, tuner: Tuner, targets: Targets | Obstacle, frontier: Sequence[RunChoices]
 ) -> tuple[FoundPlay, ...]:
     ordered = sorted(tuner.plays.values(), key=lambda play: (-play.nights[0].correctness, play.nights[0].uptime))
-    runs = {play.choices: tuner.on_night(play.choices, level.seed) for play in ordered}
+    runs = {play.choices: choices_on_night(level, play.choices, level.seed) for play in ordered}
     results = runner.measure(runs.values())
     own_nights = {play: results[run] for play, run in runs.items() if run in results}
     promises = targets.promises if isinstance(targets, Targets) else Promises.of_level(level)
@@ -480,10 +488,7 @@ def _found_plays(
         stars = targets.stars_for(night) if isinstance(targets, Targets) else night.stars
         expect = (_claim(stars),)
         nights = tuner.plays[play].nights
-        by_cause = tuner.keys_by_cause(play)
-        found.append(
-            FoundPlay(names[play], play.offer, play.knobs, play.moves, play in frontier, nights, expect, by_cause)
-        )
+        found.append(FoundPlay(names[play], play, play in frontier, nights, expect))
     return tuple(found)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.lint.promises import Promises, advise_raising, weak_promises
+from capgame.search.by_cause import describe_by_cause
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
 from capgame.search.standings import best_standings
 from capgame.search.targets import Obstacle
@@ -13,7 +14,14 @@ from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
 
 def describe_play(play: FoundPlay | SearchedPlay) -> str:
-    return ", ".join([play.offer, *(f"{name}={value}" for name, value in play.knobs), *play.moves])
+    return ", ".join([play.offer, *describe_steps(play)])
+
+
+def describe_steps(play: FoundPlay | SearchedPlay) -> list[str]:
+    """Return a play's knobs, what differs under some causes, and its moves."""
+    knobs = [f"{name}={value}" for name, value in play.knobs]
+    by_cause = describe_by_cause(play.choices) if isinstance(play, FoundPlay) else ()
+    return [*knobs, *by_cause, *play.moves]
 
 
 def describe_best(play: SearchedPlay) -> str:

@@ -10,8 +10,7 @@ from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 from capgame.levels.nights import resolve_play
-from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
-from capgame.levels.sections.plays import Play
+from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.writer import InlineMapping
 from capgame.lint.promises import Promises
@@ -23,6 +22,7 @@ from capgame.lint.variations import (
     play_per_cause,
     trial_without_lesson,
 )
+from capgame.search.by_cause import as_play, choices_on_night
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, propose_targets, winning_offers
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.plays import trial_of_play, trial_on_night
@@ -41,11 +41,10 @@ class Tuner:
         self.plans_ahead = False  # whether a slow player answers the forecast in time
         self.kept_promises: tuple[str, ...] = ()
         self.kept_reference: RunChoices | None = None
-        conditional = (play for play in level.plays if play.offers_by_cause or play.knobs_by_cause)
-        self._by_cause = {written_choices(level, play): play for play in conditional}
 
     def confirm(self, plays: Iterable[RunChoices]) -> None:
-        runs = {play: [self.on_night(play, seed) for seed in self._seeds] for play in plays if play not in self.plays}
+        new = (play for play in plays if play not in self.plays)
+        runs = {play: [choices_on_night(self._level, play, seed) for seed in self._seeds] for play in new}
         results = self._runner.measure(run for nights in runs.values() for run in nights)
         for play, nights in runs.items():
             if nights[0] in results:
@@ -68,24 +67,9 @@ class Tuner:
                 return replace(targets, winning_offers=winning_offers(targets.promises, plays))
             self.plays[play.choices] = replace(play, vetting=self._vet(play.choices))
 
-    def on_night(self, choices: RunChoices, seed: str) -> RunChoices:
-        """Return the choices with this seed. An author's play may have another plan for that night's cause."""
-        if choices not in self._by_cause:
-            return replace(choices, seed=seed)
-        return RunChoices.of_play(resolve_play(self._level, self._by_cause[choices], seed))
-
-    def keys_by_cause(self, choices: RunChoices) -> dict[str, Any]:
-        """Return the keys with which an author's play has another offer or other knobs under some causes."""
-        if (play := self._by_cause.get(choices)) is None:
-            return {}
-        offers = {cause: offer for cause, offer in play.offers_by_cause if offer != choices.offer}
-        knobs = {cause: dict(knobs) for cause, knobs in play.knobs_by_cause if knobs != choices.knobs}
-        return {"strategy-by-cause": offers, "knobs-by-cause": knobs}
-
     def _vet(self, choices: RunChoices) -> Vetting:
         level = self._level
-        plain = Play(REFERENCE_PLAY, choices.offer, choices.knobs, moves=choices.moves)
-        play = resolve_play(level, self._by_cause.get(choices, plain))
+        play = resolve_play(level, as_play(REFERENCE_PLAY, choices))
         per_cause = play_per_cause(level, play).values()
         try:
             groups = (
@@ -102,11 +86,6 @@ class Tuner:
         starred, late, others, without = (tuple(results[run] for run in group if run in results) for group in groups)
         is_playable = all(trial in results for trial in trials)
         return Vetting(starred, late, others, without, is_playable)
-
-
-def written_choices(level: Level, play: Play) -> RunChoices:
-    """Return a play for any seed: its moves keep their conditions on the night's cause."""
-    return RunChoices(offer_of_play(level, play), "", play.knobs, play.written or play.moves)
 
 
 def score_keys(level: Level, targets: Targets) -> dict[str, Any]:

@@ -21,8 +21,8 @@ from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.reader import MERGE_KEY
 from capgame.levels.yaml.writer import CommentedItem
 from capgame.lint.promises import PROMISE_NAMES, Promises
+from capgame.search.by_cause import written_choices
 from capgame.search.targets import Targets
-from capgame.search.tuning import written_choices
 
 NUMBERED_PLAY = "frontier"
 OTHER_SPELLINGS = {"uptime": "availability", "correctness": "truth"}
