@@ -19,9 +19,9 @@ from capgame.game.operator.rules import check_move
 from capgame.game.rerun import quoted_file_arguments
 from capgame.i18n import join_with_and, tr, tr_lazy
 from capgame.levels.editing.found_plays import found_play_names
-from capgame.levels.forecast import reveals_night
+from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night
 from capgame.levels.level import Level
-from capgame.levels.nights import cause_for_seed, draw_night, force_cause
+from capgame.levels.nights import cause_for_seed, draw_night, force_cause, seeds_with_cause
 from capgame.levels.paging import page_calls, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
@@ -433,6 +433,7 @@ def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
     play = winning_reference(level, outcomes)
     if play is None or not level.causes:
         return
+    yield from _guessed_knobs(level, play)
     is_planned = reveals_night(level)  # then there is nothing to diagnose, and the stars tell the plans apart
     for name, trials in cause_blind_trials(level, play).items():
         if all(outcomes[trial].won for trial in trials):
@@ -447,6 +448,18 @@ def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
     }
     if len(first_pages) == len(level.causes) and not (is_planned or level.placement):
         yield LintFinding("causes", level.path, tr("lint.first-page"), tr("lint.tells-the-cause"), is_note=True)
+
+
+def _guessed_knobs(level: Level, play: Play) -> Iterable[LintFinding]:
+    """Yield a finding if the play sets other knobs under two causes that look alike on the choice page."""
+    knobs = dict(play.knobs_by_cause)
+    for cause in knobs:
+        night = draw_night(level, next(seeds_with_cause(level, cause)))
+        possible = forecast_at(night, BEFORE_SHIFT).causes
+        if other := next((name for name in possible if knobs[name] != knobs[cause]), None):
+            happened = tr("lint.knobs-are-a-guess", cause=cause, other=other)
+            yield LintFinding("causes", play.where, "knobs-by-cause", happened, advice=tr("lint.reveal-the-cause"))
+            return
 
 
 def _blind_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:

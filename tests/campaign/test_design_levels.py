@@ -15,12 +15,16 @@ from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play, seeds_with_cause
 from capgame.levels.placement import format_placement, role_knob_names
 from capgame.levels.reference_plays import winning_offers, winning_plays
+from capgame.lint.linter import lint_level
+from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.opening import playground_text
 from capgame.runtime.pools.base import InlinePool
+from capgame.search.by_cause import keys_by_cause, written_choices
 from capgame.search.frontier import proposed_keys, search_frontier
-from capgame.search.tuning import Tuner, written_choices
+from capgame.search.messages import describe_play
+from capgame.search.tuning import Tuner
 from capgame.strategies import STRATEGIES
 from capgame.trials.runner import Runner
 from tests.placement.support import open_level
@@ -187,3 +191,34 @@ def test_a_search_that_rewrites_a_play_keeps_its_plan_for_each_cause():
     (play,) = open_level(**keys, plays=[entry]).plays
     assert dict(play.offers_by_cause) == {"east": "majority", "west": "raft"}
     assert dict(play.knobs_by_cause) == dict(level.plays[0].knobs_by_cause)
+
+
+def two_causes(play, **keys):
+    """Return a level in which asia or us loses power, with this reference play."""
+    faults = [{"at": "1s", "for": "8s", "crash": region, "if": region} for region in ("asia", "us")]
+    causes = {"asia": {"was": "Asia."}, "us": {"was": "America."}}
+    plays = [{"name": "reference", **play}]
+    return open_level(strategies={"majority": {}, "crdt": {}}, causes=causes, faults=faults, plays=plays, **keys)
+
+
+@pytest.mark.slow
+def test_a_play_that_switches_its_offer_is_not_taken_for_the_idle_one():
+    level = two_causes({"strategy-by-cause": {"us": "crdt"}})
+    result = search_frontier(level, InlinePool(), budget=2, seed_count=4)
+    (idle,) = (play for play in result.plays if play.is_idle and play.offer == "majority")
+    assert {night.result.offer for night in idle.nights} == {"majority"}
+    (switching,) = (play for play in result.plays if "crdt if us" in describe_play(play))
+    assert {night.result.offer for night in switching.nights} == {"majority", "crdt"}
+    assert keys_by_cause(switching.choices) == {"strategy-by-cause": {"us": "crdt"}}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("forecast", "is_guess"),
+    [([{"faults": "exact"}], False), ([{"faults": "range"}], True), ([{"from": "page 1", "faults": "exact"}], True)],
+)
+def test_the_lint_finds_a_design_by_cause_that_the_player_would_have_to_guess(forecast, is_guess):
+    play = {"knobs": {"place": "us:5"}, "knobs-by-cause": {"us": {"place": "asia:5"}}}
+    level = two_causes(play, forecast=forecast, deadline="900ms")
+    findings = lint_level(level, InlinePool(), OutcomeCache(None)).findings
+    assert any(finding.tried == "knobs-by-cause" for finding in findings) == is_guess

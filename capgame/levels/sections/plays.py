@@ -91,7 +91,7 @@ def _read_knobs(node: YamlNode, strategy: str | None, names: DeclaredNames, note
     planned = names.planned
     if strategy:
         check_knobs(strategy, dict(node), node, names, notes)
-        planned += tuple(placement_knobs(STRATEGIES[strategy], names.placement))
+        planned = tuple(dict.fromkeys((*planned, *placement_knobs(STRATEGIES[strategy], names.placement))))
     elif names.placement is not None:
         return ()  # the play's offer has an error of its own, and its design can't be checked without one
     for knob in node:
