@@ -80,10 +80,12 @@ async def test_the_finale_sums_up_the_main_line_and_leads_to_on_call_and_the_puz
             assert isinstance(player.app.screen, PuzzleListScreen)
         else:
             assert tr("home.next-campaign") in player.text
-            assert tr("home.next-puzzles") in player.text
             assert "up next" not in player.text
             await player.press("tab")
             assert tr("home.playground-name") in player.text
+            await player.press("tab")
+            await player.resize(120, 40)
+            assert tr("home.next-puzzles") in player.text
 
 
 async def test_an_act_that_was_finished_before_its_last_level_was_added_keeps_its_ending(tmp_path):

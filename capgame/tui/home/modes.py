@@ -23,14 +23,13 @@ class Mode(NamedTuple):
     progress: StyledText = ""
 
 
-def front_modes(home: HomeView) -> list[Mode]:
+def front_modes(home: HomeView, *, is_tall: bool) -> list[Mode]:
     """Return the modes beside the levels. After the finale, they are those that its ending leads to."""
     if _is_after_finale(home):
-        return [
-            Mode("c", home.next_pack.title, tr("home.next-campaign")),
-            Mode("o", tr("home.chair-name"), tr("home.next-puzzles")),
-            Mode("tab", tr("home.more"), tr("home.more-after-line")),
-        ]
+        modes = [Mode("c", home.next_pack.title, tr("home.next-campaign"))]
+        if is_tall:  # otherwise a third row would push a level out of sight
+            modes.append(Mode("o", tr("home.chair-name"), tr("home.next-puzzles")))
+        return [*modes, Mode("tab", tr("home.more"), tr("home.more-after-line"))]
     more = tr("home.more-about")
     if home.finished and home.next_pack != home.packs[0]:
         more = tr("packs.all-won", campaign=home.next_pack.title)

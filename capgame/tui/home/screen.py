@@ -173,7 +173,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     @property
     def _listed_modes(self) -> list[Mode]:
-        return other_modes(self._home) if self._shows_more else front_modes(self._home)
+        return other_modes(self._home) if self._shows_more else front_modes(self._home, is_tall=self.is_tall)
 
     def _describe_level(self) -> StyledText:
         """A player who has won knows the story, so its rows go to the lesson or to the remaining goals."""
