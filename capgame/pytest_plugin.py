@@ -45,7 +45,7 @@ if TYPE_CHECKING:
     from capgame.levels.level import Level
     from capgame.levels.playtest import Playtest
     from capgame.levels.sections.plays import Play
-    from capgame.trials.plays import PlayOutcome
+    from capgame.reruns.trials import PlayOutcome
 
 PLAYTEST = (".playtest.yaml", ".playtest.yml")  # the suffixes of playtest files
 SUFFIX = ".yaml"  # the suffix of level files
@@ -430,7 +430,7 @@ class PlaytestFile(PlayFile):
 
 
 def _all_pass(playtest: Playtest) -> bool:
-    from capgame.trials.plays import run_play
+    from capgame.reruns.trials import run_play
 
     return not any(run_play(playtest.level, play).failed for play in playtest.plays)
 
@@ -472,7 +472,7 @@ class PlayItem(pytest.Item):
 
     def runtest(self) -> None:
         from capgame.levels.validation.claims import claim_warnings
-        from capgame.trials.plays import run_play
+        from capgame.reruns.trials import run_play
 
         notices = [f"{self.play.where}: {warning}" for warning in claim_warnings(self.level, self.play.expect)]
         notices += [f"{self.path}: {self._file.notice}"] if self._file.notice else []

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from capgame.account import causes
-from capgame.account.items import Account
+from capgame.analyses.account import causes
+from capgame.analyses.account.items import Account
 from capgame.game.results.schema import RunResult
 from capgame.levels.level import Level
 from capgame.views.account.items import ItemView

@@ -87,7 +87,7 @@ class Result(RunResult):
 
         Raises Undecided if the run can't be repeated.
         """
-        from capgame.account.investigation import account_of_result
+        from capgame.analyses.account.investigation import account_of_result
         from capgame.api.account import public_items
 
         account = account_of_result(self._level, self)

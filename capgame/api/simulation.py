@@ -11,16 +11,9 @@ from dataclasses import replace
 
 from capgame.game.config import RunConfig
 from capgame.game.fog import TALLY_INTERVAL_US
-from capgame.game.headless import (
-    HeadlessRun,
-    RunChoices,
-    ScriptRunner,
-    SessionHook,
-    build_move_script,
-    finish_run,
-    no_hook,
-)
+from capgame.game.headless import HeadlessRun, RunChoices, build_move_script, finish_run, no_hook
 from capgame.game.operator.rules import offered_moves
+from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.moves import Move

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.errors import sanitize, shorten
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr

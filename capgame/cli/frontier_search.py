@@ -27,6 +27,7 @@ from capgame.levels.catalogue import STDIN
 from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.level import Level
 from capgame.report.frontier_chart import searched_frontier_svg
+from capgame.reruns.outcome import TrialOutcome
 from capgame.runtime import shell
 from capgame.runtime.files import unused_path, write_document
 from capgame.runtime.named_files import write_text
@@ -50,7 +51,6 @@ from capgame.search.messages import describe_best
 from capgame.search.saved_runs import open_saved_runs
 from capgame.search.targets import Obstacle, Targets
 from capgame.search.writing import require_editable, with_play
-from capgame.trials.outcome import TrialOutcome
 
 FORMAT = "capgame-frontier-search-1"
 SEEDS_MAX = 100

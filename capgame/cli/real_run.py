@@ -6,7 +6,7 @@ import argparse
 import time
 from typing import Any
 
-from capgame.account.investigation import observed_account
+from capgame.analyses.account.investigation import observed_account
 from capgame.api.account import public_items
 from capgame.api.history_export import product_histories, write_histories
 from capgame.api.real_runs import play_real, reject_simulator_options

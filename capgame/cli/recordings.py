@@ -7,11 +7,12 @@ from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.errors import BadInput, CapgameError, Problem
-from capgame.game.headless import SessionHook, no_hook
+from capgame.game.headless import no_hook
+from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.puzzles.defence import original_puzzle
@@ -293,7 +294,7 @@ def verify_with_progress(
 
 
 def account_with_progress(run: VerifiedRun) -> Account:
-    from capgame.account.investigation import account_of_result  # `--json` doesn't need it
+    from capgame.analyses.account.investigation import account_of_result  # `--json` doesn't need it
 
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):
         return account_of_result(run.level, run.result) or Account()

@@ -19,7 +19,7 @@ from capgame.render.glyphs import RenderMode
 from capgame.runtime import gc
 
 if TYPE_CHECKING:
-    from capgame.rewind.race import Opponent
+    from capgame.views.race import Opponent
 
 OPENING_MESSAGE = tr_lazy("cli.opening")
 NO_TERMINAL_MESSAGE = tr_lazy("cli.no-terminal")

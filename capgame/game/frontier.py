@@ -6,9 +6,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from capgame.game.crashes import RunCrash, describe_crash
-from capgame.game.headless import RunChoices, SessionHook, no_hook
+from capgame.game.headless import RunChoices, no_hook
 from capgame.game.results.schema import RunResult, TruthResult, UptimeResult
 from capgame.game.scoring.budgets import RunOutcome
+from capgame.game.script import SessionHook
 from capgame.levels.level import Level
 from capgame.values.wire import wire
 

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections import deque
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import partial
 from typing import Self, TypedDict, Unpack
 
 from capgame.compat.members import aliased
@@ -14,6 +12,7 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.game.operator.rules import check_move
 from capgame.game.results.builder import build_result
 from capgame.game.results.schema import RunResult, worst_product_index
+from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import tr
@@ -53,9 +52,6 @@ class HeadlessRun:
     def trace(self) -> list[str]:
         """The lines of the trace; empty unless the run had `keep_trace`."""
         return self.session.timeline.trace.kept
-
-
-SessionHook = Callable[[Session], None]
 
 
 def no_hook(_: Session) -> None:
@@ -161,25 +157,6 @@ def plan_knob_values(result: RunResult, level: Level) -> dict[str, str]:
     return {name: result.knobs[name] for name in level.plan_knobs if name in result.knobs}
 
 
-class ScriptRunner:
-    """Advances a session, stopping on the way to submit a script's moves and to call hooks."""
-
-    def __init__(
-        self, session: Session, script: Sequence[tuple[int, Move]], hooks: Sequence[tuple[int, SessionHook]] = ()
-    ) -> None:
-        self._session = session
-        self._actions = _actions_by_time(script, hooks)
-        self._stops = deque(sorted(self._actions))
-
-    async def advance(self, until: int) -> None:
-        while self._stops and self._stops[0] <= until:
-            stop = self._stops.popleft()
-            await self._session.advance(stop)
-            for action in self._actions[stop]:
-                action(self._session)
-        await self._session.advance(until)
-
-
 def _run_script(
     session: Session,
     script: Sequence[tuple[int, Move]],
@@ -194,22 +171,6 @@ def _run_script(
             await session.settle()
 
     run_headless(session.timeline, main)
-
-
-def _actions_by_time(
-    script: Sequence[tuple[int, Move]], hooks: Sequence[tuple[int, SessionHook]]
-) -> dict[int, list[SessionHook]]:
-    """Return the calls to make at each time: first the moves, in the order given, then the hooks."""
-    actions: dict[int, list[SessionHook]] = {}
-    for at, move in script:
-        actions.setdefault(at, []).append(partial(_submit_move, move))
-    for at, hook in hooks:
-        actions.setdefault(at, []).append(hook)
-    return actions
-
-
-def _submit_move(move: Move, session: Session) -> None:
-    session.operator.submit(move)
 
 
 async def finish_run(session: Session) -> RunResult:

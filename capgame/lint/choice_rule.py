@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from capgame.analyses.space import useful_first_moves
 from capgame.errors import BadInput
 from capgame.game.config import configure_run, find_offer
 from capgame.game.headless import RunChoices
@@ -23,9 +24,8 @@ from capgame.lint.findings import LintFinding, finding_for_run
 from capgame.lint.variations import reference_play
 from capgame.moves import Move, MoveKind
 from capgame.moves.parser import parse_timed_move
-from capgame.trials.outcome import TrialOutcomes
-from capgame.trials.plays import make_trial, trial_of_play
-from capgame.trials.space import useful_first_moves
+from capgame.reruns.outcome import TrialOutcomes
+from capgame.reruns.trials import make_trial, trial_of_play
 
 
 def best_plays(level: Level) -> dict[str, Play]:

@@ -10,7 +10,7 @@ from capgame.game.rerun import rerun_command
 from capgame.game.results.schema import RunResult, SloResult
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import Level
-from capgame.trials.outcome import TrialOutcome, TrialOutcomes
+from capgame.reruns.outcome import TrialOutcome, TrialOutcomes
 from capgame.values.units import PERCENT_PPM, format_share
 
 SCHEMA_RULE = "schema"

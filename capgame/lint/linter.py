@@ -19,10 +19,10 @@ from capgame.lint.puzzle_rules import PUZZLE_RULES, audit_puzzle, skipped_puzzle
 from capgame.lint.report import LintReport, unused_key_findings
 from capgame.lint.rules import GOOD_NIGHTS_MIN, LINT_RULES, delayed_reference_trials, night_statistics
 from capgame.lint.variations import other_night_trials, reference_play
+from capgame.reruns.outcome import OutcomeDict
+from capgame.reruns.runner import submit_trials
+from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import Pool, WorkerLost
-from capgame.trials.outcome import OutcomeDict
-from capgame.trials.plays import trial_of_play
-from capgame.trials.runner import submit_trials
 
 # Called with the level id, the number of finished trials and the expected total.
 ProgressCallback: TypeAlias = Callable[[str, int, int], None]

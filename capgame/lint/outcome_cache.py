@@ -21,10 +21,10 @@ from capgame.i18n import current_language
 from capgame.levels.disk_cache import PARSER_PACKAGES
 from capgame.levels.expectations import ClaimFailed
 from capgame.levels.level import Level
+from capgame.reruns.outcome import TrialOutcome
+from capgame.reruns.trials import claims_by_trial
 from capgame.runtime import cache as cache_files
 from capgame.runtime.cache import code_digest
-from capgame.trials.outcome import TrialOutcome
-from capgame.trials.plays import claims_by_trial
 
 UNUSED_EXPIRY_S = 30 * 24 * 3600
 OUTCOME_PACKAGES = (*PARSER_PACKAGES, "game", "history", "lint", "trials")

@@ -15,8 +15,8 @@ from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.lint.findings import LintFinding
 from capgame.lint.variations import idle_trials
-from capgame.trials.outcome import TrialOutcome, TrialOutcomes
-from capgame.trials.plays import trial_of_play
+from capgame.reruns.outcome import TrialOutcome, TrialOutcomes
+from capgame.reruns.trials import trial_of_play
 
 LEFT_ALONE_LABEL = tr_lazy("linter.by-itself")
 FREE_LUNCH_LEVELS_MIN = 3  # winning all of fewer levels is fine: two may be about that strategy

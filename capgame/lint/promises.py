@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.trials.outcome import TrialOutcome, uncapped_score
+from capgame.reruns.outcome import TrialOutcome, uncapped_score
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
 SHARES = (*(percent / 100 for percent in range(1, 100)), 0.995, 0.999)  # the promises that are ever proposed

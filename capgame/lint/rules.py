@@ -52,8 +52,8 @@ from capgame.lint.variations import (
 )
 from capgame.moves import VERBS, parse_move
 from capgame.moves.parser import parse_timed_move, split_command
-from capgame.trials.outcome import TrialOutcome, TrialOutcomes
-from capgame.trials.plays import trial_of_play
+from capgame.reruns.outcome import TrialOutcome, TrialOutcomes
+from capgame.reruns.trials import trial_of_play
 from capgame.values.units import SECOND_US, format_duration, format_seconds
 
 GOOD_NIGHTS_MIN = 8  # the reference must earn three stars on this many of the other nights

@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import replace
 from itertools import islice
 
+from capgame.analyses.space import useful_first_moves
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.levels.forecast import forecast_at, is_foretold
@@ -21,8 +22,7 @@ from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
 from capgame.moves import Move, MoveKind
 from capgame.moves.parser import parse_timed_move
-from capgame.trials.plays import make_trial, trial_of_play
-from capgame.trials.space import useful_first_moves
+from capgame.reruns.trials import make_trial, trial_of_play
 from capgame.values.page_instants import resolve_page_instant
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US, format_duration

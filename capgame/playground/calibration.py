@@ -14,12 +14,12 @@ from capgame.levels.yaml.writer import InlineMapping
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.export import IDLE_PLAY, replace_generated_plays
+from capgame.reruns.runner import Runner
+from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.search.by_cause import written_choices
 from capgame.search.targets import Obstacle
 from capgame.search.tuning import Tuner, score_keys
-from capgame.trials.plays import trial_of_play
-from capgame.trials.runner import Runner
 
 CALIBRATION_SEEDS = 2
 

@@ -22,8 +22,8 @@ from capgame.moves import VERBS, Move
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.settings import StrategySetting, make_setting, with_setting
 from capgame.playground.state import PlaygroundState
+from capgame.reruns.trials import trial_of_play
 from capgame.strategies import STRATEGIES
-from capgame.trials.plays import trial_of_play
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US, TENTH_US
 

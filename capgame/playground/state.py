@@ -8,6 +8,8 @@ from typing import NamedTuple
 from capgame.errors import BadInput
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.operator.rules import check_move
+from capgame.game.past import RewindableRun
+from capgame.game.script import TimedMoves
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.sections.display import DisplaySpec, ScreenDetail
@@ -15,9 +17,7 @@ from capgame.levels.sections.rules import MoveRules
 from capgame.moves import VERBS, Move
 from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.playground.settings import StrategySetting
-from capgame.rewind.past import RewindableRun
 from capgame.strategies import STRATEGIES
-from capgame.trials.snapshots import TimedMoves
 from capgame.values.units import SECOND_US
 
 SHOWN_DETAILS = (ScreenDetail.PAGER.value, ScreenDetail.KNOBS.value)  # until the player asks for all

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from capgame.game.headless import ScriptRunner
 from capgame.game.request_path import RequestHop, hop_end
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.playground.state import PlaygroundState
 from capgame.sim.stepped import run_headless

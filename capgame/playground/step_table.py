@@ -11,9 +11,10 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from capgame.game.config import configure_run
-from capgame.game.headless import ScriptRunner, build_move_script
+from capgame.game.headless import build_move_script
 from capgame.game.request_fates import find_fate
 from capgame.game.requests import RequestReport
+from capgame.game.script import ScriptRunner
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK

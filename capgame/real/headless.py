@@ -8,8 +8,9 @@ from dataclasses import dataclass
 import trio
 
 from capgame.game.config import RunConfig, configure_run
-from capgame.game.headless import ScriptRunner, SessionHook, build_move_script, no_hook
+from capgame.game.headless import build_move_script, no_hook
 from capgame.game.results.schema import RunResult
+from capgame.game.script import ScriptRunner, SessionHook
 from capgame.levels.level import Level
 from capgame.moves import Move
 from capgame.real.session import RealSession, open_real_session

@@ -18,9 +18,10 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from capgame.errors import BadInput, NotVerified, Problem, Undecided, shorten
-from capgame.game.headless import SessionHook, no_hook
+from capgame.game.headless import no_hook
 from capgame.game.results.comparison import first_difference
 from capgame.game.results.schema import RULES_VERSION, MoveResult, RunResult
+from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import find_edition

@@ -18,7 +18,7 @@ from capgame.render.palette import DARK_PALETTE, Palette
 
 if TYPE_CHECKING:
     from capgame.render.copies.merge import MergeFrame
-    from capgame.rewind.race import RivalSample
+    from capgame.views.race import RivalSample
     from capgame.views.shift.outlook import OutlookView
     from capgame.views.shift.plan import PlanView
     from capgame.views.shift.view import Headline, ShiftView

@@ -6,17 +6,18 @@ from dataclasses import dataclass, replace
 from functools import cache, cached_property
 
 from capgame.errors import sanitize
-from capgame.game.headless import HeadlessRun, RunChoices, SessionHook
+from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.rerun import command_for_recipient, rerun_command_for_run
 from capgame.game.results.schema import RunResult
+from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import LevelWords, in_level_words, tr
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_code import encode_run_if_it_fits
 from capgame.report.text import report_without_command, text_report
+from capgame.reruns.runner import Runner
 from capgame.runtime import shell
-from capgame.trials.runner import Runner
 from capgame.views.account.items import ItemView
 from capgame.views.debrief.notes import result_items
 from capgame.views.debrief.plays import PlayPoint, compared_plays, play_point

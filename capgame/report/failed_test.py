@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
-from capgame.account.investigation import account_of
-from capgame.account.items import Account, Meter
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Account, Meter
 from capgame.api.game import Game
 from capgame.api.observation import product_index
 from capgame.api.request_result import RequestResult

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import in_level_words, join_sentences, punctuate, tr, tr_prose, tr_term

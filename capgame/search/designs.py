@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from itertools import islice
 
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.levels.level import Level
 from capgame.levels.placement import PLACE, Placement, PlacementRules, role_knob_names
+from capgame.reruns.outcome import TrialOutcome
 from capgame.strategies import STRATEGIES
-from capgame.trials.outcome import TrialOutcome
-from capgame.trials.space import Candidate, PlaySpace
 
 RUNS_PER_OFFER_MAX = 70
 SPREAD_SHARE = 0.35  # of an offer's runs; the others go to the neighbours of its best designs

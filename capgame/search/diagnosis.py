@@ -6,20 +6,20 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from capgame.account.investigation import account_of
-from capgame.account.items import Basis, Item, Meter
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Basis, Item, Meter
 from capgame.game.crashes import is_crash
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.lint.promises import weak_promises
+from capgame.reruns.trials import trial_on_night
 from capgame.runtime.pools.base import Pool
 from capgame.search.by_cause import choices_on_night
 from capgame.search.frontier import SearchResult
 from capgame.search.standings import best_standings
 from capgame.search.targets import Obstacle
 from capgame.search.writing import written_promises
-from capgame.trials.plays import trial_on_night
 from capgame.views.account.items import leading_items
 from capgame.views.analysis.weaker_model import describe_weaker_model
 from capgame.views.debrief.notes import result_items

@@ -24,13 +24,13 @@ from functools import cache, lru_cache
 from itertools import islice, zip_longest
 from typing import NamedTuple
 
+from capgame.analyses.anchors import find_anchors
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.lint.promises import STAR_STEP
+from capgame.reruns.outcome import TrialOutcome, spent_share, uncapped_score
+from capgame.reruns.runner import Runner
 from capgame.search.designs import best_designs, design_batches, design_runs, most_available_design
 from capgame.search.planner import Planner, Prospect, Variation
-from capgame.trials.anchors import find_anchors
-from capgame.trials.outcome import TrialOutcome, spent_share, uncapped_score
-from capgame.trials.runner import Runner
-from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.pareto import pareto_frontier
 
 BEAM = (10, 3, 2)  # the proposals of a round for the best play, and for the next ones with other moves

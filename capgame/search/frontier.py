@@ -11,6 +11,7 @@ from functools import partial
 from statistics import median, median_low
 from typing import Any
 
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.decisions import unoffered_knobs
@@ -30,6 +31,8 @@ from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.promises import THIRD_STAR_MIN, Promises, weak_promises
 from capgame.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
+from capgame.reruns.outcome import TrialOutcome
+from capgame.reruns.runner import Runner
 from capgame.runtime.pools.base import Pool
 from capgame.search.by_cause import choices_on_night, keys_by_cause, written_choices
 from capgame.search.designs import design_runs
@@ -38,9 +41,6 @@ from capgame.search.saved_runs import NO_SAVED_RUNS, SavedRuns
 from capgame.search.targets import Obstacle, Targets, best_play, propose_targets
 from capgame.search.tuning import Tuner, score_keys
 from capgame.search.writing import NUMBERED_PLAY, own_play_names, with_proposal, written_promises
-from capgame.trials.outcome import TrialOutcome
-from capgame.trials.runner import Runner
-from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.page_instants import format_page_instant
 from capgame.values.seed import canonical_seed
 

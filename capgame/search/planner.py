@@ -10,10 +10,10 @@ from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum
 
+from capgame.analyses.anchors import NEAR_US, Anchors
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.moves import Move
-from capgame.trials.anchors import NEAR_US, Anchors
-from capgame.trials.outcome import TrialOutcome
-from capgame.trials.space import Candidate, PlaySpace
+from capgame.reruns.outcome import TrialOutcome
 from capgame.values.units import SECOND_US
 
 COARSE_STEPS, FINE_STEPS = (8, 4), (2, 1)  # in seconds, or in settings of a knob or an amount

@@ -16,7 +16,7 @@ from capgame.game.headless import RunChoices
 from capgame.lint.promises import LOWEST_THRESHOLD, PROMISE_NAMES, SHARES, STAR_STEP, Promises
 from capgame.lint.rules import GOOD_NIGHTS_MIN
 from capgame.lint.variations import OTHER_NIGHTS
-from capgame.trials.outcome import TrialOutcome
+from capgame.reruns.outcome import TrialOutcome
 
 THIRD_STAR_WANTED = 700  # leaves a hundred points each for wins with one star and with two
 ENOUGH_MARGIN = 0.25  # of a budget; more room for luck is no reason to move further from the author's promises

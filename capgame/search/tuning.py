@@ -22,11 +22,11 @@ from capgame.lint.variations import (
     play_per_cause,
     trial_without_lesson,
 )
+from capgame.reruns.outcome import TrialOutcome
+from capgame.reruns.runner import Runner
+from capgame.reruns.trials import trial_of_play, trial_on_night
 from capgame.search.by_cause import as_play, choices_on_night
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, propose_targets, winning_offers
-from capgame.trials.outcome import TrialOutcome
-from capgame.trials.plays import trial_of_play, trial_on_night
-from capgame.trials.runner import Runner
 
 
 class Tuner:

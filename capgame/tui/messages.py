@@ -12,13 +12,13 @@ from textual.screen import Screen
 
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
+    from capgame.game.script import TimedMoves
     from capgame.levels.level import Level
     from capgame.playground.state import PlaygroundState
-    from capgame.rewind.race import Opponent
     from capgame.submissions.recording import Recording
-    from capgame.trials.snapshots import TimedMoves
     from capgame.tui.lookback.played_run import PlayedRun
     from capgame.tui.lookback.screen import Takeover
+    from capgame.views.race import Opponent
 
 
 class Navigation(Message):

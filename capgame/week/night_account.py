@@ -12,17 +12,17 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 
-from capgame.account.causes import Cause, Causes, FaultCause, MoveCause
-from capgame.account.comparison import Rerun
-from capgame.account.harms import read_harms
-from capgame.account.investigation import Investigation
-from capgame.account.items import Account, Basis, Item
-from capgame.account.obstacles import Trouble
-from capgame.account.reasons import Blocked
-from capgame.account.recording import Recording
-from capgame.account.reruns import clean_up_hooks
+from capgame.analyses.account.causes import Cause, Causes, FaultCause, MoveCause
+from capgame.analyses.account.comparison import Rerun
+from capgame.analyses.account.harms import read_harms
+from capgame.analyses.account.investigation import Investigation
+from capgame.analyses.account.items import Account, Basis, Item
+from capgame.analyses.account.obstacles import Trouble
+from capgame.analyses.account.reasons import Blocked
+from capgame.analyses.account.recording import Recording
+from capgame.analyses.account.reruns import clean_up_hooks
 from capgame.checkers.contracts import NO_LOST_WRITES
-from capgame.game.headless import ScriptRunner, SessionHook
+from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.session import Session
 from capgame.i18n import join_names, join_sentences, punctuate, tr
 from capgame.moves import Move

@@ -1,6 +1,6 @@
 """A bank on primary-backup, whose primary is cut off from 0:01 to 0:09."""
 
-from capgame.account.investigation import account_of
+from capgame.analyses.account.investigation import account_of
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from tests.account.reading import views_of

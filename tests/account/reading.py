@@ -1,7 +1,7 @@
 """Reads a run's account in the forms that tests compare."""
 
-from capgame.account.investigation import account_of
-from capgame.account.reasons import MechanismSeen
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.reasons import MechanismSeen
 from capgame.game.headless import run_level
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.notes import result_items

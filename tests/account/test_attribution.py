@@ -6,12 +6,12 @@ from decimal import Decimal
 
 import pytest
 
-from capgame.account.attribution import attribute
-from capgame.account.budget import EVENT_BUDGET, RerunBudget
-from capgame.account.causes import FaultCause, MoveCause, Omission
-from capgame.account.comparison import HarmGroups, Rerun
-from capgame.account.harms import FAILED, Harm, HarmKey
-from capgame.account.items import Basis
+from capgame.analyses.account.attribution import attribute
+from capgame.analyses.account.budget import EVENT_BUDGET, RerunBudget
+from capgame.analyses.account.causes import FaultCause, MoveCause, Omission
+from capgame.analyses.account.comparison import HarmGroups, Rerun
+from capgame.analyses.account.harms import FAILED, Harm, HarmKey
+from capgame.analyses.account.items import Basis
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.moves import Move
 from capgame.nemesis.faults import Fault

@@ -6,9 +6,9 @@ from itertools import combinations
 
 import pytest
 
-from capgame.account.causes import MoveCause
-from capgame.account.investigation import account_of, observed_account
-from capgame.account.items import Basis, Meter
+from capgame.analyses.account.causes import MoveCause
+from capgame.analyses.account.investigation import account_of, observed_account
+from capgame.analyses.account.items import Basis, Meter
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from capgame.account import reasons
-from capgame.account.investigation import observed_account
+from capgame.analyses.account import reasons
+from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import run_level
 from capgame.game.results.serialization import as_json
 from capgame.i18n import Reason, ReasonCode, tr

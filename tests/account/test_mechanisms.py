@@ -7,9 +7,9 @@ from statistics import median_high, median_low
 
 import pytest
 
-from capgame.account import reasons
-from capgame.account.investigation import account_of, observed_account
-from capgame.account.items import Basis
+from capgame.analyses.account import reasons
+from capgame.analyses.account.investigation import account_of, observed_account
+from capgame.analyses.account.items import Basis
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level

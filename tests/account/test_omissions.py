@@ -2,8 +2,8 @@
 
 import pytest
 
-from capgame.account.items import Meter
-from capgame.account.reasons import NoSeatLeft
+from capgame.analyses.account.items import Meter
+from capgame.analyses.account.reasons import NoSeatLeft
 from capgame.i18n import tr
 from capgame.views.debrief.lesson import lesson_view
 from tests.account.fund import FUND, play

@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 import pytest
 
-from capgame.account.causes import Omission
-from capgame.account.investigation import account_of
-from capgame.account.items import Basis, Meter
+from capgame.analyses.account.causes import Omission
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Basis, Meter
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.strategies.registry import BUILTIN_STRATEGIES

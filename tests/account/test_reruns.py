@@ -9,9 +9,9 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.account import reruns
-from capgame.account.investigation import account_of
-from capgame.account.items import Basis
+from capgame.analyses.account import reruns
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Basis
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.session import Session
 from capgame.levels.loader import load_text
@@ -137,4 +137,4 @@ def test_scripts_do_not_even_import_the_investigation(arguments):
         [sys.executable, "-X", "importtime", *arguments], capture_output=True, text=True, check=True
     )
     assert "capgame.game.session" in imports.stderr
-    assert "capgame.account.investigation" not in imports.stderr
+    assert "capgame.analyses.account.investigation" not in imports.stderr

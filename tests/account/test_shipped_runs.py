@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.account.investigation import account_of
-from capgame.account.items import Basis, Meter
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Basis, Meter
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text

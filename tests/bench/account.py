@@ -40,7 +40,9 @@ started = time.perf_counter()
 {work}
 print(time.perf_counter() - started)
 """
-ACCOUNT = TIMED_LOSS.format(imports="from capgame.account.investigation import account_of", work="account_of(run)")
+ACCOUNT = TIMED_LOSS.format(
+    imports="from capgame.analyses.account.investigation import account_of", work="account_of(run)"
+)
 OLD_ANALYSIS = TIMED_LOSS.format(
     imports="from capgame.views.debrief import outcome, summary",
     work="outcome.measure_outcome(level, run.result); summary.summarize_result(level, run.result)",

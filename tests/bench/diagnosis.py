@@ -14,11 +14,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
-from capgame.account.investigation import account_of
+from capgame.analyses.account.investigation import account_of
 from capgame.game.headless import HeadlessRun
 from capgame.levels.catalogue import find_level
 from capgame.lint.variations import play_per_cause, reference_play
-from capgame.trials.plays import trial_of_play
+from capgame.reruns.trials import trial_of_play
 from capgame.views.debrief.notes import result_items
 from tests.oracle.accounts import count_gone, list_harms
 from tests.oracle.debriefs import Night, check_account

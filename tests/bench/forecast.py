@@ -13,12 +13,12 @@ from itertools import count, islice
 from statistics import mean
 
 import capgame
+from capgame.analyses.space import PlaySpace
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night
+from capgame.reruns.runner import Runner, run_trial
 from capgame.search.explorer import Explorer
-from capgame.trials.runner import Runner, run_trial
-from capgame.trials.space import PlaySpace
 from tests.campaign.forecast_policies import CHOICES, play
 
 

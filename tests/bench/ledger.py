@@ -10,7 +10,8 @@ import time
 from pathlib import Path
 
 from capgame.game.config import configure_run
-from capgame.game.headless import ScriptRunner, build_move_script
+from capgame.game.headless import build_move_script
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.parser import parse_level
 from capgame.runtime.gc import gc_paused

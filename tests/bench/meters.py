@@ -23,7 +23,7 @@ from capgame.game.results.projection import project_run
 from capgame.game.session import Session
 from capgame.levels.catalogue import load_all_levels
 from capgame.levels.loader import load_file
-from capgame.rewind.keeper import create_keeper
+from capgame.reruns.keeper import create_keeper
 from capgame.sim.stepped import run_stepped
 
 SECOND_US = 1_000_000

@@ -12,13 +12,13 @@ import sys
 from math import inf
 
 import capgame
+from capgame.analyses.outlook.run import OutlookQuery
 from capgame.game.headless import RunChoices, build_move_script, finish_run
-from capgame.game.outlook.run import OutlookQuery
 from capgame.game.scoring.budgets import compute_score
 from capgame.game.session import Session
 from capgame.moves import Move
 from capgame.moves.validation import suggest_arguments
-from capgame.rewind.outlooks import OutlookWorker
+from capgame.playback.outlooks import OutlookWorker
 from capgame.sim.stepped import run_stepped
 from capgame.views.preview.dispatch import wants_outlook
 from capgame.views.preview.known import KnownState

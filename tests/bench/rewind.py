@@ -20,13 +20,13 @@ from statistics import median, quantiles
 from yardstick import best_cpu_s, with_slowdown
 
 from capgame.game.config import configure_run
+from capgame.game.past import Moment
 from capgame.game.session import Session
 from capgame.levels.catalogue import load_all_levels
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.rewind.jobs import shift_view_job
-from capgame.rewind.keeper import SnapshotKeeper
-from capgame.rewind.past import Moment
+from capgame.playback.moments import shift_view_job
+from capgame.reruns.keeper import SnapshotKeeper
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.preferences.options import PlayerOptions

@@ -13,18 +13,18 @@ import argparse
 from collections.abc import Iterator
 from pathlib import Path
 
+from capgame.analyses.space import PlaySpace
 from capgame.game.headless import RunChoices
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
 from capgame.lint.variations import play_per_cause, reference_play
+from capgame.reruns.runner import Runner, run_trial
+from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import InlinePool, Pool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.search.explorer import Explorer
 from capgame.search.frontier import DEFAULT_RUNS
-from capgame.trials.plays import trial_of_play
-from capgame.trials.runner import Runner, run_trial
-from capgame.trials.space import PlaySpace
 
 MAIN = Path(__file__).parents[2] / "levels" / "main"
 FINALE, FINALE_RUNS = "closing-night", 1000

@@ -11,8 +11,8 @@ from capgame.levels.campaign import CampaignRecord, required_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.sections.plays import Play
 from capgame.lint.choice_rule import best_plays
+from capgame.reruns.trials import run_play
 from capgame.strategies.cap import CapLabel
-from capgame.trials.plays import run_play
 from capgame.values.units import SECOND_US
 from capgame.views.briefing.cards import offer_label
 from tests.support.sampling import sample_cases

@@ -20,13 +20,13 @@ from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.opening import playground_text
+from capgame.reruns.runner import Runner
 from capgame.runtime.pools.base import InlinePool
 from capgame.search.by_cause import keys_by_cause, written_choices
 from capgame.search.frontier import proposed_keys, search_frontier
 from capgame.search.messages import describe_play
 from capgame.search.tuning import Tuner
 from capgame.strategies import STRATEGIES
-from capgame.trials.runner import Runner
 from tests.placement.support import open_level
 
 CHAOTIC = ["rolling-blackouts", "storm-warning", "aftershocks"]

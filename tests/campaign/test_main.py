@@ -15,11 +15,11 @@ from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.report import build_pack_report
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
+from capgame.reruns.trials import run_play, trial_of_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import FailureMode
-from capgame.trials.plays import run_play, trial_of_play
 
 NAMES = [
     "sold-out", "the-like-button", "nothing-is-broken", "just-looking", "two-out-of-three", "scan-now-ask-later",

@@ -14,8 +14,8 @@ from capgame.game.rerun import rerun_command_for_play
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.sections.plays import Play
-from capgame.trials.branching import run_trials
-from capgame.trials.plays import claims_by_trial, trial_of_play
+from capgame.reruns.branching import run_trials
+from capgame.reruns.trials import claims_by_trial, trial_of_play
 from tests.support.sampling import level_names, sample_cases
 
 LEVELS = Path(__file__).parent.parent / "levels"

@@ -10,14 +10,14 @@ from pathlib import Path
 
 import pytest
 
+from capgame.analyses.outlook.run import OutlookQuery
 from capgame.game.config import configure_run
 from capgame.game.crashes import RunCrash
 from capgame.game.headless import run_level
-from capgame.game.outlook.run import OutlookQuery
 from capgame.game.session import Session
 from capgame.levels.loader import load_file
 from capgame.moves import parse_move
-from capgame.rewind import keeper
+from capgame.reruns import keeper
 from capgame.runtime.pools.base import InlinePool
 from capgame.sim.stepped import run_stepped
 from capgame.strategies.majority import Majority

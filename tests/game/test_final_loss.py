@@ -7,8 +7,9 @@ from random import Random
 
 import pytest
 
-from capgame.game.headless import RunChoices, ScriptRunner, build_move_script
+from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.results.projection import project_run
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.loader import load_text
 from capgame.sim.stepped import run_stepped

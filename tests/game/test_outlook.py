@@ -9,15 +9,15 @@ from random import Random
 
 import pytest
 
+from capgame.analyses.outlook.run import OutlookQuery
 from capgame.game.headless import RunChoices, build_move_script, run_level
-from capgame.game.outlook.run import OutlookQuery
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.known_night import known_night
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
 from capgame.moves.parser import parse_immediate_move
-from capgame.rewind.outlooks import OutlookWorker, Progress
+from capgame.playback.outlooks import OutlookWorker, Progress
 from capgame.views.shift.outlook import outlook_view
 from tests.oracle.generated import generated_text
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.cli.app import run as run_command
 from capgame.errors import BadInput
 from capgame.game.config import configure_run

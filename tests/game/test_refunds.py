@@ -3,10 +3,10 @@
 import pytest
 
 import capgame
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
-from capgame.trials.space import Candidate, PlaySpace
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
 
 LEVEL = """

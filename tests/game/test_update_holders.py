@@ -6,7 +6,7 @@ from collections import Counter
 
 import pytest
 
-from capgame.account.investigation import observed_account
+from capgame.analyses.account.investigation import observed_account
 from capgame.checkers.events import NEVER, took_effect
 from capgame.game.headless import run_level
 from capgame.game.ledger.entries import UpdateState

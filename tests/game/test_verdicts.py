@@ -2,7 +2,7 @@
 
 import pytest
 
-from capgame.account.investigation import account_of
+from capgame.analyses.account.investigation import account_of
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.headless import run_level

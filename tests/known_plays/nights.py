@@ -8,8 +8,8 @@ from capgame.levels.checked_nights import CHECKED_NIGHTS_FILE
 from capgame.levels.nights import draw_night, resolve_play
 from capgame.levels.reference_plays import winning_offers
 from capgame.lint.variations import reference_play
-from capgame.trials.branching import run_trials
-from capgame.trials.runner import run_trial
+from capgame.reruns.branching import run_trials
+from capgame.reruns.runner import run_trial
 from capgame.values.seed import pronounceable_seed
 
 NIGHTS = 24

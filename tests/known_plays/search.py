@@ -12,6 +12,7 @@ from itertools import islice
 from math import ceil
 from statistics import mean
 
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.levels.forecast import BEFORE_SHIFT, forecast_at
@@ -21,10 +22,9 @@ from capgame.levels.sections.plays import moves_for_cause
 from capgame.lint.variations import reference_play
 from capgame.moves import MoveKind
 from capgame.moves.parser import parse_timed_move
+from capgame.reruns.runner import Runner
+from capgame.reruns.trials import trial_on_night
 from capgame.search.explorer import ATTENTION_POINTS, CLEAR_GAIN, Explorer
-from capgame.trials.plays import trial_on_night
-from capgame.trials.runner import Runner
-from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.page_instants import resolve_page_instant
 
 CHECKED_NIGHTS = 4  # at least, for each change

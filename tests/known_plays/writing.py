@@ -7,7 +7,7 @@ from capgame.levels.reference_plays import best_play_name, named_best_plays, off
 from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.writer import format_flow
 from capgame.lint.variations import reference_play
-from capgame.trials.plays import run_play
+from capgame.reruns.trials import run_play
 from capgame.values.page_instants import parse_leading_instant
 from capgame.views.debrief.plays import CLOSE_POINTS
 

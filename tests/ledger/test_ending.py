@@ -3,7 +3,7 @@
 import pytest
 
 import capgame
-from capgame.account.investigation import account_of, observed_account
+from capgame.analyses.account.investigation import account_of, observed_account
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level

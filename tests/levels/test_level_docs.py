@@ -15,7 +15,7 @@ from capgame.levels.playtest import load_playtest
 from capgame.lint.report import schema_only_report
 from capgame.lint.rules import LINT_RULES
 from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
-from capgame.trials.plays import run_play
+from capgame.reruns.trials import run_play
 
 DOCS = Path(__file__).parents[2] / "docs"
 TUTORIAL, REFERENCE = ((DOCS / name).read_text(encoding="utf-8") for name in ("levels.md", "level-reference.md"))

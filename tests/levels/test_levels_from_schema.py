@@ -11,7 +11,7 @@ from random import Random
 import pytest
 from jsonschema import Draft202012Validator
 
-from capgame.account.items import Meter
+from capgame.analyses.account.items import Meter
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text

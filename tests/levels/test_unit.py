@@ -9,7 +9,7 @@ from functools import partial
 import pytest
 
 from capgame import i18n
-from capgame.account.investigation import account_of
+from capgame.analyses.account.investigation import account_of
 from capgame.api.runs import run as run_with_api
 from capgame.errors import BadInput
 from capgame.game.headless import run_level

@@ -34,9 +34,9 @@ from capgame.lint.variations import (
     single_move_trials,
     trial_without_lesson,
 )
+from capgame.reruns.outcome import TrialOutcome
+from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import InlinePool, WorkerLost
-from capgame.trials.outcome import TrialOutcome
-from capgame.trials.plays import trial_of_play
 from tests.support.quotes import is_not, quote
 from tests.support.results import make_result
 

@@ -11,9 +11,9 @@ from capgame.lint.linter import LevelLint
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.rules import _judge_robust, night_statistics
 from capgame.lint.variations import other_night_trials, reference_play
+from capgame.reruns.outcome import OutcomeDict, TrialOutcome
+from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import InlinePool
-from capgame.trials.outcome import OutcomeDict, TrialOutcome
-from capgame.trials.plays import trial_of_play
 from tests.support.quotes import QuotableText, quote
 from tests.support.results import make_result
 

@@ -11,8 +11,8 @@ import pytest
 from capgame.levels.catalogue import find_level
 from capgame.levels.expectations import ClaimFailed
 from capgame.lint.outcome_cache import OutcomeCache
-from capgame.trials.outcome import LOST_EARLY, TrialOutcome
-from capgame.trials.plays import make_trial, trial_of_play
+from capgame.reruns.outcome import LOST_EARLY, TrialOutcome
+from capgame.reruns.trials import make_trial, trial_of_play
 from tests.support.results import make_result
 
 LEVEL = find_level("first-cut")

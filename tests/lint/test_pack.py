@@ -16,8 +16,8 @@ from capgame.levels.level import Level
 from capgame.levels.template import new_level_text
 from capgame.lint.pack_rules import best_win_per_strategy, outclassed_strategies, pack_warnings, strategy_standings
 from capgame.lint.variations import idle_trials
-from capgame.trials.outcome import LOST_EARLY, TrialOutcome
-from capgame.trials.plays import trial_of_play
+from capgame.reruns.outcome import LOST_EARLY, TrialOutcome
+from capgame.reruns.trials import trial_of_play
 from tests.support.quotes import QuotableText, quote
 from tests.support.results import make_result
 

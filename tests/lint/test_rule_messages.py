@@ -9,7 +9,7 @@ import pytest
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.lint.rules import LINT_RULES
-from capgame.trials.outcome import TrialOutcome
+from capgame.reruns.outcome import TrialOutcome
 from tests.support.results import make_result
 
 LEVEL = find_level("first-cut")

@@ -9,9 +9,9 @@ import pytest
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.loader import load_file, load_text
+from capgame.reruns import branching
+from capgame.reruns.trials import make_trial
 from capgame.runtime.pools import fork
-from capgame.trials import branching
-from capgame.trials.plays import make_trial
 
 LEVEL = load_file(Path(__file__).parent / "small.yaml")
 MOVES = (

@@ -7,8 +7,8 @@ from typing import Any
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
+from capgame.reruns.runner import TRIALS_PER_TASK_MAX, submit_trials
 from capgame.runtime.pools.base import InlinePool
-from capgame.trials.runner import TRIALS_PER_TASK_MAX, submit_trials
 
 
 def test_many_trials_of_one_configuration_are_split_evenly_into_tasks() -> None:

@@ -12,10 +12,10 @@ from dataclasses import replace
 from math import isclose
 from typing import NamedTuple
 
-from capgame.account.causes import FaultCause, MoveCause, Omission
-from capgame.account.items import Basis, Meter
+from capgame.analyses.account.causes import FaultCause, MoveCause, Omission
+from capgame.analyses.account.items import Basis, Meter
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.game.headless import ScriptRunner
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.nights import draw_night, freeze_night
 from capgame.sim.stepped import run_stepped

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from capgame.account.investigation import observed_account
+from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import RunChoices
 from capgame.values.units import SECOND_US
 from capgame.views.case.narration import CaseNarrator

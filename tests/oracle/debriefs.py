@@ -6,8 +6,8 @@ from dataclasses import replace
 from functools import cached_property
 from math import isclose
 
-from capgame.account import reasons
-from capgame.account.investigation import observed_account
+from capgame.analyses.account import reasons
+from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import RunChoices
 from capgame.history.operation import OK
 from capgame.strategies.cap import CapLabel

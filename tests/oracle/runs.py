@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import deque
 
-from capgame.account import reasons
-from capgame.account.items import Meter
+from capgame.analyses.account import reasons
+from capgame.analyses.account.items import Meter
 from capgame.game.headless import HeadlessRun, build_move_script, finish_run
 from capgame.game.session import Session
 from capgame.moves.parser import parse_immediate_move

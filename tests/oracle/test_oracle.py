@@ -8,18 +8,18 @@ from random import Random
 
 import pytest
 
-from capgame.account import attribution, harms, investigation
-from capgame.account.investigation import account_of
-from capgame.account.items import Basis
+from capgame.analyses.account import attribution, harms, investigation
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Basis
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
+from capgame.reruns.runner import Runner
 from capgame.strategies import STRATEGIES, mechanisms
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
-from capgame.trials.runner import Runner
 from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.sides import ClusterLayout
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing

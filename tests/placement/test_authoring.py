@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, run_level
@@ -20,11 +21,10 @@ from capgame.levels.yaml.layout import read_layout
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.opening import playground_text
 from capgame.puzzles.puzzle import build_puzzle
+from capgame.reruns.runner import Runner
 from capgame.search.designs import best_designs, design_batches
 from capgame.search.explorer import Explorer
 from capgame.search.frontier import default_runs
-from capgame.trials.runner import Runner
-from capgame.trials.space import Candidate, PlaySpace
 from tests.placement.support import example_level, fixed_level, open_level
 from tests.support.command import capgame as command
 from tests.support.sampling import soak_except

@@ -7,8 +7,8 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
-from capgame.account.causes import FaultCause
-from capgame.account.items import Account, Basis
+from capgame.analyses.account.causes import FaultCause
+from capgame.analyses.account.items import Account, Basis
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import compute_points, compute_score
 from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec

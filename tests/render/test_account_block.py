@@ -2,7 +2,7 @@
 
 import pytest
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.render.debrief.account import draw_account
 from capgame.views.copy_picture import CopyPicture
 from capgame.views.debrief.outcome import Outcome, RegionOutcome

@@ -7,10 +7,11 @@ from dataclasses import replace
 import pytest
 
 from capgame.i18n import tr
+from capgame.records.best_run import ScoreSample
 from capgame.render.budget import Gauge, draw_bar
 from capgame.render.canvas import Canvas
 from capgame.render.shift.screen import draw_shift
-from capgame.rewind.race import OLD_RUN_NAME, RivalSample, ScoreSample
+from capgame.views.race import OLD_RUN_NAME, RivalSample
 from capgame.views.shift.view import ShiftView
 from tests.render.shift_views import first_cut, look, two_products
 from tests.support.quotes import QuotableText, quote

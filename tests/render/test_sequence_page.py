@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from capgame.account.items import Account, Basis, Item, Meter
+from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import _STEP_GLYPHS, draw_sequence, sequence_height

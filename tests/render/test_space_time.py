@@ -12,12 +12,12 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.moves import parse_move
+from capgame.playback.space_time import SpaceTimeView, space_time_job
 from capgame.render.canvas import Rect
 from capgame.render.charts.space_time import SpaceTimeDiagram
 from capgame.render.glyphs import RenderMode
 from capgame.render.state import RenderState
-from capgame.rewind.keeper import ReplayKeeper
-from capgame.rewind.space_time import SpaceTimeView, space_time_job
+from capgame.reruns.keeper import ReplayKeeper
 from capgame.views.sequence.view import MessageLog, MessageRow, RowKind
 
 S = 1_000_000

@@ -9,10 +9,11 @@ from typing import Any
 import pytest
 
 from capgame.i18n import tr
+from capgame.records.best_run import ScoreSample
 from capgame.render.canvas import Canvas
 from capgame.render.shift.screen import draw_shift
 from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
-from capgame.rewind.race import OLD_RUN_NAME, RivalSample, ScoreSample
+from capgame.views.race import OLD_RUN_NAME, RivalSample
 from capgame.views.shift.view import BudgetView, DisplayOptions, ShiftView
 from tests.render.shift_views import first_cut, look, missed, two_products
 

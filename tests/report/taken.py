@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cache
 
-from capgame.account.investigation import account_of
+from capgame.analyses.account.investigation import account_of
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.report.capture import CapturedRun, FrameRecorder

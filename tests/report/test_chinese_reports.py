@@ -13,7 +13,7 @@ import pytest
 from rich.cells import cell_len
 
 import capgame
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.game.headless import run_level
 from capgame.render.canvas import Canvas
 from capgame.render.palette import DARK_PALETTE

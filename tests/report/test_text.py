@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.game.rerun import rerun_command
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from capgame.game.config import configure_run
+from capgame.game.past import RewindableRun
 from capgame.game.results.projection import project_run
 from capgame.levels.catalogue import find_level
 from capgame.moves import parse_move
-from capgame.rewind.jobs import shift_view_job, visible_event_times_job, wrong_answer_times_job
-from capgame.rewind.keeper import ReplayKeeper
-from capgame.rewind.past import MomentKind, RewindableRun, moments_of_kind
+from capgame.playback.moments import shift_view_job, visible_event_times_job, wrong_answer_times_job
+from capgame.reruns.keeper import ReplayKeeper
+from capgame.views.moments import MomentKind, moments_of_kind
 
 S = 1_000_000
 

@@ -9,17 +9,17 @@ from contextlib import closing, suppress
 from pathlib import Path
 
 import pytest
+from capgame.rewind import keeper as keeper_module
+from capgame.rewind import keeper as serve
 
 from capgame.errors import SimulationError
 from capgame.game.config import RunConfig, configure_run
+from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.moves import parse_move
-from capgame.rewind import keeper as keeper_module
-from capgame.rewind import keeper as serve
-from capgame.rewind.keeper import ReplayKeeper, RunKeeper, SnapshotKeeper
+from capgame.reruns.keeper import ReplayKeeper, RunKeeper, SnapshotKeeper
 from capgame.runtime.pools.fork import CAN_FORK
-from capgame.trials.snapshots import TimedMoves
 
 S = 1_000_000
 SETTING = configure_run(find_level("two-rooms"), offer="pb-async")

@@ -22,7 +22,7 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.animation import Animator
-from capgame.rewind.keeper import KeeperRequest
+from capgame.reruns.keeper import KeeperRequest
 from capgame.runtime.pools.base import InlinePool
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.live_view import LiveView

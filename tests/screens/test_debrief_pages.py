@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.game.results.schema import MoveResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level

@@ -11,10 +11,10 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_file, load_text
 from capgame.playground.own_levels import list_own_levels, register_own_level
 from capgame.records.progress import Progress
-from capgame.rewind.race import Opponent
 from capgame.strategies import STRATEGIES
 from capgame.tui.app import launch
 from capgame.tui.progress.campaign import Campaign
+from capgame.views.race import Opponent
 from tests.support.players import playing
 
 TEXT = """

@@ -4,8 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.game.headless import RunChoices, ScriptRunner, build_move_script
+from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.results.builder import build_result
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.records.share_code import decode_run

@@ -11,13 +11,12 @@ import pytest
 
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import run_level
+from capgame.game.past import RewindableRun
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
 from capgame.records.share_code import decode_run, encode_run
-from capgame.rewind.keeper import KeeperRequest, ReplayKeeper
-from capgame.rewind.past import RewindableRun
-from capgame.rewind.race import Race
+from capgame.reruns.keeper import KeeperRequest, ReplayKeeper
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.past_views import PastViews
@@ -30,6 +29,7 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.sharing import screens
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
+from capgame.views.race import Race
 from tests.support.players import Player, playing
 from tests.support.quotes import quote
 

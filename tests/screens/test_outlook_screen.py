@@ -8,11 +8,11 @@ from contextlib import asynccontextmanager
 from math import inf
 
 import pytest
+from capgame.rewind import keeper, outlooks
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.rewind import keeper, outlooks
 from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 from capgame.tui.messages import StartShift

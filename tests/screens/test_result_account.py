@@ -8,8 +8,8 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.account.causes import MoveCause
-from capgame.account.items import Account, Basis
+from capgame.analyses.account.causes import MoveCause
+from capgame.analyses.account.items import Account, Basis
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level

@@ -11,13 +11,13 @@ import capgame
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
-from capgame.rewind.race import Opponent
 from capgame.runtime.pools.base import InlinePool
 from capgame.submissions.extraction import read_first_recording
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.sharing import screens
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.widgets.clipboard import CopyResult
+from capgame.views.race import Opponent
 from tests.report.taken import shot
 from tests.support.players import playing
 from tests.support.quotes import quote

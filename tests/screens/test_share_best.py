@@ -10,12 +10,12 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.records.share_code import decode_run
-from capgame.rewind.race import samples_from_result
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.courses import COURSES_SAVE_KEY
 from capgame.tui.sharing import screens
 from capgame.tui.widgets.clipboard import CopyResult
+from capgame.views.race import samples_from_result
 from tests.support.players import idle_result, playing
 from tests.support.quotes import quote
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture

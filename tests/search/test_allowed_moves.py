@@ -4,11 +4,11 @@ import random
 
 import pytest
 
+from capgame.analyses.space import PlaySpace
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
+from capgame.reruns.runner import Runner
 from capgame.search.explorer import Explorer
-from capgame.trials.runner import Runner
-from capgame.trials.space import PlaySpace
 
 BUDGET = 50
 SAMPLE = (5, 35)  # 5 has nothing to replay, and in 35 the replay takes the attention for a better move

@@ -9,20 +9,20 @@ from types import SimpleNamespace
 
 import pytest
 
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.loader import load_file, load_text
 from capgame.lint.promises import Promises
 from capgame.moves import Move
+from capgame.reruns.outcome import TrialOutcome
+from capgame.reruns.runner import Runner
+from capgame.reruns.trials import run_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.search.frontier import _best_by_offer, _targets, proposed_keys, search_frontier
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, best_play, propose_targets
-from capgame.trials.outcome import TrialOutcome
-from capgame.trials.plays import run_play
-from capgame.trials.runner import Runner
-from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US
 from tests.support.command import capgame
 from tests.support.results import make_result

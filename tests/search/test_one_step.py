@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from capgame.account.investigation import account_of
+from capgame.analyses.account.investigation import account_of
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
@@ -18,9 +18,9 @@ from capgame.levels.template import copied_level_text, load_template, new_level_
 from capgame.levels.yaml.layout import read_layout
 from capgame.lint.promises import SHARES
 from capgame.render.text import text_width
+from capgame.reruns.trials import run_play
 from capgame.runtime.user_files import match_loaded_files
 from capgame.search.explorer import Explorer
-from capgame.trials.plays import run_play
 from capgame.views.analysis.weaker_model import describe_weaker_model
 from tests.support.command import capgame
 
@@ -218,7 +218,7 @@ def test_the_printed_command_writes_what_was_shown_without_repeating_a_trial(mon
     shown = search(REGISTER, "--seed=OWL").stdout
     assert FILE.read_text() == REGISTER
     FILE.write_text(REGISTER + "# a later thought\n")
-    monkeypatch.setattr("capgame.trials.runner.run_trials", None)
+    monkeypatch.setattr("capgame.reruns.runner.run_trials", None)
     written = capgame(*shlex.split(shown.splitlines()[-1])[1:], "--jobs=1").stdout
     assert unwrapped(shown).startswith(re.sub(r" Reused .*? search\.", "", unwrapped(written)))
     assert f"stars: {list(load_file(FILE).score.stars)}" in shown

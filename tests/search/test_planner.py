@@ -4,18 +4,18 @@ from dataclasses import replace
 
 import pytest
 
+from capgame.analyses.anchors import find_anchors, with_prompt_recovery
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
 from capgame.moves.parser import parse_timed_move
+from capgame.reruns.outcome import TrialOutcome
+from capgame.reruns.runner import Runner
 from capgame.runtime.pools.base import InlinePool
 from capgame.search.frontier import find_shortcut, search_frontier
 from capgame.search.planner import Planner
-from capgame.trials.anchors import find_anchors, with_prompt_recovery
-from capgame.trials.outcome import TrialOutcome
-from capgame.trials.runner import Runner
-from capgame.trials.space import Candidate, PlaySpace
 from tests.support.results import make_result
 
 CARTS = """

@@ -4,8 +4,8 @@ import pytest
 
 from capgame.game.headless import RunChoices
 from capgame.lint.promises import Promises
+from capgame.reruns.outcome import TrialOutcome
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, best_play, propose_targets
-from capgame.trials.outcome import TrialOutcome
 from tests.support.results import make_result
 
 PROMISES = Promises(0.75, 0.5)  # exact in binary

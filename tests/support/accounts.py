@@ -6,8 +6,8 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
-from capgame.account.items import Basis, Item, Meter
-from capgame.account.reasons import Explanation, Refusal
+from capgame.analyses.account.items import Basis, Item, Meter
+from capgame.analyses.account.reasons import Explanation, Refusal
 from capgame.checkers.anomaly import Anomaly
 from capgame.game.results.schema import RunResult
 

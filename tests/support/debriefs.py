@@ -9,7 +9,7 @@ from pathlib import Path
 
 from textual.screen import Screen
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.case.view import CaseSource

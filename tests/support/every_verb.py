@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from functools import cache, cached_property
 
 from capgame.game.config import configure_run
-from capgame.game.headless import HeadlessRun, SessionHook, build_move_script, run_level
+from capgame.game.headless import HeadlessRun, build_move_script, run_level
 from capgame.game.results.schema import RunResult
+from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level

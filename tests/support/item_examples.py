@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from capgame.account.investigation import observed_account
+from capgame.analyses.account.investigation import observed_account
 from capgame.views.case.diagram import CaseDiagram
 from capgame.views.case.example import example_of_item
 from capgame.views.case.narration import CaseNarrator

@@ -5,10 +5,10 @@ from __future__ import annotations
 from math import inf
 from unittest.mock import patch
 
-from capgame.game.outlook.run import OutlookQuery
+from capgame.analyses.outlook.run import OutlookQuery
 from capgame.game.session import Session
 from capgame.moves import Move
-from capgame.rewind.outlooks import OutlookWorker
+from capgame.playback.outlooks import OutlookWorker
 from capgame.tui.shift.input_state import InputState
 from capgame.views.preview.dispatch import preview_move, wants_outlook
 from capgame.views.preview.known import KnownState

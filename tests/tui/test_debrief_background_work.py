@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.game.headless import RunChoices
 from capgame.tui.debrief import preparation
 from capgame.tui.debrief.analysis import DebriefAnalysis

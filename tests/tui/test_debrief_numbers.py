@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 from textual.renderables.digits import DIGITS, DIGITS3X3_BOLD
 
-from capgame.account.investigation import account_of
-from capgame.account.items import Account
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Account
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json

@@ -17,7 +17,7 @@ import pytest
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
-from capgame.rewind.keeper import KeeperRequest
+from capgame.reruns.keeper import KeeperRequest
 from capgame.runtime.pools.base import WorkerLost
 from capgame.tui.editor import file_sync, preview, validation
 from capgame.tui.editor.external_editor import open_external_editor

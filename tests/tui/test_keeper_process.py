@@ -12,7 +12,7 @@ import pytest
 from capgame.game.config import configure_run
 from capgame.game.results.projection import project_run
 from capgame.levels.catalogue import find_level
-from capgame.rewind.keeper import KeeperRequest
+from capgame.reruns.keeper import KeeperRequest
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 
 

@@ -6,8 +6,8 @@ import re
 
 import pytest
 
-from capgame.account import reasons
-from capgame.account.investigation import account_of
+from capgame.analyses.account import reasons
+from capgame.analyses.account.investigation import account_of
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.history.operation import OK

@@ -8,8 +8,8 @@ from functools import cache
 
 import pytest
 
-from capgame.account.investigation import account_of, observed_account
-from capgame.account.items import Basis
+from capgame.analyses.account.investigation import account_of, observed_account
+from capgame.analyses.account.items import Basis
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr, using_language

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.account.investigation import account_of
+from capgame.analyses.account.investigation import account_of
 from capgame.game.headless import HeadlessRun, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from capgame.account.investigation import observed_account
-from capgame.account.reasons import DirtyReads
+from capgame.analyses.account.investigation import observed_account
+from capgame.analyses.account.reasons import DirtyReads
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.culprit import with_one_culprit
 from capgame.checkers.explanation.witness import find_witness

@@ -8,7 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from capgame.account.obstacles import ClusterState, LinkFault, NodeCondition, Obstacle, ObstacleKind, lateness_obstacles
+from capgame.analyses.account.obstacles import (
+    ClusterState,
+    LinkFault,
+    NodeCondition,
+    Obstacle,
+    ObstacleKind,
+    lateness_obstacles,
+)
 from capgame.game.config import configure_run
 from capgame.game.results.projection import project_run
 from capgame.game.session import Session

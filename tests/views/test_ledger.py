@@ -7,9 +7,10 @@ import pytest
 
 import capgame
 from capgame.game.config import configure_run
-from capgame.game.headless import ScriptRunner, build_move_script
+from capgame.game.headless import build_move_script
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.results.projection import project_run
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.render.shift.screen import draw_shift

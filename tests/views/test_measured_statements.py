@@ -6,12 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from capgame.account.investigation import account_of
-from capgame.account.reasons import TooFewReplicas
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.reasons import TooFewReplicas
 from capgame.api.forecast import observe_forecast
 from capgame.game.config import configure_run
-from capgame.game.headless import RunChoices, ScriptRunner, build_move_script, run_level
+from capgame.game.headless import RunChoices, build_move_script, run_level
 from capgame.game.results.projection import project_run
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels import forecast

@@ -10,13 +10,13 @@ from capgame.game.config import configure_run
 from capgame.game.headless import build_move_script, run_level
 from capgame.game.results.projection import ProductProjection, ProjectedLoss, project_run
 from capgame.game.scoring.budgets import ErrorBudget, Tally
+from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.moves import parse_move
-from capgame.rewind.keeper import RunKeeper, create_keeper
+from capgame.reruns.keeper import RunKeeper, create_keeper
 from capgame.sim.stepped import run_stepped
-from capgame.trials.snapshots import TimedMoves
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.builder import build_shift_view
 from tests.support.sampling import few_levels, sample_cases

@@ -11,13 +11,18 @@ import pytest
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.past import RewindableRun
 from capgame.game.results.comparison import RunComparison
+from capgame.game.script import TimedMoves
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import parse_move
+from capgame.records.best_run import format_samples, parse_samples
 from capgame.records.progress import Progress
-from capgame.rewind.past import RewindableRun
-from capgame.rewind.race import (
+from capgame.tui.briefing.planning import PlanEditor
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.progress.campaign import Campaign
+from capgame.views.race import (
     BEST_RUN_NAME,
     LOST_RUN_NAME,
     OLD_RUN_NAME,
@@ -26,11 +31,6 @@ from capgame.rewind.race import (
     Race,
     samples_from_result,
 )
-from capgame.rewind.storage import format_samples, parse_samples
-from capgame.trials.snapshots import TimedMoves
-from capgame.tui.briefing.planning import PlanEditor
-from capgame.tui.debrief.analysis import DebriefAnalysis
-from capgame.tui.progress.campaign import Campaign
 from capgame.views.rival import rival_label
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 

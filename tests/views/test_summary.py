@@ -6,11 +6,11 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.account import reasons
-from capgame.account.evidence import RunEvidence
-from capgame.account.harms import read_harms
-from capgame.account.investigation import observed_account
-from capgame.account.wrong_answers import explain_wrong_answers
+from capgame.analyses.account import reasons
+from capgame.analyses.account.evidence import RunEvidence
+from capgame.analyses.account.harms import read_harms
+from capgame.analyses.account.investigation import observed_account
+from capgame.analyses.account.wrong_answers import explain_wrong_answers
 from capgame.game.headless import run_level
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_edition, find_level

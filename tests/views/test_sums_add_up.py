@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from capgame.account.investigation import observed_account
+from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import run_level
 from capgame.game.results.schema import standing_anomalies
 from capgame.i18n import tr

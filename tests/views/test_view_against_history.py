@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from capgame.account.obstacles import LONG_QUEUE_LENGTH, Trouble
+from capgame.analyses.account.obstacles import LONG_QUEUE_LENGTH, Trouble
 from capgame.levels.loader import load_text
 from capgame.views.shift.budgets import budget_status, no_projection
 from capgame.views.shift.builder import build_shift_view

@@ -19,12 +19,12 @@ from capgame.playground.state import PlaygroundState
 from capgame.render.charts.promise_chart import ChartPoint, PromiseAxis, place_points
 from capgame.render.debrief.what_if import dial_note, draw_dial
 from capgame.render.state import RenderState
-from capgame.rewind.race import Opponent
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.values.pareto import pareto_frontier
 from capgame.views.debrief.plays import best_known_play, canonical_choices, measure_play
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.what_if import DecisionKind, WhatIf
+from capgame.views.race import Opponent
 from tests.support.sampling import sample_cases
 
 OVERBOOKED = find_level("overbooked")

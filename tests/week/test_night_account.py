@@ -5,8 +5,8 @@ from functools import cache
 
 import pytest
 
-from capgame.account.causes import FaultCause
-from capgame.account.items import Basis, Meter
+from capgame.analyses.account.causes import FaultCause
+from capgame.analyses.account.items import Basis, Meter
 from capgame.game.scoring.refusals import IN_TIME, response_status
 from capgame.i18n import tr
 from capgame.values.units import SECOND_US

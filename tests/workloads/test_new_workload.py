@@ -2,7 +2,7 @@
 
 import pytest
 
-from capgame.account.investigation import observed_account
+from capgame.analyses.account.investigation import observed_account
 from capgame.checkers.anomaly import AnomalyKind, make_anomaly
 from capgame.checkers.events import took_effect
 from capgame.game.headless import run_level

@@ -137,7 +137,7 @@ def _result_json(run: HeadlessRun, *, with_account: bool) -> dict[str, object]:
 
 
 def _account_json(run: HeadlessRun) -> object:
-    from capgame.account.investigation import account_of
+    from capgame.analyses.account.investigation import account_of
     from capgame.api.account import public_items
 
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from capgame.i18n import tr
+from capgame.playback.tutorial.steps import RunMeters, TutorialStep
 from capgame.render.canvas import Canvas
 from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.render.replica_pair import (
@@ -17,7 +18,6 @@ from capgame.render.replica_pair import (
 )
 from capgame.render.screen import draw_page
 from capgame.render.state import RenderState
-from capgame.tutorial.steps import RunMeters, TutorialStep
 from capgame.values.units import WHOLE_PPM
 from capgame.views.replica_pair import PairFrame
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name

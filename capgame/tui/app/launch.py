@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.editing.open_file import OpenFile
     from capgame.playground.state import PlaygroundState
-    from capgame.rewind.race import Opponent
+    from capgame.views.race import Opponent
 
 NOTICE_S = 10
 WARM_UP_DELAY_S = 5.0  # after the first screen is shown, but before any shift can be over

@@ -48,10 +48,10 @@ from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
 if TYPE_CHECKING:
     from capgame.game.headless import RunChoices
+    from capgame.playback.tutorial.steps import Tutorial
     from capgame.records.achievements import Achievement
     from capgame.records.links import ShareLink
     from capgame.tui.shift.screen import ShiftScreen
-    from capgame.tutorial.steps import Tutorial
 
 LINK_ERROR_S = 20  # how long a bad link's error stays; the player may not be looking yet
 BROKEN_FILES_SHOWN = 4

@@ -8,8 +8,8 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from capgame.account.causes import FaultCause
-from capgame.account.items import Account
+from capgame.analyses.account.causes import FaultCause
+from capgame.analyses.account.items import Account
 from capgame.game.headless import RunChoices
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
@@ -60,8 +60,8 @@ if TYPE_CHECKING:
     from capgame.records.achievements import Achievement
     from capgame.records.progress import Progress
     from capgame.records.save_entries import RecentRun
-    from capgame.rewind.race import Opponent
     from capgame.views.case.view import CaseOption, CaseSource, CaseStep
+    from capgame.views.race import Opponent
 
 EARLIER_DESIGNS_MAX = 3  # rows beside that of the last try; more would push the account off a small screen
 

@@ -15,6 +15,7 @@ from textual.widgets import OptionList
 
 from capgame.game.config import configure_run
 from capgame.game.headless import plan_knob_values
+from capgame.game.past import Moment, RewindableRun
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
@@ -24,7 +25,6 @@ from capgame.render.canvas import ClickTarget, Span
 from capgame.render.debrief.figures import gain_text, title_text
 from capgame.render.debrief.result import verdict_text
 from capgame.render.flow import StyledText, join_styled
-from capgame.rewind.past import Moment, RewindableRun
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.details_page import DetailsPage, DetailsState

@@ -14,15 +14,15 @@ from textual.widgets import OptionList
 
 from capgame.game.decisions import describe_timed_move
 from capgame.game.headless import RunChoices
+from capgame.game.past import Moment, RewindableRun
 from capgame.i18n import join_names, join_sentences, tr, tr_lazy
+from capgame.playback.moments import play_point_job
 from capgame.render.actions import WATCH
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.debrief import what_if as parts
 from capgame.render.debrief.trade_off import draw_plays
 from capgame.render.flow import StyledText
-from capgame.rewind.jobs import play_point_job
-from capgame.rewind.keeper import KeeperRequest
-from capgame.rewind.past import Moment, RewindableRun
+from capgame.reruns.keeper import KeeperRequest
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.known_plays import KnownPlays
 from capgame.tui.engine.extras import Extra, contain_errors

@@ -11,13 +11,12 @@ from contextlib import suppress
 
 from capgame.game.config import configure_run
 from capgame.game.headless import finish_run
+from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.levels.level import Level
+from capgame.playback.moments import shift_view_job
 from capgame.render.pages.editor import UnattendedRunView, unattended_run_view
-from capgame.rewind.jobs import shift_view_job
-from capgame.rewind.keeper import KeeperRequest
-from capgame.rewind.past import RewindableRun
-from capgame.rewind.race import Race
+from capgame.reruns.keeper import KeeperRequest
 from capgame.runtime.pools.fork import CAN_FORK
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory, replay_to
@@ -27,6 +26,7 @@ from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import ResumeRun
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.values.units import SECOND_US
+from capgame.views.race import Race
 from capgame.views.shift.view import ShiftView
 
 TYPING_PAUSE_S = 0.5  # the preview starts after this long without an edit

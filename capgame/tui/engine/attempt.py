@@ -15,12 +15,12 @@ from typing import TYPE_CHECKING, NamedTuple
 from capgame.errors import SimulationError
 from capgame.game.config import RunConfig
 from capgame.game.operator.console import MoveResponse
+from capgame.game.past import Moment, RewindableRun, submitted_moves
+from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.moves import Move
 from capgame.moves.plan import MovePlan
-from capgame.rewind.past import Moment, RewindableRun, submitted_moves
-from capgame.trials.snapshots import TimedMoves
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.engine.live_run import LiveRun

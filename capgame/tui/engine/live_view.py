@@ -11,10 +11,10 @@ from dataclasses import replace
 
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.rewind.race import Race
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.projector import Projector
+from capgame.views.race import Race
 from capgame.views.shift.builder import ShiftViewCache, advance_frame
 from capgame.views.shift.hold import HeadlineHold
 from capgame.views.shift.stores.pictures import with_stores

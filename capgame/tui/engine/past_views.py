@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from capgame.game.past import Moment, RewindableRun
 from capgame.game.results.projection import RunProjection, project_run
-from capgame.rewind.jobs import shift_view_job, visible_event_times_job, wrong_answer_times_job
-from capgame.rewind.keeper import KeeperRequest
-from capgame.rewind.past import Moment, RewindableRun
-from capgame.rewind.space_time import SpaceTimeView, space_time_job
-from capgame.trials.snapshots import KeeperJob
+from capgame.playback.moments import shift_view_job, visible_event_times_job, wrong_answer_times_job
+from capgame.playback.space_time import SpaceTimeView, space_time_job
+from capgame.reruns.keeper import KeeperRequest
+from capgame.reruns.snapshots import KeeperJob
 from capgame.tui.engine.workers import KeeperProcess, T
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import ShiftView

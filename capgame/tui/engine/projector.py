@@ -11,11 +11,11 @@ import time
 from collections.abc import Iterator
 
 from capgame.game.config import RunConfig
+from capgame.game.past import submitted_moves
 from capgame.game.results.projection import RunProjection, project_run
+from capgame.game.script import TimedMoves
 from capgame.game.session import Session
-from capgame.rewind.keeper import KeeperRequest
-from capgame.rewind.past import submitted_moves
-from capgame.trials.snapshots import TimedMoves
+from capgame.reruns.keeper import KeeperRequest
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 
 MAX_PROJECTIONS = 400  # enough to cover a rewind of about a minute

@@ -13,12 +13,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from capgame.game.config import RunConfig
+from capgame.game.past import Moment
+from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.level import has_traffic
-from capgame.rewind.past import Moment
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
-from capgame.trials.snapshots import TimedMoves
 from capgame.tui.engine.autopause import AutoPause
 
 REPLAY_SLICE_US = 50_000  # simulated time between deadline checks

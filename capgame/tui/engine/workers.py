@@ -22,10 +22,10 @@ from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.extras import Extra, contain_errors
 
 if TYPE_CHECKING:
+    from capgame.analyses.outlook.run import Outlook, OutlookQuery
     from capgame.game.crashes import RunCrash
-    from capgame.game.outlook.run import Outlook, OutlookQuery
-    from capgame.rewind.keeper import KeeperRequest
-    from capgame.rewind.outlooks import Progress
+    from capgame.playback.outlooks import Progress
+    from capgame.reruns.keeper import KeeperRequest
 
 
 T = TypeVar("T")
@@ -58,13 +58,13 @@ class KeeperProcess:
 
     async def ask(self, config: RunConfig, request: KeeperRequest) -> Any:
         """Return the keeper's answer, or None if the run crashed. Raises KeeperUnavailable."""
-        from capgame.rewind.keeper import handle_request
+        from capgame.reruns.keeper import handle_request
 
         return await self._run(partial(handle_request, config, request))
 
     async def continue_outlook(self, run_id: int, query: OutlookQuery) -> Outlook | Progress | None:
         """Give an outlook's run one turn. Return None if it crashed. Raises KeeperUnavailable."""
-        from capgame.rewind.outlooks import continue_outlook
+        from capgame.playback.outlooks import continue_outlook
 
         return cast("Outlook | Progress | None", await self._run(partial(continue_outlook, run_id, query)))
 

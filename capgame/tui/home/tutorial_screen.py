@@ -5,6 +5,7 @@ from __future__ import annotations
 from textual.binding import Binding
 
 from capgame.i18n import NO_WORDS, tr, tr_lazy
+from capgame.playback.tutorial.steps import Tutorial, TutorialAction
 from capgame.render.actions import GO_ON
 from capgame.render.canvas import Canvas
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
@@ -12,7 +13,6 @@ from capgame.tui.messages import TutorialOver
 from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.animation_player import AnimationPlayer
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
-from capgame.tutorial.steps import Tutorial, TutorialAction
 
 
 class TutorialScreen(DrawingScreen, inherit_bindings=False):

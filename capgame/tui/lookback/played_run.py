@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.game.past import Moment, RewindableRun
 from capgame.game.results.projection import RunProjection
 from capgame.game.results.schema import RunResult
 from capgame.levels.paging import page_calls
-from capgame.rewind.past import Moment, MomentKind, RewindableRun, moments_of_kind
-from capgame.rewind.race import Race, samples_from_result
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.live_view import LiveView, describe_loss
@@ -18,6 +17,8 @@ from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.values.units import SECOND_US
+from capgame.views.moments import MomentKind, moments_of_kind
+from capgame.views.race import Race, samples_from_result
 from capgame.views.shift.view import ShiftView
 
 

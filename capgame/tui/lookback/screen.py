@@ -15,6 +15,7 @@ from typing import NamedTuple
 from textual import events
 from textual.binding import Binding
 
+from capgame.game.past import Moment
 from capgame.i18n import tr, tr_lazy
 from capgame.render.actions import STEP
 from capgame.render.canvas import Canvas, ClickTarget
@@ -22,7 +23,6 @@ from capgame.render.copies.merge import MergeAnimation
 from capgame.render.footer import draw_key_hints
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import CommandLineState
-from capgame.rewind.past import Moment, MomentKind, moments_of_kind
 from capgame.tui.engine.frame_clock import use_idle_time
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
@@ -30,6 +30,7 @@ from capgame.tui.lookback.space_time_screen import SpaceTimeScreen
 from capgame.tui.preferences.keys import BACK_KEY, bind_pair, key_for_label
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import SECOND_US, format_clock
+from capgame.views.moments import MomentKind, moments_of_kind
 from capgame.views.shift.view import Headline, ShiftView
 
 LOADING_TEXT, UNAVAILABLE_TEXT = tr_lazy("game.past-waiting"), tr_lazy("game.past-gone")

@@ -8,13 +8,13 @@ from contextlib import suppress
 
 from textual.binding import Binding
 
+from capgame.game.past import Moment
 from capgame.i18n import tr, tr_lazy
+from capgame.playback.space_time import WINDOW_US, SpaceTimeView
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.space_time import SpaceTimeDiagram, draw_legend
 from capgame.render.footer import draw_footer
 from capgame.render.screen import draw_too_small_notice, is_too_small
-from capgame.rewind.past import Moment
-from capgame.rewind.space_time import WINDOW_US, SpaceTimeView
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.preferences.keys import bind_pair

@@ -11,6 +11,7 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.containers import Horizontal
 
+from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_lazy
 from capgame.nemesis.descriptions import fault_clause
 from capgame.playground.cluster_form import form_from_level
@@ -43,7 +44,6 @@ from capgame.render.pages.comparison import (
 )
 from capgame.render.shift.playground_top import MODEL_KEY
 from capgame.strategies import STRATEGIES
-from capgame.trials.snapshots import TimedMoves
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from capgame.game.past import RewindableRun
 from capgame.playground.state import (
     PlaygroundState,
     only_adds_future_events,
     resume_time_after_edit,
 )
-from capgame.rewind.past import RewindableRun
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory, replay_to

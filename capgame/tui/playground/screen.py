@@ -18,18 +18,18 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.message import Message
 
+from capgame.game.past import Moment
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import has_traffic
 from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.nemesis.kinds import FAULTS
+from capgame.playback.space_time import WINDOW_US
 from capgame.playground.drafts import DraftStore
 from capgame.playground.opening import playground_text
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
 from capgame.render.shift.step_strip import STEP_TARGET
-from capgame.rewind.past import Moment
-from capgame.rewind.space_time import WINDOW_US
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.messages import GoHome, ShiftOver
 from capgame.tui.playground.banners import draft_restored_banner, replaying_banner

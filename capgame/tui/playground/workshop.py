@@ -8,6 +8,7 @@ from functools import partial
 
 from capgame.errors import BadInput
 from capgame.game.results.schema import RunResult
+from capgame.game.script import TimedMoves
 from capgame.i18n import tr
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
@@ -34,7 +35,6 @@ from capgame.playground.state import (
 from capgame.playground.step_edits import make_room, with_time_after
 from capgame.playground.traffic import with_traffic, without_traffic
 from capgame.render.animation import Animator
-from capgame.trials.snapshots import TimedMoves
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.playground import banners
 from capgame.tui.playground.backdrop import Backdrop

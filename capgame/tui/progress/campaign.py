@@ -31,16 +31,16 @@ from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
 
 if TYPE_CHECKING:
+    from capgame.game.past import RewindableRun
     from capgame.levels.campaign import CampaignRecord
     from capgame.levels.features import LevelFeature
     from capgame.records.achievements import Achievement
-    from capgame.rewind.past import RewindableRun
-    from capgame.rewind.race import Opponent, Race, ScoreSample
-    from capgame.rewind.storage import SavedRun
+    from capgame.records.best_run import SavedRun, ScoreSample
     from capgame.views.briefing.chooser import ChooserView, LevelExperience
     from capgame.views.briefing.details import BriefingView
     from capgame.views.ending import EndingView
     from capgame.views.home import AchievementView, HomeView, LevelRecord
+    from capgame.views.race import Opponent, Race
 
 
 KnobValues = Mapping[str, str]
@@ -220,8 +220,8 @@ class Campaign:
 
     def race(self, night: str) -> Race:
         """Return the rival for the next run: the opponent on their night, otherwise the best run."""
-        from capgame.rewind.race import Race
-        from capgame.rewind.storage import parse_samples, parse_saved_moves
+        from capgame.records.best_run import parse_samples, parse_saved_moves
+        from capgame.views.race import Race
 
         if self.opponent is not None and self.opponent.played_same_night(self.level, night):
             plan = {"night": night, "offer": self.opponent.result.offer, "knobs": self.opponent.knobs}
@@ -251,7 +251,7 @@ class Campaign:
 
     def save_course(self, result: RunResult, course: Sequence[ScoreSample]) -> None:
         """Save the run's score over time if it is the level's best run."""
-        from capgame.rewind.storage import format_samples
+        from capgame.records.best_run import format_samples
 
         best_score = read_course(self.progress, self.level).get("score")
         run = self.results.best_run(self.key)
@@ -283,7 +283,7 @@ class Campaign:
     def best_plan(self) -> RewindableRun | None:
         """The best run, if it can be played again here. Its level may have been edited since."""
         from capgame.game.operator.rules import check_move
-        from capgame.rewind.past import RewindableRun
+        from capgame.game.past import RewindableRun
 
         best = self.best_run
         if best is None or self.backend or not self._nights.allows(best.choices.seed):
@@ -564,7 +564,7 @@ class Campaign:
 
 def _saved_best_run(progress: Progress, level: Level) -> SavedRun | None:
     """Return the saved replay data if it matches the best run; an older version may have played that run."""
-    from capgame.rewind.storage import parse_saved_run
+    from capgame.records.best_run import parse_saved_run
 
     key = level_key(level)
     run = parse_saved_run(read_course(progress, level))
@@ -610,7 +610,7 @@ def _rival_name(level: Level, best: Mapping[str, Any], night: str) -> str:
     was won. It is also unusable if the third star depends on the cause: comparing only matching nights would reveal
     tonight's cause.
     """
-    from capgame.rewind.race import BEST_RUN_NAME, LOST_RUN_NAME
+    from capgame.views.race import BEST_RUN_NAME, LOST_RUN_NAME
 
     try:
         saved_night, won = best["run"]["night"], best["score"] > MAX_LOSING_SCORE

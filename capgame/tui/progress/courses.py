@@ -40,7 +40,7 @@ def check_old_best(progress: Progress, level: Level) -> None:
     old_score = progress.old_best_score(key)
     if level.shipped or old_score is None or level.hash in progress.played_texts(key):
         return
-    from capgame.rewind.storage import parse_saved_run  # imported late: it needs the simulator
+    from capgame.records.best_run import parse_saved_run  # imported late: it needs the simulator
 
     best = parse_saved_run(progress.table(COURSES_SAVE_KEY, key))
     if best is None or best.score != old_score:

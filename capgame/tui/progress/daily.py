@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from datetime import date
 
 from capgame.game.results.schema import RunResult
+from capgame.records.best_run import ScoreSample
 from capgame.records.daily import load_daily_level, record_daily_result, shift_for_date
 from capgame.records.progress import Progress, TemporaryProgress
-from capgame.rewind.race import ScoreSample
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.nights import FixedNightPicker
 

@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 from capgame.values.seed import canonical_seed
 
 if TYPE_CHECKING:
+    from capgame.game.past import RewindableRun
     from capgame.game.results.schema import RunResult
+    from capgame.game.script import TimedMoves
     from capgame.levels.level import Level
     from capgame.levels.placement import Placement
-    from capgame.rewind.past import RewindableRun
-    from capgame.trials.snapshots import TimedMoves
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,17 +5,17 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from capgame.game.config import RunConfig
-from capgame.game.headless import ScriptRunner, finish_run
+from capgame.game.headless import finish_run
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import ResponseStatus
+from capgame.game.script import ScriptRunner, TimedMoves
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Span
 from capgame.render.indicators import format_percent
 from capgame.sim.stepped import run_headless
 from capgame.strategies.cap import CapLabel
-from capgame.trials.snapshots import TimedMoves
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.rows import ResultTable, play_row, table_of_plays
 from capgame.views.debrief.trade_off import TradeOffView

@@ -11,17 +11,17 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.screen import Screen
 
-from capgame.account.investigation import observed_account
-from capgame.account.items import Account
+from capgame.analyses.account.investigation import observed_account
+from capgame.analyses.account.items import Account
 from capgame.api.history_export import product_histories, write_histories
 from capgame.errors import BadInput, sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import RunResult
+from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
 from capgame.render.actions import DETAILS, RETRY
 from capgame.runtime import shell
-from capgame.trials.snapshots import TimedMoves
 from capgame.tui.debrief.parts import overview
 from capgame.tui.debrief.result_page import ResultPage
 from capgame.tui.engine.extras import Extra, contain_errors

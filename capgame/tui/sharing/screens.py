@@ -10,20 +10,19 @@ from functools import partial
 
 from capgame.errors import BadInput, CapgameError, Undecided, sanitize
 from capgame.game.headless import RunChoices
+from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import load_all_editions
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
+from capgame.records.best_run import SavedRun
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
 from capgame.render.actions import GO_ON, WATCH
-from capgame.rewind.past import RewindableRun
-from capgame.rewind.race import Opponent
-from capgame.rewind.storage import SavedRun
 from capgame.submissions.extraction import read_first_recording
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import OpenLevel, ResumeRun
@@ -35,6 +34,7 @@ from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets.clipboard import CopyResult, copy
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import format_clock
+from capgame.views.race import Opponent
 from capgame.views.share_code import (
     CodeState,
     CodeView,

@@ -10,10 +10,10 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 
+from capgame.game.past import Moment
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.records.progress import Progress
-from capgame.rewind.past import Moment
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.live_view import LiveView, cannot_be_won

@@ -34,6 +34,7 @@ from textual.binding import Binding
 from textual.message import Message
 
 from capgame.game.config import RunConfig, configure_run
+from capgame.game.past import Moment
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.levels.nights import hides_cause
@@ -42,8 +43,6 @@ from capgame.moves.plan import MovePlan
 from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, PAGER, RETRY, RUN_PLAN, SKIP, STEP
 from capgame.render.canvas import ClickTarget
 from capgame.render.timeline.axis import marker_time
-from capgame.rewind.past import Moment
-from capgame.rewind.race import Race
 from capgame.tui.compat.common import free_closed_screens
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.attempt import ResumePoint, ShiftAttempt
@@ -72,6 +71,7 @@ from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import SECOND_US
 from capgame.views.forecast.builder import forecast_view
+from capgame.views.race import Race
 from capgame.views.shift.view import ShiftView
 
 WATCHING_NOTE = tr_lazy("game.only-watching")

@@ -5,8 +5,8 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 
-from capgame.account.causes import Cause, FaultCause, MoveCause, Omission
-from capgame.account.items import Basis, Item
+from capgame.analyses.account.causes import Cause, FaultCause, MoveCause, Omission
+from capgame.analyses.account.items import Basis, Item
 from capgame.i18n import join_names, tr
 from capgame.nemesis.descriptions import describe_link_text, link_effects
 from capgame.nemesis.partitions.topology import Topology

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from decimal import Decimal
 from string import ascii_uppercase
 
-from capgame.account.causes import FaultCause
-from capgame.account.failures import SWITCHES
-from capgame.account.items import Account, Basis, Item, Meter
-from capgame.account.reasons import Blocked, Refusal
+from capgame.analyses.account.causes import FaultCause
+from capgame.analyses.account.failures import SWITCHES
+from capgame.analyses.account.items import Account, Basis, Item, Meter
+from capgame.analyses.account.reasons import Blocked, Refusal
 from capgame.game.config import build_topology
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 
-from capgame.account import reasons
-from capgame.account.obstacles import ObstacleKind, Trouble
-from capgame.account.reasons import Explanation, NoFailover, Reason
+from capgame.analyses.account import reasons
+from capgame.analyses.account.obstacles import ObstacleKind, Trouble
+from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
 from capgame.game.results.schema import Takeover
 from capgame.i18n import join_clauses, join_names, region_name, tr, tr_reason, tr_term
 from capgame.values.declined_failover import Obstacle

@@ -14,7 +14,7 @@ from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play, winning_plays
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.moves.parser import parse_timed_move
-from capgame.trials.runner import Runner
+from capgame.reruns.runner import Runner
 from capgame.values.page_instants import format_page_instant, resolve_page_instant
 from capgame.views.analysis.claims import LostOnOtherNights, Statement
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from capgame.account.items import Account, Basis
+from capgame.analyses.account.items import Account, Basis
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.errors import CapgameError
 from capgame.game.headless import HeadlessRun, RunChoices
-from capgame.game.outlook.run import can_replay_run
+from capgame.game.past import can_replay_run
 from capgame.game.results.schema import RunResult
 from capgame.i18n import join_sentences, tr
 from capgame.levels.loader import load_text

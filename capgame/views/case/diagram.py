@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from capgame.account.items import Basis
+from capgame.analyses.account.items import Basis
 from capgame.checkers.events import NEVER
 from capgame.checkers.messages.operations import short_operation_label
 from capgame.game.scoring.refusals import ResponseStatus, response_status

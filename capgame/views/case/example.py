@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from capgame.account.investigation import observed_account
-from capgame.account.items import Item, Meter
+from capgame.analyses.account.investigation import observed_account
+from capgame.analyses.account.items import Item, Meter
 from capgame.checkers.anomaly import Anomaly
 from capgame.game.config import find_offer
 from capgame.game.headless import HeadlessRun, RunChoices

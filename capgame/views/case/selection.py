@@ -10,8 +10,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import TypeVar
 
-from capgame.account.causes import FaultCause
-from capgame.account.items import Basis, Item, Meter
+from capgame.analyses.account.causes import FaultCause
+from capgame.analyses.account.items import Basis, Item, Meter
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.game.results.schema import DirtyRead

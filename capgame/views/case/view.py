@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from capgame.account.items import Item
+from capgame.analyses.account.items import Item
 from capgame.checkers.anomaly import Anomaly
 from capgame.game.headless import RunChoices
 from capgame.views.replica_pair import Animation

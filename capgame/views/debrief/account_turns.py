@@ -6,9 +6,9 @@ from collections.abc import Generator, Hashable
 from contextlib import closing
 from dataclasses import dataclass, replace
 
-from capgame.account.investigation import Investigation
-from capgame.account.items import Account
-from capgame.account.reruns import NightPlayer
+from capgame.analyses.account.investigation import Investigation
+from capgame.analyses.account.items import Account
+from capgame.analyses.account.reruns import NightPlayer
 from capgame.errors import SimulationError
 from capgame.game.crashes import RunCrash, describe_crash
 from capgame.game.headless import RunChoices, build_move_script

@@ -12,7 +12,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from capgame.game.headless import RunChoices, ScriptRunner, build_move_script
+from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.forecast import forecast_at
 from capgame.levels.known_night import with_known_crowds
@@ -23,8 +24,8 @@ from capgame.levels.paging import fault_page_time, page_times
 from capgame.levels.sections.cluster import RateStep
 from capgame.moves.verbs import Move
 from capgame.nemesis.faults import Fault
+from capgame.reruns.runner import run_trial
 from capgame.sim.stepped import run_stepped
-from capgame.trials.runner import run_trial
 from capgame.views.debrief.plays import CLOSE_POINTS, timed_moves
 from capgame.views.shift.visibility import VisibilityFilter
 

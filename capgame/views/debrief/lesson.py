@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.account.causes import Omission
+from capgame.analyses.account.causes import Omission
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from capgame.account.items import Account, Item
-from capgame.account.reasons import DirtyReads
+from capgame.analyses.account.items import Account, Item
+from capgame.analyses.account.reasons import DirtyReads
 from capgame.game.results.schema import RunResult, standing_anomalies
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.account.investigation import observed_account
+from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr_prose

@@ -9,6 +9,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
+from capgame.analyses.anchors import with_prompt_recovery
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.errors import BadInput
 from capgame.game.config import configure_run, find_offer
 from capgame.game.crashes import RunCrash
@@ -31,11 +33,9 @@ from capgame.levels.reference_plays import (
 from capgame.levels.sections.plays import Play
 from capgame.moves import Move
 from capgame.moves.parser import parse_timed_move
+from capgame.reruns.outcome import TrialOutcome, summarize
+from capgame.reruns.runner import run_trial
 from capgame.strategies.cap import CapLabel
-from capgame.trials.anchors import with_prompt_recovery
-from capgame.trials.outcome import TrialOutcome, summarize
-from capgame.trials.runner import run_trial
-from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.pareto import pareto_frontier
 from capgame.values.units import WHOLE_PPM
 from capgame.views.briefing.cards import offer_label, offer_names_by_product

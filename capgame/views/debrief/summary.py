@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from capgame.account.investigation import account_of
-from capgame.account.items import Account
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Account
 from capgame.game.headless import HeadlessRun
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import in_level_words
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
-from capgame.trials.runner import Runner
+from capgame.reruns.runner import Runner
 from capgame.views.analysis.luck import describe_luck
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.plays import known_plays, play_point

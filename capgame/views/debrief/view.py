@@ -10,7 +10,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from capgame.account.items import Account
+from capgame.analyses.account.items import Account
 from capgame.game.config import build_topology, find_offer
 from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult, standing_counts
 from capgame.game.scoring.bounds import AvailabilityBound

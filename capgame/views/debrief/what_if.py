@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
 from enum import Enum
 
+from capgame.analyses.space import Candidate, PlaySpace
 from capgame.game.config import RunConfig, find_offer
 from capgame.game.decisions import describe_knob
 from capgame.game.headless import RunChoices
@@ -21,7 +22,6 @@ from capgame.levels.placement import PLACE, Placement, format_counts
 from capgame.levels.reference_plays import offer_of_play
 from capgame.moves import Move
 from capgame.moves.plan import unmatched_moves
-from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.briefing.cards import display_order, offer_names_by_product
 from capgame.views.debrief.plays import CLOSE_POINTS, Measurements, best_known_play, timed_moves

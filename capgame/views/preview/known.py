@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.fog import PROBE_VISIBILITY_US
-from capgame.game.outlook.run import can_replay_run
+from capgame.game.past import can_replay_run
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import tr

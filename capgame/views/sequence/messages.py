@@ -11,8 +11,8 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.registers.durability import stored_value
 from capgame.game.config import RunConfig
-from capgame.game.headless import ScriptRunner
 from capgame.game.request_path import RequestPath, names_key
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.moves import Move

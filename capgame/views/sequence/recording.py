@@ -6,8 +6,9 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from typing import TypeVar
 
-from capgame.game.headless import HeadlessRun, ScriptRunner, SessionHook, build_move_script
+from capgame.game.headless import HeadlessRun, build_move_script
 from capgame.game.request_path import RequestHop, RequestPath
+from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation

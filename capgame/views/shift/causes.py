@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from capgame.account.obstacles import (
+from capgame.analyses.account.obstacles import (
     LEADER_CHANGE_WINDOW_US,
     LONG_QUEUE_LENGTH,
     STOPPED,

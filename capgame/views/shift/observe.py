@@ -20,8 +20,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from capgame.account.obstacles import LEADER_CHANGE_WINDOW_US, Trouble
-from capgame.account.true_state import find_absent_holder
+from capgame.analyses.account.obstacles import LEADER_CHANGE_WINDOW_US, Trouble
+from capgame.analyses.account.true_state import find_absent_holder
 from capgame.game.scoring.budgets import Tally
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.session import Session

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from capgame.account.fallbacks import find_fallbacks
+from capgame.analyses.account.fallbacks import find_fallbacks
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
 from capgame.nemesis.descriptions import fault_tag

@@ -10,7 +10,7 @@ PRELOADED_MODULES = (
     "capgame.render.shift.screen",
     "capgame.game.results.builder",
     "capgame.game.headless",
-    "capgame.rewind.keeper",
+    "capgame.reruns.keeper",
     "capgame.views.debrief.account_turns",
     "capgame.tui.briefing.screen",
     "capgame.tui.home.screen",

@@ -29,8 +29,8 @@ from capgame.levels.discovery import EARLIER_EDITIONS_FOLDER, shipped_folder
 from capgame.levels.disk_cache import write_cached_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
+from capgame.playback.tutorial import recording
 from capgame.runtime import gc as runtime_gc
-from capgame.tutorial import recording
 from capgame.web.static.paths import GAME_ROOT, LEVEL_FOLDERS
 
 OUTPUT_FOLDER = Path("/out")

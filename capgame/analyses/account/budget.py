@@ -1,0 +1,60 @@
+"""Pays for reruns in simulator events rather than seconds, so that the same run always gets the same account.
+
+A rerun costs the events from its first change on. What comes before is free, because a snapshot has it. Where there
+are no snapshots that takes time, but is still not counted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from capgame.analyses.account.causes import Cause, Causes
+from capgame.analyses.account.comparison import Comparison
+
+EVENT_BUDGET = 250_000
+MAX_RERUNS = 40  # each costs at least `EVENT_BUDGET` divided by this
+
+# Plays the night without some causes, up to a time. It returns None if that run crashes.
+Measure = Callable[[Causes, int], Comparison | None]
+
+
+class RerunBudget:
+    """Makes the reruns of one account until `events` are spent.
+
+    `events_by(time)` says how many events the original run had processed by that time.
+    """
+
+    def __init__(self, measure: Measure, events_by: Callable[[int], int], events: int = EVENT_BUDGET) -> None:
+        self.left = events
+        self._measure = measure
+        self._events_by = events_by
+        self._known: dict[frozenset[Cause], Comparison] = {}
+
+    def estimate(self, causes: Causes, until_us: int) -> int:
+        """Return the price of a rerun if it is as busy as the run itself."""
+        return self._price(causes, self._events_by(until_us))
+
+    def without(self, causes: Causes, until_us: int) -> Comparison | None:
+        """Compare the run with a rerun without these causes, played at least to `until_us`, and pay for it.
+
+        A fault or a move is left out. For an `Omission`, the rerun adds the omitted move.
+
+        A rerun that was made before is free. Return None if the budget can't afford it, or if it crashes.
+        """
+        known = self._known.get(frozenset(causes))
+        if known and known.until_us >= until_us:
+            return known
+        if self.estimate(causes, until_us) > self.left:
+            return None
+        comparison = self._measure(causes, until_us)
+        if comparison is None:
+            self.left -= self.estimate(causes, until_us)
+            return None
+        self.left -= self._price(causes, comparison.events)
+        self._known[frozenset(causes)] = comparison
+        return comparison
+
+    def _price(self, causes: Causes, events_at_end: int) -> int:
+        """Return what a rerun costs: its events since the earliest of `causes`, but at least a minimum price."""
+        shared = self._events_by(min(cause.at_us for cause in causes))
+        return max(events_at_end - shared, EVENT_BUDGET // MAX_RERUNS)

@@ -1,0 +1,182 @@
+"""Says which of a run's harms are gone in a rerun.
+
+Any change shifts the timing of messages, so a request may be *spared* by chance while its neighbour, a *substitute*, is
+harmed instead. Harms are therefore compared in *groups*: the reads or the updates of one family, in one region, between
+two events of the night.
+
+1. A harm *recurs* if the rerun has it for the same request, or for a substitute in its group. Otherwise it is *absent*.
+   If at least 95% of a group is absent, all of it counts as absent.
+2. A group's absent harms are *gone* in any of these cases:
+   - They are at least 80% of the group.
+   - Chance is unlikely to explain them (McNemar's test).
+   - They are at least 20% of a group that began while the cause was in force, and all such groups of the same product
+     and family pass that test together.
+
+For example, in a lone group of 40 failed requests:
+
+    spared   substitutes   recurring   absent   gone
+      30          2           12         28      28
+       5          2           37          3       0    (that may be chance)
+"""
+
+from __future__ import annotations
+
+import math
+from bisect import bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
+from dataclasses import dataclass
+
+from capgame.analyses.account.harms import WHOLE_NIGHT_FAMILIES, Harm, HarmKey, total_share
+
+SIGNIFICANT_DEVIATIONS = 2.5
+CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
+NOTABLE_PART = 0.2
+NEARLY_ALL = 0.8
+AS_GOOD_AS_ALL = 0.95  # the rest of such a group is not worth a search of its own
+
+
+@dataclass(frozen=True, slots=True)
+class Rerun:
+    """What a rerun came to. It is small, because it leaves a forked process."""
+
+    harms: tuple[tuple[HarmKey, float], ...]  # each with its share of a limit
+    broken_contracts: frozenset[str]
+    events: int  # the session's count at its end
+    errors: Mapping[HarmKey, str]
+
+    @classmethod
+    def of(cls, harms: Iterable[Harm], until_us: int, events: int) -> Rerun:
+        """Summarize the harms of a rerun that was played to `until_us`."""
+        # A request that is still on its way has not failed.
+        decided = [harm for harm in harms if harm.anomaly or harm.decided_us <= until_us]
+        broken = frozenset(name for harm in decided for name in harm.broken_contracts)
+        errors = {harm.key: harm.error for harm in decided if harm.error}
+        return cls(tuple((harm.key, harm.share) for harm in decided), broken, events, errors)
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """What became of the run's harms in one rerun.
+
+    A harm is neither gone nor recurring if it was not decided by `until_us`, or if its absence may be chance.
+    """
+
+    until_us: int
+    gone: Set[Harm]
+    recurring: Set[Harm]
+    spared_outright: Set[Harm]  # spared in a group that has no substitutes, even if too few to count as gone
+    gain: float  # the net share of the limits that the rerun saves; meaningful only if it was played in full
+    breaks_contract: bool  # that the run kept
+    events: int
+    repeated_errors: frozenset[str]  # those that the same request got in both runs
+
+    def repeats_most(self, harms: Sequence[Harm]) -> bool:
+        """Return whether more than half of these harms recur."""
+        return 2 * sum(harm in self.recurring for harm in harms) > len(harms)
+
+
+@dataclass(frozen=True, slots=True)
+class _Difference:
+    """How one group differs in a rerun."""
+
+    group: Sequence[Harm]
+    spared: Sequence[Harm]
+    substitutes: int  # requests that only the rerun harms
+
+    @property
+    def absent(self) -> Sequence[Harm]:
+        """The spared harms, less one for each substitute; or the whole group, if that leaves hardly any out."""
+        absent = self.spared[self.substitutes :]
+        if len(absent) >= AS_GOOD_AS_ALL * len(self.group):
+            return self.group
+        return absent
+
+
+class HarmGroups:
+    """A run's harms in groups. `boundaries` are the times at which a fault or a move began or ended."""
+
+    def __init__(self, harms: Sequence[Harm], boundaries: Iterable[int]) -> None:
+        self._harms = harms
+        self._boundaries = sorted(boundaries)
+
+    def split(self, harms: Iterable[Harm]) -> list[list[Harm]]:
+        return list(self._by_group(harms).values())
+
+    def compare(self, rerun: Rerun, until_us: int, changed: range) -> Comparison:
+        """Return which of the run's harms are gone in a rerun, and which recur.
+
+        The rerun was played to `until_us`, and left out what was in force during `changed`.
+        """
+        decided = [harm for harm in self._harms if harm.decided_us <= until_us]
+        differences = self._differences(rerun, decided, until_us)
+        recurring = set(decided)
+        spared_outright: set[Harm] = set()
+        for difference in differences:
+            recurring.difference_update(difference.absent)
+            if not difference.substitutes:
+                spared_outright.update(difference.spared)
+        gone: set[Harm] = set()
+        for difference in _beyond_chance(differences, changed):
+            gone.update(difference.absent)
+        already_broken = {name for harm in self._harms for name in harm.broken_contracts}
+        return Comparison(
+            until_us=until_us,
+            gone=gone,
+            recurring=recurring,
+            spared_outright=spared_outright,
+            gain=total_share(self._harms) - sum(share for _, share in rerun.harms),
+            breaks_contract=not rerun.broken_contracts <= already_broken,
+            events=rerun.events,
+            repeated_errors=frozenset(harm.error for harm in decided if rerun.errors.get(harm.key) == harm.error),
+        )
+
+    def _differences(self, rerun: Rerun, decided: Sequence[Harm], until_us: int) -> list[_Difference]:
+        """Pair the run's harms with the rerun's, and return what is left over in each group of `decided` harms."""
+        unmatched = Counter(key for key, _ in rerun.harms)
+        spared = []
+        for harm in self._harms:  # the undecided ones too, or their partners would pass for substitutes
+            if unmatched[harm.key]:
+                unmatched[harm.key] -= 1
+            elif harm.decided_us <= until_us:
+                spared.append(harm)
+        spared_by_group = self._by_group(spared)
+        substitutes = Counter(map(self._group_of, unmatched.elements()))
+        groups = self._by_group(decided)
+        return [_Difference(group, spared_by_group[name], substitutes[name]) for name, group in groups.items()]
+
+    def _by_group(self, harms: Iterable[Harm]) -> defaultdict[Hashable, list[Harm]]:
+        groups = defaultdict[Hashable, list[Harm]](list)
+        for harm in harms:
+            groups[self._group_of(harm.key)].append(harm)
+        return groups
+
+    def _group_of(self, key: HarmKey) -> Hashable:
+        """Return a value that is equal for the harms of one group. A whole-night family has one group per product."""
+        if key.family in WHOLE_NIGHT_FAMILIES:
+            return key.product, key.family
+        return key.product, key.family, key.region, key.is_read, bisect_right(self._boundaries, key.sent_us)
+
+
+def _beyond_chance(differences: Sequence[_Difference], changed: range) -> Iterator[_Difference]:
+    """Yield the differences that are too large for chance: alone, or with the rest of their family during `changed`.
+
+    One that passes both tests is yielded twice.
+    """
+    meanwhile = defaultdict[tuple[str, str], list[_Difference]](list)
+    for difference in differences:
+        if len(difference.absent) >= NEARLY_ALL * len(difference.group) or _is_significant([difference]):
+            yield difference
+        key = difference.group[0].key
+        if key.sent_us in changed:
+            meanwhile[key.product, key.family].append(difference)
+    for family in meanwhile.values():
+        if _is_significant(family):
+            yield from (part for part in family if len(part.absent) >= NOTABLE_PART * len(part.group))
+
+
+def _is_significant(differences: Sequence[_Difference]) -> bool:
+    """Return whether the spared requests outnumber their substitutes by more than chance would (McNemar's test)."""
+    spared = sum(len(difference.spared) for difference in differences)
+    substitutes = sum(difference.substitutes for difference in differences)
+    return spared - substitutes > SIGNIFICANT_DEVIATIONS * math.sqrt(spared + substitutes)

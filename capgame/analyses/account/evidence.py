@@ -1,0 +1,295 @@
+"""Matches a wrong answer with the mechanism that explains it.
+
+A *mechanism* is one way in which a strategy can go wrong, such as a lossy failover (`strategies/mechanisms.py`). Each
+passes through a *rare state*, such as "a node was promoted without an acknowledged write". A *sighting* records that
+the run reached that state, with the node, the key and the request. A mechanism is named only with such evidence.
+
+Most sightings are reported during the run, and `RunEvidence.reported` looks them up. The functions in `FINDERS` check
+those further, or infer a sighting from the history. Each returns None if it has no evidence for the anomaly.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Container, Mapping
+from functools import cached_property
+
+from capgame.analyses.account.fallbacks import find_fallbacks
+from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.events import took_effect
+from capgame.checkers.final_state import is_disagreement, superseding_promotion
+from capgame.game.attribution import DiskLoss, disk_losses
+from capgame.game.results.dirty_reads import find_dirty_reads
+from capgame.game.retries import find_resent_update
+from capgame.game.service import Service
+from capgame.game.session import Session
+from capgame.history.operation import OK, Operation
+from capgame.moves import MoveKind
+from capgame.sim.evidence import Sighting
+from capgame.strategies.knob import KnobValue
+from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
+from capgame.strategies.strategy import mechanisms_of
+from capgame.values.sequential import READ_OPERATIONS, TRANSFER
+
+
+class RunEvidence:
+    """What one service of a finished run is known to have gone through. A week's night counts from `since_us`."""
+
+    def __init__(self, session: Session, service: Service, since_us: int = 0) -> None:
+        self.service = service
+        self.nemesis = session.nemesis
+        self.operations = self.service.judge.history.operations
+        self.is_sum = self.service.workload.reader.is_sum
+        self.promotions = [(leadership.at, leadership.node) for leadership in self.service.cluster.takeovers]
+        self.disk_losses = disk_losses(session.nemesis)
+        self.dirty_reads = find_dirty_reads(self.service)
+        self.fallbacks = find_fallbacks(self.service.cluster)
+        self._moves = [record for record in session.operator.records if record.done]
+        self._by_identity: dict[tuple[str, int], Sighting] = {}
+        self._by_key = defaultdict[tuple[str, str], list[Sighting]](list)
+        for sighting in self.service.cluster.evidence.sightings:
+            if sighting.at < since_us:
+                continue
+            self._by_identity.setdefault((sighting.state, sighting.identity), sighting)
+            self._by_key[sighting.state, sighting.key].append(sighting)
+
+    def explain(self, anomaly: Anomaly, ignored: Container[RareState] = ()) -> tuple[Mechanism, Sighting] | None:
+        """Return the first of the strategy's mechanisms that applies to the anomaly, with its evidence."""
+        if not anomaly.operations or is_disagreement(anomaly):
+            return None  # no request is to blame for replicas that differ
+        for mechanism in mechanisms_of(self.service.config.strategy):
+            if anomaly.kind not in mechanism.kinds or mechanism.state in ignored:
+                continue
+            find_sighting = FINDERS.get(mechanism.state, RunEvidence.reported)
+            sighting = find_sighting(self, mechanism, anomaly)
+            # A mechanism may apply only under certain values of the knobs.
+            if sighting and mechanism.knobs.items() <= self.knobs_at(sighting.at).items():
+                return mechanism, sighting
+        return None
+
+    def knobs_at(self, at: int) -> dict[str, KnobValue]:
+        """Return the knob values at a time, with the player's `tune` moves applied."""
+        config = self.service.config
+        knobs = dict(config.knobs)
+        changes = (record.move.knob_change for record in self._moves if record.due <= at)
+        for name, text in filter(None, changes):
+            if name.startswith(config.begins):  # the knob is this product's
+                knob = config.strategy.knobs[name.removeprefix(config.begins)]
+                knobs[knob.name] = knob.parse(text)
+        return knobs
+
+    def read_mode(self, node: str, at: int) -> str:
+        """Return what the latest `reads` move had set for the node by then, or ""."""
+        moves = (record.move for record in reversed(self._moves) if record.due <= at)
+        return next((move.args[1] for move in moves if move.verb == MoveKind.READS and move.args[0] == node), "")
+
+    def involved(self, anomaly: Anomaly) -> list[Operation]:
+        """Return the charged operation, then those that prove it wrong."""
+        return [self.operations[number - 1] for number in anomaly.operations]
+
+    @cached_property
+    def updates(self) -> Mapping[str, list[Operation]]:
+        """The updates of each key, in order of invocation."""
+        by_key = defaultdict[str, list[Operation]](list)
+        for op in self.operations:
+            if op.f not in READ_OPERATIONS:
+                by_key[op.key].append(op)
+                if op.f == TRANSFER:
+                    by_key[op.value[0]].append(op)
+        return by_key
+
+    def reported(self, mechanism: Mechanism, anomaly: Anomaly, state: RareState | None = None) -> Sighting | None:
+        """Return a sighting from the run that bears on the anomaly's key or requests, as the mechanism's scope says.
+
+        It is a sighting of `state` if that is given, and otherwise of the mechanism's own state.
+        """
+        state = state or mechanism.state
+        on_key = self._by_key[state, anomaly.key]
+        if mechanism.scope is Scope.KEY or (mechanism.scope is Scope.WRITE and self.is_sum):
+            return on_key[0] if on_key and on_key[0].at <= anomaly.at else None
+        operations = self.involved(anomaly)
+        if mechanism.scope is Scope.READ:
+            operations = operations[:1]  # only the charged one
+        for op in operations:
+            if sighting := self._by_identity.get((state, op.id)) or self._sighting_without_identity(state, op):
+                return sighting
+        return None
+
+    def count(self, state: RareState, key: str) -> int:
+        """Return how often a state was sighted on a key."""
+        return len(self._by_key[state, key])
+
+    def _sighting_without_identity(self, state: RareState, op: Operation) -> Sighting | None:
+        """Return a sighting on the operation's key, at its node and while it was open, if requests carry no ids."""
+        if self.service.level.workload.identity or op.ended is None:
+            return None
+        for sighting in self._by_key[state, op.key]:
+            node = sighting.details.get("acknowledger", sighting.node)
+            at = sighting.details.get("at_us", sighting.at)
+            if node == op.node and isinstance(at, int) and op.at <= at <= op.ended:
+                return sighting
+        return None
+
+    def promises_fresh_reads(self, at: int) -> bool:
+        """Return whether lag alone cannot make a read stale."""
+        strategy, knobs = self.service.config.strategy, self.knobs_at(at)
+        return strategy.claim(knobs, self.service.cluster.sequential) in ("linearizable", "regular")
+
+
+def _observed(mechanism: Mechanism, op: Operation, **details: object) -> Sighting:
+    """Make a sighting of the mechanism's state from an operation in the history."""
+    return Sighting(mechanism.state, op.at, op.node or op.asked or "", op.key, op.id, details)
+
+
+def _superseded_read_with_drift(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find a read that a replaced leader answered under a lease which a drifting clock had made too long."""
+    sighting = evidence.reported(mechanism, anomaly, RareState.SUPERSEDED_READ)
+    if sighting is None or evidence.read_mode(sighting.node, sighting.at) == "stale":
+        return None
+    # The lease is too long if its holder's clock is slow, or if the clock of a node that waits for it is fast.
+    for active in evidence.nemesis.begun:
+        if not active.wrong_clock_nodes or active.began > sighting.at:
+            continue
+        drift = active.fault.amount("drift")
+        for node in active.wrong_clock_nodes:
+            is_holder = node == sighting.node
+            if (is_holder and drift < 0) or (not is_holder and drift > 0):
+                return Sighting(mechanism.state, sighting.at, sighting.node, sighting.key, details={"drifting": node})
+    return None
+
+
+def _promoted_without_write(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find the promotion of a node that lacked an acknowledged write, unless its disk lost data in between."""
+    sighting = evidence.reported(mechanism, anomaly)
+    if sighting is None:
+        return None
+    acknowledged_us = sighting.details["at_us"]
+    assert isinstance(acknowledged_us, int)
+    for loss in evidence.disk_losses:
+        if loss.node == sighting.node and acknowledged_us <= loss.at <= sighting.at:
+            return None  # the write may have reached the new primary, and then been lost with its disk
+    return sighting
+
+
+def _acknowledged_in_fallback(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find a write that a failover lost, and that was acknowledged while the primary didn't wait for its backups."""
+    lost = _promoted_without_write(evidence, LOSSY_FAILOVER, anomaly)
+    if lost is None:
+        return None
+    acknowledger = lost.details["acknowledger"]
+    acknowledged_us = lost.details["at_us"]
+    assert isinstance(acknowledged_us, int)
+    for fallback in evidence.fallbacks:
+        if fallback.covers(acknowledger, acknowledged_us):
+            details = {"acknowledger": acknowledger, "at_us": fallback.began}
+            return Sighting(mechanism.state, lost.at, lost.node, lost.key, lost.identity, details)
+    return None
+
+
+def _update_overwritten(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find an overwritten update that explains the anomaly.
+
+    A few overwrites are usual on a busy key, so they explain its losses only if there were at least 3 for every 4.
+    """
+    if anomaly.kind in LOSSES:
+        anomalies = (charge.anomaly for charge in evidence.service.judge.charges)
+        losses = sum(other.key == anomaly.key and other.kind in LOSSES for other in anomalies)
+        if 4 * evidence.count(mechanism.state, anomaly.key) < 3 * losses:
+            return None
+    return evidence.reported(mechanism, anomaly)
+
+
+def _disk_lost(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find a disk's loss of data that may have taken a relevant write. Prefer the anomaly's nodes, then the latest."""
+    charged = evidence.involved(anomaly)[0]
+    is_lost_update = charged.f not in READ_OPERATIONS and anomaly.kind in LOSSES
+    if anomaly.kind in OLD_ANSWERS and not evidence.promises_fresh_reads(charged.at):
+        return None
+    writes = [charged] if is_lost_update and not evidence.is_sum else evidence.updates[anomaly.key]
+    for loss in sorted(evidence.disk_losses, key=lambda loss: (loss.node not in anomaly.nodes, -loss.at)):
+        if loss.at <= anomaly.at and any(_was_lost_with(evidence, write, loss) for write in writes):
+            return Sighting(mechanism.state, loss.at, loss.node, anomaly.key)
+    return None
+
+
+def _was_lost_with(evidence: RunEvidence, write: Operation, loss: DiskLoss) -> bool:
+    """Return whether a write took effect in the period that a disk lost, and may have depended on that disk."""
+    if not took_effect(write) or write.ended is None or write.ended < loss.since or write.at > loss.at:
+        return False
+    return write.node == loss.node or not evidence.service.config.strategy.acknowledges_alone
+
+
+def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find an update behind the anomaly that was sent again, if the strategy could not recognize the retry."""
+    service = evidence.service
+    charged = evidence.involved(anomaly)[0]
+    deduplicates = "retry" not in service.config.strategy.voids(service.config.knobs, service.cluster.sequential)
+    if deduplicates and service.level.workload.identity:
+        return None
+    is_fresh_register = service.workload.reader.stores_argument and evidence.promises_fresh_reads(charged.at)
+    if anomaly.kind in OLD_ANSWERS and not is_fresh_register:  # lag explains an old answer as well
+        return None
+    resent = find_resent_update(service, anomaly)
+    return None if resent is None else _observed(mechanism, resent)
+
+
+def _acknowledged_after_takeover(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find an update in the anomaly's proof that a node acknowledged after a rival had taken over from it."""
+    for op in evidence.involved(anomaly):
+        if op.f in READ_OPERATIONS or not took_effect(op):
+            continue
+        if promotion := superseding_promotion(op, evidence.promotions):
+            at_us, rival = promotion
+            return _observed(mechanism, op, rival=rival, at_us=at_us)
+    return None
+
+
+def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of the charged read, unless its node was the leader or had been set to strong reads."""
+    read = evidence.involved(anomaly)[0]
+    leaders = [node for at, node in evidence.promotions if at <= read.at]
+    asks_leader = leaders[-1:] == [read.node] or evidence.read_mode(read.node or "", read.at) == "strong"
+    return None if asks_leader else _observed(mechanism, read)
+
+
+def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Find a read in the proof that returned the value of a write which was never acknowledged (`fail` or `info`)."""
+    if not evidence.service.workload.reader.stores_argument:
+        return None
+    unacknowledged_values = [op.value for op in evidence.updates[anomaly.key] if op.completion is not OK]
+    for op in evidence.involved(anomaly):
+        if op.f in READ_OPERATIONS and op.value in unacknowledged_values:
+            return _observed(mechanism, op)
+    return None
+
+
+def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of the charged read if the player had set its node to stale reads."""
+    read = evidence.involved(anomaly)[0]
+    if read.f not in READ_OPERATIONS or evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
+        return None
+    return _observed(mechanism, read)
+
+
+def _spent_at_several_nodes(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of the charged update if another node had accepted one of the same kind on its key."""
+    charged = evidence.involved(anomaly)[0]
+    earlier = (op for op in evidence.updates[anomaly.key] if op.at <= anomaly.at and took_effect(op))
+    elsewhere = any(op.f == charged.f and op.node != charged.node for op in earlier)
+    return _observed(mechanism, charged) if elsewhere else None
+
+
+# How to find the states that a strategy does not report itself, or that need a further check.
+FINDERS: dict[RareState, Callable[[RunEvidence, Mechanism, Anomaly], Sighting | None]] = {
+    RareState.SUPERSEDED_READ_WITH_DRIFT: _superseded_read_with_drift,
+    RareState.PROMOTED_WITHOUT_WRITE: _promoted_without_write,
+    RareState.FALLBACK_CHANGED: _acknowledged_in_fallback,
+    RareState.UPDATE_OVERWRITTEN: _update_overwritten,
+    RareState.FAILED_WRITE_READ: _failed_write_read,
+    RareState.DISK_LOST: _disk_lost,
+    RareState.UPDATE_RESENT: _update_resent,
+    RareState.ACKNOWLEDGED_AFTER_TAKEOVER: _acknowledged_after_takeover,
+    RareState.READ_OWN_COPY: _read_own_copy,
+    RareState.TOLD_TO_READ_STALE: _told_to_read_stale,
+    RareState.SPENT_AT_SEVERAL_NODES: _spent_at_several_nodes,
+}

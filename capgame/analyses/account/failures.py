@@ -1,0 +1,308 @@
+"""Says why requests failed, from their errors and from the true state of the cluster at the time.
+
+The cluster's state is gone by the time that the causes are known, so this takes two steps:
+
+1. While the night is recorded, `FailureLog.sample` notes every *candidate* reason of each failed request, the likeliest
+   first: "its leader was slow", "it was too far away".
+2. After the reruns, `FailureLog.explain` gives each request its first candidate that they have not ruled out, and
+   returns the commonest. The slow leader is ruled out if the item has causes, and none of them slowed that node.
+
+*Calm* means without any fault or move: before the night's first, or in a rerun that leaves them all out.
+"""
+
+from __future__ import annotations
+
+import statistics
+from collections import Counter, defaultdict
+from collections.abc import Container, Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from capgame.analyses.account import reasons
+from capgame.analyses.account.causes import FaultCause
+from capgame.analyses.account.items import Basis, Item
+from capgame.analyses.account.obstacles import (
+    STOPPED,
+    ClusterState,
+    Obstacle,
+    ObstacleKind,
+    Trouble,
+    failure_obstacles,
+    lateness_obstacles,
+    peer_trouble,
+)
+from capgame.analyses.account.reasons import Explanation, Reason
+from capgame.analyses.account.true_state import read_cluster
+from capgame.game.distance import latency_at_node_us
+from capgame.game.inspection import ask
+from capgame.game.scoring.refusals import ResponseStatus, measure_lateness, response_status
+from capgame.game.service import Service
+from capgame.game.session import Session
+from capgame.history.operation import OK, Operation
+from capgame.i18n import tr
+from capgame.i18n.reasons import ReasonCode, as_reason, reason_code
+from capgame.runtime.user_errors import print_notice
+from capgame.sim.requests import CLIENT_PREFIX
+from capgame.strategies.latency import majority_round_trip_us
+from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
+
+ELECTION_TIMEOUT_KNOB = "election-timeout"  # by name, so that a run on another strategy doesn't import Raft
+# These errors say only that somebody gave up, and not what they were waiting for.
+SYMPTOMS = (ReasonCode.NO_ANSWER, ReasonCode.CANNOT_REACH)
+# These errors are the whole reason, whatever else is wrong on the path.
+SWITCHES = (ReasonCode.FROZEN, ReasonCode.FENCED, ReasonCode.SHED, ReasonCode.DRAINED, ReasonCode.ALL_DRAINED)
+
+
+class FailureLog:
+    """Follows the requests of a running session, and notes the possible reasons of each that fails."""
+
+    def __init__(self) -> None:
+        self._reasons: dict[tuple[str, int], tuple[Reason, ...]] = {}  # by product and operation, the likeliest first
+        self._states: dict[tuple[str, int], ClusterState] = {}  # when each was seen to have failed
+        self._read = Counter[str]()  # how much of each product's history has been read
+        self._open = defaultdict[str, list[Operation]](list)
+
+    def sample(self, session: Session, since_us: int) -> None:
+        """Note the possible reasons of each request that has just failed, if it was sent from `since_us` on."""
+        for service in session.services:
+            failed = self._newly_failed(service, since_us)
+            if not failed:
+                continue
+            try:
+                self._note_reasons(service, read_cluster(service, session.nemesis), failed)
+            except Exception as error:  # the hooks of a user's strategy may raise, and a reason is optional
+                print_notice(tr("account.no-reasons", why=repr(error)))
+
+    def explain(
+        self, item: Item, operations: Sequence[Operation], calm_until_us: int, calm_errors: Iterable[str]
+    ) -> Explanation | None:
+        """Return the commonest reason for an item's failures, if it is common enough and agrees with the causes.
+
+        `calm_until_us` is the time of the night's first fault or move. `calm_errors` recurred without any of them.
+        """
+        calm = [op for op in operations if op.at + op.deadline_us < calm_until_us]
+        calm_symptoms = {self.symptom(item.product, op) for op in calm}
+        calm_symptoms.update(_likeness(reasons.Refusal(error)) for error in calm_errors)
+        alike = defaultdict[Hashable, dict[int, Reason]](dict)
+        for op in operations:
+            for reason in self._candidates(item.product, op):
+                if not _is_ruled_out(reason, item, calm_symptoms):
+                    alike[_likeness(reason)][op.id] = reason
+                    break
+        commonest = max(alike.values(), key=len, default={})
+        if not reasons.is_worth_naming(len(commonest), len(operations)):
+            return None
+        is_partial = reasons.is_partial(len(commonest), len(operations))
+        return Explanation(_typical(commonest, operations), tuple(commonest), is_partial)
+
+    def symptom(self, product: str, op: Operation) -> Hashable:
+        """Return a key for a request's likeliest reason, which is equal for requests that failed in the same way."""
+        return next(map(_likeness, self._candidates(product, op)), None)
+
+    def troubled_nodes(self, product: str, op: Operation) -> list[str]:
+        """Return the nodes whose state was in a failed request's way."""
+        reason = next(self._candidates(product, op), None)
+        if not isinstance(reason, reasons.Blocked):
+            return []
+        return [node for node, _ in reason.obstacle.troubles]
+
+    def _candidates(self, product: str, op: Operation) -> Iterator[Reason]:
+        """Yield a failed request's possible reasons: those noted at the time, then what its own outcome says."""
+        yield from self._reasons.get((product, op.id), ())
+        if response_status(op) is ResponseStatus.LATE:
+            yield reasons.Late(0, op.deadline_us)  # `_typical` measures them together
+        elif op.why and reason_code(op.why) not in SYMPTOMS:
+            yield reasons.Refusal(op.why)
+        elif op.why and (state := self._states.get((product, op.id))):
+            yield from _silent_peer(state, op)
+
+    def _newly_failed(self, service: Service, since_us: int) -> list[Operation]:
+        """Return the requests that have failed or passed their deadline since the last call, and keep the open ones."""
+        history = service.judge.history.operations
+        new = [op for op in history[self._read[service.name] :] if op.at >= since_us and not op.part_of]
+        self._read[service.name] = len(history)
+        failed = []
+        still_open = []
+        for op in (*self._open[service.name], *new):
+            if op.completion is None and service.timeline.now <= op.at + op.deadline_us:
+                still_open.append(op)
+            elif not op.in_time:
+                failed.append(op)
+        self._open[service.name] = still_open
+        return failed
+
+    def _note_reasons(self, service: Service, state: ClusterState, failed: Sequence[Operation]) -> None:
+        """Store each failed request's possible reasons and the cluster's state. Like requests are examined once."""
+        known: dict[Hashable, tuple[Reason, ...]] = {}
+        for op in failed:
+            stock = op.key if reason_code(op.why) is ReasonCode.NO_SHARE else ""
+            situation = op.group, op.asked, op.f, op.completion, op.why, stock
+            if situation not in known:
+                known[situation] = tuple(_find_reasons(service, state, op))
+            self._reasons[service.name, op.id] = known[situation]
+            self._states[service.name, op.id] = state
+
+
+def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Iterator[Reason]:
+    """Yield what in the cluster's set-up or state can have made a request fail or be late, the likeliest first."""
+    if service.workload.hold_us >= op.deadline_us:
+        yield reasons.OverlongJob(service.workload.hold_us, op.deadline_us)
+    if reason_code(op.why) in SWITCHES or op.asked not in state.nodes:
+        return
+    assert op.asked is not None
+    if reason_code(op.why) is ReasonCode.NO_SHARE:
+        yield from _exhausted_share(service, op.asked, op.key)
+    if op.completion is OK:
+        yield from _distance(service, state, op, op.asked)
+        obstacles = lateness_obstacles(state, op.group, [op.asked])
+    else:
+        yield from _short_timeout(service)
+        yield from _too_few_running(service, state)
+        yield from _small_quorum(service, state, op, op.asked)
+        obstacles = failure_obstacles(state, op.group, [op.asked], timed_out=not op.why)
+    is_isolated = all(state.is_cut(CLIENT_PREFIX + op.group, node) for node in service.cluster.copies)
+    if is_isolated and service.level.cluster.client_failover:
+        yield reasons.NoReplicaInReach()
+    for obstacle in obstacles:
+        if not (obstacle.stops_only_writes and op.f in READ_OPERATIONS):
+            yield _as_reason(service, state, obstacle)
+    if op.completion is None:  # its answer may still be on the way
+        yield from _distance(service, state, op, op.asked)
+
+
+def _exhausted_share(service: Service, node: str, key: str) -> Iterator[Reason]:
+    """Yield the reason that a node's share of a stock ran out, unless nothing is known of the rest of the stock."""
+    inspector = service.inspector
+    shares = [ask(inspector.share_of, name, key) for name in service.cluster.members if name != node]
+    elsewhere = sum(share for share in shares if share)
+    wiped = tuple(sorted(ask(inspector.stranded_stock) or ()))
+    if None in shares and not (elsewhere or wiped):  # a node that is down may hold the rest
+        return
+    region = service.cluster.machines[node].region
+    yield reasons.ShareExhausted(node, region, elsewhere, service.workload.words.money, wiped)
+
+
+def _distance(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
+    """Yield a reason if distance alone makes the operation miss its deadline at `node`."""
+    if node not in state.members or op.group not in service.cluster.geography.groups:
+        return
+    is_read = op.f in READ_OPERATIONS
+    takes_us = latency_at_node_us(service, op.group, node, READ if is_read else WRITE)
+    if takes_us > op.deadline_us:
+        yield reasons.TooFar(node, is_read, takes_us, op.deadline_us)
+
+
+def _short_timeout(service: Service) -> Iterator[Reason]:
+    """Yield a reason if the election timeout is shorter than every node's round trip to a majority."""
+    cluster = service.cluster
+    timeout_us = cluster.knobs.get(ELECTION_TIMEOUT_KNOB)
+    if not isinstance(timeout_us, int) or not service.config.strategy.by_majority:
+        return
+    round_trip_us = min(majority_round_trip_us(cluster.geography, name) for name in cluster.members)
+    if timeout_us < round_trip_us:
+        yield reasons.ShortTimeout(timeout_us, round_trip_us)
+
+
+def _too_few_running(service: Service, state: ClusterState) -> Iterator[Reason]:
+    """Yield a reason if no running node has a majority of running voters, wherever the request went."""
+    running = [name for name, node in state.nodes.items() if node.voters and node.outage not in STOPPED]
+    if service.config.strategy.by_majority and not running:
+        yield _lack_of_majority(service, "", 0, len(state.members))
+    counts = {}
+    for name in running:
+        voters = state.nodes[name].voters
+        counts[voters] = sum(voter in running for voter in voters)
+    if counts and all(2 * count <= len(voters) for voters, count in counts.items()):
+        voters, count = next(iter(counts.items()))
+        yield _lack_of_majority(service, "", count, len(voters))
+
+
+def _small_quorum(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
+    """Yield a reason if every node has every key, and the coordinator reaches fewer than R or W of them."""
+    knobs = service.cluster.knobs
+    is_read = op.f in READ_OPERATIONS
+    needed = knobs.get("r" if is_read else "w")
+    if not service.inspector.reads_from_quorum or not isinstance(needed, int) or knobs.get("n") != len(state.members):
+        return
+    running = [name for name in state.members if state.nodes[name].outage not in STOPPED]
+    reached = sum(not state.is_cut(node, name) for name in running)
+    if node in running and reached < needed and service.is_connected(op.group, node):
+        yield reasons.TooFewReplicas(node, reached, len(state.members), needed, READ if is_read else WRITE)
+
+
+def _as_reason(service: Service, state: ClusterState, obstacle: Obstacle) -> Reason:
+    """Turn an obstacle into a reason. A missing majority gets its counts of replicas."""
+    if obstacle.kind is ObstacleKind.NO_MAJORITY:
+        node = state.nodes[obstacle.path[-1]]
+        return _lack_of_majority(service, obstacle.path[-1], node.heard_voters, len(node.voters))
+    return reasons.Blocked(obstacle, service.config.strategy.leader_word())
+
+
+def _lack_of_majority(service: Service, node: str, available: int, total: int) -> Reason:
+    strategy = service.config.strategy
+    needed_for = "majority" if strategy.leaderless or strategy.in_line else "leader"
+    return reasons.TooFewReplicas(node, available, total, total // 2 + 1, needed_for)
+
+
+def _silent_peer(state: ClusterState, op: Operation) -> Iterator[Reason]:
+    """Yield what was wrong with the node that an error blames for not answering, such as a chain's tail."""
+    error = as_reason(op.why)
+    peer = error.params.get("node", "") if error else ""
+    if op.asked and peer in state.nodes and peer != op.asked and (trouble := peer_trouble(state, op.asked, peer)):
+        yield reasons.Blocked(Obstacle(ObstacleKind.AWAITED_PEERS, (op.asked,), ((peer, trouble),)))
+
+
+def _is_ruled_out(reason: Reason, item: Item, calm_symptoms: Container[Hashable]) -> bool:
+    """Return whether a reason disagrees with the item's measured causes, so that a request only happened to meet it."""
+    if item.basis is Basis.STRATEGY:
+        is_unproven = _may_follow_fault_or_move(reason) and _likeness(reason) not in calm_symptoms
+        return is_unproven or _needs_fault_or_move(reason)
+    if not item.causes or not isinstance(reason, reasons.Blocked):
+        return False
+    # A slow node may still be quick enough.
+    faults = [cause for cause in item.causes if isinstance(cause, FaultCause)]
+    blamed = {node for cause in faults for node in cause.slowed_nodes}
+    return any(trouble is Trouble.SLOW and node not in blamed for node, trouble in reason.obstacle.troubles)
+
+
+def _needs_fault_or_move(reason: Reason) -> bool:
+    """Return whether a reason can only come from a fault or a move, like a node that is down or frozen."""
+    if isinstance(reason, reasons.Refusal):
+        return reason_code(reason.error) in (*SWITCHES, ReasonCode.DISK_FULL)
+    if not isinstance(reason, reasons.Blocked):
+        return isinstance(reason, reasons.TooFewReplicas | reasons.NoReplicaInReach)
+    if reason.obstacle.troubles:
+        return any(trouble is not Trouble.BACKLOG for _, trouble in reason.obstacle.troubles)
+    return reason.obstacle.kind not in (ObstacleKind.LEADER_CHANGES, ObstacleKind.NO_LEADER)
+
+
+def _may_follow_fault_or_move(reason: Reason) -> bool:
+    """Return whether a reason may be the after-effect of a fault or a move, like a missing leader."""
+    if isinstance(reason, reasons.Refusal):
+        return reason_code(reason.error) is not ReasonCode.OVERLOADED  # overload needs only a crowd
+    return isinstance(reason, reasons.Blocked) and not reason.obstacle.troubles
+
+
+def _likeness(reason: Reason) -> Hashable:
+    """Return the same value for reasons that differ only in their nodes and figures."""
+    match reason:
+        case reasons.Blocked(obstacle):
+            return obstacle.kind, frozenset(trouble for _, trouble in obstacle.troubles)
+        case reasons.Refusal(error):
+            return reason_code(error) or error
+        case _:
+            return type(reason).__name__
+
+
+def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Reason:
+    """Return the commonest of some like reasons, with the median of a figure that varies."""
+    [(reason, _)] = Counter(alike.values()).most_common(1)
+    if isinstance(reason, reasons.Late):
+        median_ms, deadline_ms, _ = measure_lateness([op for op in operations if op.id in alike])
+        return reasons.Late(1000 * median_ms, 1000 * deadline_ms)
+    if isinstance(reason, reasons.ShareExhausted):
+        shares = [share for share in alike.values() if isinstance(share, reasons.ShareExhausted)]
+        [(node, _)] = Counter(share.node for share in shares).most_common(1)
+        at_node = [share for share in shares if share.node == node]
+        elsewhere = statistics.median_low(share.elsewhere for share in at_node)
+        return replace(at_node[len(at_node) // 2], elsewhere=elsewhere)
+    return reason

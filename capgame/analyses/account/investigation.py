@@ -1,0 +1,152 @@
+"""Works out a run's account, at once or one rerun at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from contextlib import closing
+from dataclasses import replace
+
+from capgame.analyses.account.attribution import Finding, attribute
+from capgame.analyses.account.budget import EVENT_BUDGET, RerunBudget
+from capgame.analyses.account.builder import AccountBuilder
+from capgame.analyses.account.causes import Causes
+from capgame.analyses.account.comparison import Comparison, HarmGroups, Rerun
+from capgame.analyses.account.harms import read_harms
+from capgame.analyses.account.items import Account, Basis
+from capgame.analyses.account.recording import Recording
+from capgame.analyses.account.reruns import NightPlayer
+from capgame.analyses.account.suspects import list_omissions, list_prime_suspects, list_suspects
+from capgame.errors import CapgameError
+from capgame.game.config import RunConfig
+from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
+from capgame.game.past import can_replay_run
+from capgame.game.results.schema import RunResult, worst_product_index
+from capgame.game.script import TimedMoves
+from capgame.levels.level import Level
+from capgame.nemesis.runner import ActiveFault
+
+# Plays the night without some causes, up to a time. It returns None if that run crashes.
+PlayAgain = Callable[[Causes, int], Rerun | None]
+
+
+def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
+    """Return the account of a run's weakest product, spending about `events` simulator events at most on reruns.
+
+    If the run can't be repeated, its items have no causes.
+    """
+    if not _has_harm(run.result) or not can_replay_run(run.judged):
+        return observed_account(run)
+    moves = tuple((record.at, record.move) for record in run.judged.operator.records)
+    return _investigate(run.judged.config, moves, run.result, events) or observed_account(run)
+
+
+def account_of_result(level: Level, result: RunResult) -> Account | None:
+    """Return the account of a result's weakest product, or None if its run can't be repeated."""
+    if not _has_harm(result):
+        return Account()
+    config = RunChoices.of_result(result, level).config(level)
+    return _investigate(config, tuple(build_move_script(config, result.script)), result, EVENT_BUDGET)
+
+
+def observed_account(run: HeadlessRun, product: str | None = None) -> Account:
+    """Return what was seen of a product, by default the weakest. It plays nothing again, and so has no causes."""
+    recording = Recording(run.judged, range(_end_us(run.judged.duration, run.result)))
+    name = run.service.name if product is None else product
+    harms = [harm for harm in read_harms(run.judged, recording.shift) if harm.key.product == name]
+    return AccountBuilder(recording).build([Finding([harm for harm in harms if not harm.is_waived], Basis.UNKNOWN)])
+
+
+def _investigate(config: RunConfig, moves: TimedMoves, result: RunResult, events: int) -> Account | None:
+    """Play a run again, and return its weakest product's account. Return None if that doesn't reproduce `result`."""
+    with closing(NightPlayer(config, moves, _end_us(config.level.duration_us, result))) as player:
+        try:
+            recording = player.record()
+        except CapgameError:
+            return None
+        if recording.history_digest(is_stopped=result.stopped_us is not None) != result.history_digest:
+            return None
+        weakest = recording.session.services[worst_product_index(result.products)]
+        return Investigation(recording, [weakest.name], player.rerun, events).finish()
+
+
+def _has_harm(result: RunResult) -> bool:
+    return result.uptime.in_time < result.uptime.offered or bool(result.counts)
+
+
+def _end_us(duration_us: int, result: RunResult) -> int:
+    return duration_us if result.stopped_us is None else result.stopped_us
+
+
+class _TurnOver(Exception):
+    """Interrupts the attribution when it asks for a second new rerun in one turn."""
+
+
+class Investigation:
+    """The search for the causes of some products' harms in a recorded night.
+
+    Call `finish` to get the account at once, or `take_turn` until it returns one. `events` is the budget for reruns,
+    and `faults` limits the faults that are suspected.
+    """
+
+    def __init__(
+        self,
+        recording: Recording,
+        products: Collection[str],
+        play_again: PlayAgain,
+        events: int = EVENT_BUDGET,
+        faults: Sequence[ActiveFault] | None = None,
+    ) -> None:
+        self._recording = recording
+        self._play_again = play_again
+        self._events = events
+        begun = recording.session.nemesis.begun if faults is None else faults
+        self._suspects = list_suspects(recording.session, recording.shift, begun)
+        self._builder = AccountBuilder(recording, self._suspects)
+        self._omissions = list_omissions(recording.session, recording.shift, self._suspects)
+        harms = read_harms(recording.session, recording.shift)
+        boundaries = [at for suspect in self._suspects for at in (suspect.at_us, suspect.until_us)]
+        self._groups = HarmGroups(harms, boundaries)
+        self._harms = [harm for harm in harms if harm.key.product in products and not harm.is_waived]
+        self._measured: dict[tuple[Causes, int], Comparison | None] = {}
+        self._prime_suspects = list_prime_suspects(self._suspects, self._harms, recording.failures)
+
+    def so_far(self) -> Account:
+        """Return what was seen, to be shown until the causes are known."""
+        return replace(self._builder.build([Finding(self._harms, Basis.UNKNOWN)]), is_complete=False)
+
+    def finish(self) -> Account:
+        """Make all the reruns that are still needed, and return the account."""
+        return self._attribute(self._measure)
+
+    def take_turn(self) -> Account | None:
+        """Make at most one more rerun. Return the account if it needs no more.
+
+        Each turn reasons from the start, with the reruns so far. That is quick, and keeps the reasoning plain code.
+        """
+        known = len(self._measured)
+
+        def measure_one(without: Causes, until_us: int) -> Comparison | None:
+            if len(self._measured) > known and (without, until_us) not in self._measured:
+                raise _TurnOver
+            return self._measure(without, until_us)
+
+        try:
+            return self._attribute(measure_one)
+        except _TurnOver:
+            return None
+
+    def _attribute(self, measure: Callable[[Causes, int], Comparison | None]) -> Account:
+        """Build the account, with a fresh budget and reruns from `measure`. Harms that cost nothing are only pooled."""
+        budget = RerunBudget(measure, self._recording.events_by, self._events)
+        free = [harm for harm in self._harms if not (harm.cost or harm.broken_contracts)]
+        costly = [harm for harm in self._harms if harm.cost or harm.broken_contracts]
+        findings = attribute(self._groups.split(costly), self._suspects, self._omissions, budget, self._prime_suspects)
+        return self._builder.build([*findings, Finding(free, Basis.POOLED)])
+
+    def _measure(self, without: Causes, until_us: int) -> Comparison | None:
+        """Compare the run with a rerun `without` some causes, which is played only once. Return None if it crashes."""
+        if (without, until_us) not in self._measured:
+            rerun = self._play_again(without, until_us)
+            changed = range(min(cause.at_us for cause in without), max(cause.until_us for cause in without))
+            self._measured[without, until_us] = self._groups.compare(rerun, until_us, changed) if rerun else None
+        return self._measured[without, until_us]

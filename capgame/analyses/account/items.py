@@ -1,0 +1,102 @@
+"""The account as plain data. Each failed request and each standing charge is in exactly one item."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from decimal import Decimal
+from enum import Enum, StrEnum, auto
+
+from capgame.analyses.account.causes import Causes, Omission
+from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.game.results.schema import Takeover
+from capgame.history.operation import Operation
+
+
+class Meter(StrEnum):
+    UPTIME = "uptime"
+    CORRECTNESS = "correctness"
+
+
+class Basis(Enum):
+    """What the reruns showed about an item."""
+
+    NEEDED = auto()  # it is gone without any one of its causes
+    ENOUGH = auto()  # any one set of causes in `Item.alternatives` is enough to bring it about
+    STRATEGY = auto()  # it happens without any fault or move too
+    UNKNOWN = auto()  # the budget ended first, the reruns could not tell, or the run can't be repeated
+    POOLED = auto()  # the small remainder, which may be chance
+
+
+@dataclass(frozen=True, slots=True)
+class Item:
+    """One entry of the account: harms on one meter that have the same causes.
+
+    `alternatives` reads as an "or" of "and"s. `((cut, promote),)` means that the harm needed both, and
+    `((cut,), (crash,))` that either was enough. It is empty unless the basis is `NEEDED` or `ENOUGH`.
+    """
+
+    product: str
+    meter: Meter
+    kind: AnomalyKind | None  # None for failed requests, and for a pool of several kinds
+    operations: tuple[int, ...]  # one id for each failed request or charge, earliest first
+    cost: Decimal  # with weights and prices
+    share: float  # of its meter's limit
+    regions: tuple[str, ...]  # of the customers, the worst hit first
+    first_us: int  # when the requests were sent
+    median_us: int
+    last_us: int
+    basis: Basis
+    alternatives: tuple[Causes, ...] = ()  # one set of causes or, if each is `ENOUGH`, several
+    is_exhaustive: bool = True  # False if the search ended before further sets were ruled out
+    anomalies: tuple[Anomaly, ...] = ()  # those of `operations`, if they were charged
+    broken_contracts: tuple[str, ...] = ()
+    explanation: Explanation | None = None
+    failover: Takeover | NoFailover | None = None  # what the cluster did by itself, or declined to do
+    needs_partition: bool = False  # replicas that were cut off from each other refused, or answered wrongly
+    first_operation: Operation | None = field(default=None, compare=False, repr=False)
+    began_in_calm: bool = True  # before the night's first fault or move
+
+    @property
+    def count(self) -> int:
+        return len(self.operations)
+
+    @property
+    def reason(self) -> Reason | None:
+        return self.explanation.reason if self.explanation else None
+
+    @property
+    def causes(self) -> Causes:
+        """Every cause that the item names."""
+        return tuple(dict.fromkeys(cause for causes in self.alternatives for cause in causes))
+
+    @property
+    def omission(self) -> Omission | None:
+        """The clean-up that would have avoided the item, at a net gain of at least 80% of its share; or None."""
+        return next((cause for cause in self.causes if isinstance(cause, Omission)), None)
+
+
+@dataclass(frozen=True, slots=True)
+class Account:
+    """The items of a run, worst first.
+
+    Items that break a contract come first, then those on a meter over its limit, then the rest, each by their share of
+    a limit. Pools come last. As an exception, if the meter that the first item is not on is over its limit, its worst
+    item moves up to second place, unless that is a pool.
+    """
+
+    items: tuple[Item, ...] = ()
+    start_us: int = 0  # when the night began on the session's clock
+    is_complete: bool = True  # False while reruns are still to come
+
+    @property
+    def main_item(self) -> Item | None:
+        return self.items[0] if self.items else None
+
+    @property
+    def omission(self) -> Omission | None:
+        """The clean-up that would have avoided the main item."""
+        return self.items[0].omission if self.items else None
+
+    def total(self, meter: Meter) -> Decimal:
+        return sum((item.cost for item in self.items if item.meter is meter), Decimal(0))

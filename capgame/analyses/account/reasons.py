@@ -1,0 +1,162 @@
+"""Why an item's requests came to harm, in the protocol's terms. Each was seen in the run itself."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.analyses.account.obstacles import Obstacle
+from capgame.values.declined_failover import DeclinedFailover
+
+
+@dataclass(frozen=True, slots=True)
+class Blocked:
+    """Something stood on the requests' path."""
+
+    obstacle: Obstacle
+    leader_role: str = "leader"  # the strategy's word for a leader
+
+
+@dataclass(frozen=True, slots=True)
+class NoReplicaInReach:
+    """The customers would have failed over, but were cut off from every replica."""
+
+
+@dataclass(frozen=True, slots=True)
+class TooFewReplicas:
+    """`node` could reach fewer replicas than it needed. Without a node, too few were running at all."""
+
+    node: str
+    available: int
+    total: int
+    needed: int
+    needed_for: str  # "leader", "majority", "read" or "write"
+
+
+@dataclass(frozen=True, slots=True)
+class ShortTimeout:
+    """The election timeout was shorter than any node's round trip to a majority."""
+
+    timeout_us: int
+    round_trip_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class ShareExhausted:
+    """A node had used up its share of a stock."""
+
+    node: str
+    region: str
+    elsewhere: int  # what the other running nodes had left
+    is_money: bool
+    wiped: tuple[str, ...] = ()  # the nodes whose shares were lost with their disks
+
+
+@dataclass(frozen=True, slots=True)
+class OverlongJob:
+    """A job holds its lock for so long that it can never meet its deadline."""
+
+    hold_us: int
+    deadline_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class TooFar:
+    """Distance alone made an operation at `node` miss its deadline."""
+
+    node: str
+    is_read: bool
+    takes_us: int
+    deadline_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class Late:
+    """The answers came, but after their deadline."""
+
+    median_us: int
+    deadline_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class Refusal:
+    """The requests were answered with an error."""
+
+    error: str  # as the strategy gave it
+
+
+@dataclass(frozen=True, slots=True)
+class MechanismSeen:
+    """The run reached a rare state of `strategies/mechanisms.py` for the requests involved, or for their key."""
+
+    name: str
+    nodes: tuple[str, ...]  # the commonest first
+    details: tuple[tuple[str, object], ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class DirtyReads:
+    """The charged answers were correct, but contradict reads at `nodes` of updates that were never confirmed."""
+
+    nodes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class NoSeatLeft:
+    """A change of primary discarded the sales of `nodes`, and their seats went to others before any replay."""
+
+    nodes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class LastingFork:
+    """All of `nodes` still led when the run ended."""
+
+    nodes: tuple[str, ...]
+
+
+Reason = (
+    Blocked
+    | TooFewReplicas
+    | ShortTimeout
+    | ShareExhausted
+    | OverlongJob
+    | TooFar
+    | NoReplicaInReach
+    | Late
+    | Refusal
+    | MechanismSeen
+    | DirtyReads
+    | NoSeatLeft
+    | LastingFork
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Explanation:
+    """A reason, and the ids of the operations for which it or one like it was seen.
+
+    All of an item's failed requests are examined, but only a sample of its charges (`wrong_answers.MAX_EXAMINED`).
+    `operations` and `is_partial` then describe that sample, except that a `LastingFork` covers the whole item.
+    """
+
+    reason: Reason
+    operations: tuple[int, ...]
+    is_partial: bool  # at least half of the examined operations have another reason, or none
+
+
+@dataclass(frozen=True, slots=True)
+class NoFailover:
+    """From `first` on, the monitor missed the primary and promoted nobody."""
+
+    first: DeclinedFailover
+    until_us: int
+
+
+def is_worth_naming(explained: int, total: int) -> bool:
+    """Return whether a reason explains at least a third of an item's requests."""
+    return explained > 0 and 3 * explained >= total
+
+
+def is_partial(explained: int, total: int) -> bool:
+    """Return whether a reason explains at most half of an item's requests."""
+    return 2 * explained <= total

@@ -1,0 +1,112 @@
+"""Says why answers were wrong: the mechanism for which the run has most evidence."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+
+from capgame.analyses.account import reasons
+from capgame.analyses.account.causes import Cause, FaultCause
+from capgame.analyses.account.evidence import RunEvidence
+from capgame.analyses.account.harms import Harm
+from capgame.analyses.account.items import Basis, Item
+from capgame.analyses.account.reasons import Explanation, Reason
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.game.inspection import ask
+from capgame.nemesis.kinds import FaultKind
+from capgame.sim.evidence import Sighting
+from capgame.strategies.mechanisms import RareState
+
+MAX_EXAMINED = 60  # of an item's charges, evenly spaced
+DIRTY_READ = "dirty-read"
+NO_SEAT_LEFT = "no-seat-left"
+MINOR_NODE_ONE_IN = 5  # a node is not named if another was sighted more than this many times as often
+# Only a fault or a move brings these about, so they can't explain what the strategy does anyway.
+STATES_WITH_A_CAUSE = (
+    RareState.DISK_LOST,
+    RareState.RESTARTED_WITHOUT_WRITE,
+    RareState.FAILED_WRITE_READ,
+    RareState.SUPERSEDED_READ_WITH_DRIFT,
+    RareState.TOLD_TO_READ_STALE,
+)
+
+
+def explain_wrong_answers(evidence: RunEvidence, item: Item, harms: Sequence[Harm]) -> Explanation | None:
+    """Return the commonest reason for an item's wrong answers, if it is common enough and agrees with the causes."""
+    sample = harms[:: math.ceil(len(harms) / MAX_EXAMINED)]
+    by_name = defaultdict[str, list[tuple[Harm, Sighting]]](list)
+    for harm in sample:
+        assert harm.anomaly is not None
+        if match := _match(evidence, item, harm.anomaly):
+            name, sighting = match
+            by_name[name].append((harm, sighting))
+    name = max(by_name, key=lambda name: len(by_name[name]), default="")
+    matches = by_name[name]
+    if not reasons.is_worth_naming(len(matches), len(sample)):
+        return _lasting_fork(evidence, item)
+    return Explanation(
+        _summarize(name, [sighting for _, sighting in matches]),
+        tuple(harm.operation.id for harm, _ in matches),
+        reasons.is_partial(len(matches), len(sample)),
+    )
+
+
+def _lasting_fork(evidence: RunEvidence, item: Item) -> Explanation | None:
+    """Explain diverged writes by the several nodes that still led at the end. Return None in any other case."""
+    if item.kind is not AnomalyKind.DIVERGED_WRITE:
+        return None
+    statuses = ask(evidence.service.statuses) or {}
+    leaders = tuple(name for name, status in statuses.items() if status.leads)
+    if len(leaders) < 2:
+        return None
+    return Explanation(reasons.LastingFork(leaders), item.operations, is_partial=False)
+
+
+def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Sighting] | None:
+    """Return the name of what explains one anomaly (a dirty read, a resold seat or a mechanism), with its evidence."""
+    if dirty := evidence.dirty_reads.get(anomaly):
+        return DIRTY_READ, Sighting(DIRTY_READ, dirty.read.at, dirty.read.node or "", anomaly.key)
+    was_resold = anomaly.operations[0] in evidence.service.judge.ledger.refundable
+    # The lack of a seat is the reason only if no timely clean-up would have saved the sale.
+    if anomaly.kind is AnomalyKind.LOST_SEAT and was_resold and not item.omission:
+        seller = evidence.involved(anomaly)[0].node or ""
+        return NO_SEAT_LEFT, Sighting(NO_SEAT_LEFT, anomaly.at, seller, anomaly.key)
+    if match := evidence.explain(anomaly, _ruled_out_states(item)):
+        mechanism, sighting = match
+        return mechanism.name, sighting
+    return None
+
+
+def _ruled_out_states(item: Item) -> tuple[RareState, ...]:
+    """Return the rare states that can't be an item's reason, because they need a cause that it doesn't have."""
+    if item.basis is Basis.STRATEGY:
+        return STATES_WITH_A_CAUSE
+    if item.causes and not any(map(_may_lose_disk, item.causes)):
+        return (RareState.DISK_LOST,)
+    return ()
+
+
+def _may_lose_disk(cause: Cause) -> bool:
+    if isinstance(cause, FaultCause):
+        return cause.fault.spec.crashes or cause.fault.word == FaultKind.LOSE_SYNC
+    return cause.move.row.wipes
+
+
+def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:
+    """Make one reason of all the sightings for `name`, with their main nodes."""
+    nodes = _main_nodes(sighting.node for sighting in sightings)
+    if name == DIRTY_READ:
+        return reasons.DirtyReads(nodes)
+    if name == NO_SEAT_LEFT:
+        return reasons.NoSeatLeft(nodes)
+    # The commonest details, since a knob may have been tuned on the way.
+    candidates = [tuple(sighting.details.items()) for sighting in sightings if sighting.node == nodes[0]]
+    return reasons.MechanismSeen(name, nodes, max(candidates, key=candidates.count))
+
+
+def _main_nodes(nodes: Iterable[str]) -> tuple[str, ...]:
+    """Return the distinct nodes, the commonest first, without those that are rare beside it."""
+    counts = Counter(nodes)
+    most = max(counts.values())
+    return tuple(node for node, count in counts.most_common() if MINOR_NODE_ONE_IN * count >= most)
