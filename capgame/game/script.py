@@ -10,6 +10,7 @@ from capgame.game.session import Session
 from capgame.moves import Move
 
 SessionHook = Callable[[Session], None]
+TimedMoves = tuple[tuple[int, Move], ...]  # (submission time, move), including refused moves
 
 
 class ScriptRunner:
@@ -45,6 +46,3 @@ def _actions_by_time(
 
 def _submit_move(move: Move, session: Session) -> None:
     session.operator.submit(move)
-
-
-TimedMoves = tuple[tuple[int, Move], ...]  # (submission time, move), including refused moves

@@ -13,7 +13,8 @@ from capgame.game.script import TimedMoves
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.levels.level import has_traffic
-from capgame.reruns.snapshots import KeeperJob, advance_with_moves
+from capgame.reruns.rerun import Rerun
+from capgame.reruns.snapshots import KeeperJob
 from capgame.sim.network import MessageInFlight
 from capgame.views.debrief.plays import PlayPoint, play_point
 from capgame.views.experiment.builder import as_past_experiment
@@ -39,7 +40,7 @@ def play_point_job(moves: TimedMoves, product: str) -> KeeperJob[PlayPoint]:
 
 
 async def _play_point(session: Session, moves: TimedMoves, product: str) -> PlayPoint:
-    advance_with_moves(session, moves, session.duration)
+    Rerun.resume(session, moves).advance(session.duration)
     return play_point(session.config.level, await finish_run(session), product)
 
 
@@ -84,5 +85,5 @@ def _advance_and_collect_flights(
             link.watcher = flights.append
     if any(fault.takes_message for fault in session.level.faults):
         service.requests.tap_links()
-    advance_with_moves(session, moves, until)
+    Rerun.resume(session, moves).advance(until)
     return flights

@@ -11,7 +11,8 @@ import time
 from collections.abc import Generator
 from enum import Enum
 
-from capgame.analyses.outlook.run import Outlook, OutlookQuery, outlook_steps
+from capgame.analyses.outlook.answer import Outlook, OutlookQuery
+from capgame.analyses.outlook.run import outlook_steps
 from capgame.game.crashes import RunCrash, describe_crash, is_crash
 from capgame.game.past import RewindableRun
 from capgame.runtime import gc
@@ -28,7 +29,7 @@ class OutlookWorker:
 
     def __init__(self) -> None:
         self._run_id: int | None = None
-        self._steps: Generator[None, None, Outlook] | None = None
+        self._steps: Generator[object, None, Outlook] | None = None
 
     def take_turn(self, run_id: int, query: OutlookQuery, turn_s: float) -> Outlook | Progress:
         """Play the query's run for about `turn_s` seconds, and return its outlook if it has ended.

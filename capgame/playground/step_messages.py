@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from capgame.game.request_path import RequestHop, hop_end
-from capgame.game.script import ScriptRunner
-from capgame.game.session import Session
 from capgame.playground.state import PlaygroundState
-from capgame.sim.stepped import run_headless
+from capgame.reruns.rerun import Rerun
 from capgame.values.wire import wire_name
 from capgame.views.experiment.activity import Activity, ShownMessage
 
@@ -14,14 +12,12 @@ from capgame.views.experiment.activity import Activity, ShownMessage
 def trace_step(state: PlaygroundState, since_us: int, product: int) -> tuple[RequestHop, ...]:
     """Return the messages that the map showed from `since_us` to the state's time."""
     past = state.past
-    session = Session(past.config, traced=False)
-    session.shown = product
-    runner = ScriptRunner(session, past.moves)
-
-    async def main() -> tuple[RequestHop, ...]:
-        await runner.advance(max(0, since_us - 1))
+    with Rerun.start(past.config, past.moves) as rerun:
+        session = rerun.session
+        session.shown = product
+        rerun.advance(max(0, since_us - 1))
         activity = Activity(session)
-        await runner.advance(since_us)
+        rerun.advance(since_us)
         is_lost: dict[ShownMessage, bool] = {}
         while True:
             is_lost |= {message: activity.will_be_lost(message) for message in activity.in_flight}
@@ -29,9 +25,7 @@ def trace_step(state: PlaygroundState, since_us: int, product: int) -> tuple[Req
                 return tuple(
                     _hop(message, lost) for message, lost in is_lost.items() if message.sent.sent_us >= since_us
                 )
-            await runner.advance(int(min(past.until, session.timeline.next_event_us)))
-
-    return run_headless(session.timeline, main)
+            rerun.advance(int(min(past.until, session.timeline.next_event_us)))
 
 
 def _hop(message: ShownMessage, is_lost: bool) -> RequestHop:

@@ -14,7 +14,6 @@ from capgame.game.config import configure_run
 from capgame.game.headless import build_move_script
 from capgame.game.request_fates import find_fate
 from capgame.game.requests import RequestReport
-from capgame.game.script import ScriptRunner
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK
@@ -22,7 +21,7 @@ from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest
 from capgame.playground.comparison import Candidate, NotMeasured, run_candidate
 from capgame.playground.quick_requests import SESSION_MODELS
-from capgame.sim.stepped import run_headless
+from capgame.reruns.rerun import Rerun
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 from capgame.views.experiment.steps import Step, list_steps
@@ -84,8 +83,8 @@ def run_steps(text: str, candidate: Candidate) -> StepReports | NotMeasured:
 def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
     """Play an experiment with one offer and these moves, and return the reports for its row of the table."""
     config = configure_run(level, offer=offer)
-    session = Session(config, traced=False)
-    runner = ScriptRunner(session, build_move_script(config, moves))
+    rerun = Rerun.start(config, build_move_script(config, moves))
+    session = rerun.session
     positions = [column.step.position for column in list_columns(config.level)]
     last_us = max((step.at for step in list_steps(config.level)), default=0)
     recovery_us = max(part.strategy.recovers_us(part.knobs) for part in config.parts)
@@ -93,8 +92,8 @@ def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
     def reports() -> StepReports:
         return tuple(filter(None, (shown_report(session, position) for position in positions)))
 
-    async def main() -> StepReports:
-        await runner.advance(last_us + recovery_us + AFTERMATH_US)
+    with rerun:
+        rerun.advance(last_us + recovery_us + AFTERMATH_US)
         early = reports()  # the final check heals every fault, which would add messages that no step caused
         fates = {
             index: find_fate(session, service, sent)
@@ -102,8 +101,8 @@ def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
             for index, sent in service.requests.sent.items()
         }
         if moves or any(_may_change(report, session) for report in early):
-            await runner.advance(session.duration)
-        await session.settle()
+            rerun.advance(session.duration)
+        rerun.settle()
         row = [
             replace(final, path=report.path, fate=fates[index]) if report.operation.completion else final
             for index, report, final in zip(positions, early, reports(), strict=True)
@@ -114,8 +113,6 @@ def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
             index = next((index for index, report in enumerate(row) if report.request.at >= fault.at), -1)
             row[index] = replace(row[index], unmet=(*row[index].unmet, fault))
         return tuple(row)
-
-    return run_headless(session.timeline, main)
 
 
 def _may_change(report: RequestReport, session: Session) -> bool:

@@ -24,7 +24,8 @@ from capgame.game.past import RewindableRun
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.i18n import Wording, current_wording
-from capgame.reruns.snapshots import KeeperJob, RunPosition, SnapshotProcess, advance_with_moves, fork_first_snapshot
+from capgame.reruns.rerun import Rerun
+from capgame.reruns.snapshots import KeeperJob, RunPosition, SnapshotProcess, fork_first_snapshot
 from capgame.runtime import gc
 from capgame.runtime.pools.fork import CAN_FORK, wait_for_exit
 from capgame.sim.stepped import run_stepped
@@ -166,7 +167,7 @@ class ReplayKeeper:
         session = self._take_session(moves, at)
         with ExitStack() as cleanup, gc.gc_paused():
             cleanup.callback(session.close)
-            advance_with_moves(session, moves, at)
+            Rerun.resume(session, moves).advance(at)
             result = run_stepped(job(session))
             if session.now == at and not session.over:
                 cleanup.pop_all()

@@ -24,6 +24,7 @@ from capgame.errors import CapgameError, SimulationError
 from capgame.game.crashes import crash_reason, is_crash
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
+from capgame.reruns.rerun import Rerun
 from capgame.runtime.pools.fork import fork, wait_for_exit
 from capgame.sim.stepped import run_stepped
 
@@ -34,14 +35,6 @@ T = TypeVar("T")
 # A query run against a session. It must be picklable (a module-level function or a partial of one), and it may advance
 # or settle the session.
 KeeperJob = Callable[[Session], Coroutine[Any, Any, T]]
-
-
-def advance_with_moves(session: Session, moves: TimedMoves, at: int) -> None:
-    """Advance the session to `at`, submitting each move that it has not yet seen at that move's time."""
-    for submitted_at, move in moves[len(session.operator.records) :]:
-        run_stepped(session.advance(submitted_at))
-        session.operator.submit(move)
-    run_stepped(session.advance(at))
 
 
 class AdvanceCommand(NamedTuple):
@@ -157,7 +150,7 @@ def _serve_commands(session: Session, connection: Connection) -> NoReturn:
                 case ForkCommand():
                     connection = _fork_with_new_connection(connection)
                 case AdvanceCommand(moves, at):
-                    _send_result(connection, partial(advance_with_moves, session, moves, at))
+                    _send_result(connection, partial(Rerun.resume(session, moves).advance, at))
                 case RunJobCommand():
                     wait_for_exit(fork(partial(_send_result, connection, partial(_run_job, session, command))))
         except (EOFError, OSError):
@@ -190,7 +183,7 @@ def _fork_with_new_connection(connection: Connection) -> Connection:
 
 
 def _run_job(session: Session, command: RunJobCommand) -> Any:
-    advance_with_moves(session, command.moves, command.at)
+    Rerun.resume(session, command.moves).advance(command.at)
     return run_stepped(command.job(session))
 
 

@@ -11,6 +11,7 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import run_level
 from capgame.game.retries import find_resent_update
 from capgame.game.scoring.judge import Charge
+from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.game.settling import SettlePhase
 from capgame.i18n import tr
@@ -149,10 +150,7 @@ def _play_and_settle(session: Session, config: RunConfig) -> int:
 
     async def main() -> None:
         nonlocal charged
-        for at, move in script:
-            await session.advance(at)
-            session.operator.submit(move)
-        await session.advance(session.duration)
+        await ScriptRunner(session, script).advance(session.duration)
         await SettlePhase(session.timeline, session.nemesis, session.services).run()
         charged = len(session.judge.charges)
         for service in session.services:

@@ -14,7 +14,7 @@ from dataclasses import replace
 from statistics import median
 
 import capgame
-from capgame.analyses.outlook.run import OutlookQuery
+from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.tui.engine.outlooks import OutlookRunner
 from capgame.tui.engine.workers import KeeperProcess

@@ -12,7 +12,7 @@ import sys
 from math import inf
 
 import capgame
-from capgame.analyses.outlook.run import OutlookQuery
+from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.game.headless import RunChoices, build_move_script, finish_run
 from capgame.game.scoring.budgets import compute_score
 from capgame.game.session import Session

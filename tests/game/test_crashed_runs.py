@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from capgame.analyses.outlook.run import OutlookQuery
+from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.game.config import configure_run
 from capgame.game.crashes import RunCrash
 from capgame.game.headless import run_level

@@ -9,7 +9,7 @@ from random import Random
 
 import pytest
 
-from capgame.analyses.outlook.run import OutlookQuery
+from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.game.headless import RunChoices, build_move_script, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level

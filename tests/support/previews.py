@@ -5,7 +5,7 @@ from __future__ import annotations
 from math import inf
 from unittest.mock import patch
 
-from capgame.analyses.outlook.run import OutlookQuery
+from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.game.session import Session
 from capgame.moves import Move
 from capgame.playback.outlooks import OutlookWorker

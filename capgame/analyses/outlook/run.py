@@ -2,99 +2,48 @@
 
 It is an ordinary run from 0:00, and needs no copy of the live one. Its level has no unannounced future, so the result
 can't give a coming surprise away.
-
-`outlook_steps` takes an `OutlookQuery` and is a generator: each `next` plays a little more, and the `Outlook` is its
-return value. The caller can abandon it at any step, as it does when the player selects another move.
 """
 
 from __future__ import annotations
 
-from collections.abc import Generator
-from contextlib import closing
-from dataclasses import dataclass, replace
-from decimal import Decimal
+from dataclasses import replace
 
+from capgame.analyses.outlook.answer import Outlook, OutlookQuery, ProductOutlook
 from capgame.analyses.outlook.clean_up import clean_up_steps
 from capgame.game.config import RunConfig
 from capgame.game.operator.console import MoveRecord
 from capgame.game.service import Service
-from capgame.game.session import Session
 from capgame.levels.known_night import KnownNight, known_night
 from capgame.levels.level import Level
 from capgame.moves import Move
 from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.moves.plan import TimedMove
-from capgame.sim.stepped import run_stepped
+from capgame.reruns.rerun import Rerun
+from capgame.reruns.steps import Steps
 from capgame.values.units import SECOND_US
 
-STEP_US = SECOND_US  # between two chances to interrupt the run
 # After a move: when a replaced leader has heard of its successor, and when an election is over.
 LEADER_COUNT_DELAYS_US = (SECOND_US // 2, 3 * SECOND_US)
 
 
-@dataclass(frozen=True, slots=True)
-class OutlookQuery:
-    """A moment of a run, and the move that the player is considering there."""
-
-    config: RunConfig
-    moves: tuple[TimedMove, ...]  # those that were accepted
-    now: int
-    seen_us: int = 0  # how far an earlier attempt has shown the night
-    move: Move | None = None
-
-    @classmethod
-    def of(cls, session: Session, move: Move | None = None, seen_us: int = 0) -> OutlookQuery:
-        """Return the query for the present moment of a session."""
-        moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
-        return cls(session.config, moves, session.now, seen_us, move)
-
-
-@dataclass(frozen=True, slots=True)
-class ProductOutlook:
-    """What one product has spent by the end."""
-
-    failed: Decimal  # of the uptime budget
-    charged: Decimal  # of the correctness budget
-    charges: tuple[tuple[str, Decimal], ...]  # each pair of a kind and a price that occurs
-    broken: tuple[str, ...]  # the names of the broken contracts
-
-
-@dataclass(frozen=True, slots=True)
-class Outlook:
-    """How the night would end, and what had to be assumed to say so."""
-
-    products: tuple[ProductOutlook, ...]  # in the level's order
-    clean_up: tuple[TimedMove, ...] = ()  # the moves that it assumes
-    is_estimate: bool = False  # the player's knowledge of the faults or the crowds has gaps
-    has_open_end: bool = False  # a fault has no announced end, so it is assumed to last
-    assumes_steady_crowds: bool = False  # no crowd is forecast, so all are assumed to stay as they are
-    failure: str = ""  # why the considered move is refused or fails
-    splits: bool = False  # just after that move, several nodes act as leaders; see `_has_several_leaders`
-
-
-def outlook_steps(query: OutlookQuery) -> Generator[None, None, Outlook]:
-    """Play the run and return its outlook. Yield often, so that the caller can do something else or give up."""
+def outlook_steps(query: OutlookQuery) -> Steps[Outlook]:
+    """Play the run and return its outlook."""
     tonight = query.config.level
     # In the playground the player wrote the script, and owes nobody a clean-up.
     is_playground = tonight.moves.budget == UNLIMITED_ATTENTION
     night = KnownNight(tonight) if is_playground else known_night(tonight, query.now, query.seen_us)
-    with closing(Session(_on_night(query.config, night.level), traced=False)) as session:
+    with Rerun.start(_on_night(query.config, night.level), query.moves) as rerun:
+        session = rerun.session
         session.operator.extend(_console_config(query.config))
         records = session.operator.records
-        for at, move in query.moves:
-            yield from _advance(session, at)
-            session.operator.submit(move)
-        yield from _advance(session, query.now)
-        considered = _ConsideredMove(session, query.move)
+        yield from rerun.advance_steps(query.now)
+        considered = _ConsideredMove(rerun, query.move)
         first_clean_up = len(records)  # the records before this index are the player's
 
         if not is_playground:
             for at in clean_up_steps(session, query.now):
                 yield from considered.advance(at)
         yield from considered.advance(session.duration)
-        for until in session.settle_steps():
-            run_stepped(session.timeline.advance(until))
-            yield
+        yield from rerun.settle_steps()
 
         return Outlook(
             products=tuple(map(_product_outlook, session.services)),
@@ -110,8 +59,9 @@ def outlook_steps(query: OutlookQuery) -> Generator[None, None, Outlook]:
 class _ConsideredMove:
     """Submits the considered move, if there is one, and notes whether it fails or leaves several leaders."""
 
-    def __init__(self, session: Session, move: Move | None) -> None:
-        self._session = session
+    def __init__(self, rerun: Rerun, move: Move | None) -> None:
+        session = rerun.session
+        self._rerun = rerun
         self._refusal = ""
         self._record: MoveRecord | None = None
         self._count_times: list[int] = []
@@ -130,21 +80,14 @@ class _ConsideredMove:
         """Why the move was refused or has failed; empty if neither."""
         return self._record.why if self._record else self._refusal
 
-    def advance(self, until: int) -> Generator[None, None, None]:
+    def advance(self, until: int) -> Steps[None]:
         """Advance the session to `until`. Stop on the way, shortly after the move, to look for several leaders."""
-        session = self._session
+        session = self._rerun.session
         for at in self._count_times:
             if session.now < at <= until:
-                yield from _advance(session, at)
+                yield from self._rerun.advance_steps(at)
                 self.splits |= any(map(_has_several_leaders, session.services))
-        yield from _advance(session, until)
-
-
-def _advance(session: Session, until: int) -> Generator[None, None, None]:
-    """Advance the session to `until`, and yield after each `STEP_US` and at the end."""
-    for at in (*range(session.now + STEP_US, until, STEP_US), until):
-        run_stepped(session.advance(at))
-        yield
+        yield from self._rerun.advance_steps(until)
 
 
 def _console_config(config: RunConfig) -> RunConfig:

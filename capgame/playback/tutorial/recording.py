@@ -8,10 +8,9 @@ from typing import NamedTuple
 
 from capgame.game.config import configure_run
 from capgame.game.requests import RequestReport
-from capgame.game.session import Session
 from capgame.history.operation import OK
 from capgame.levels.level import Level
-from capgame.sim.stepped import run_stepped
+from capgame.reruns.rerun import Rerun
 
 LEVEL_NAME = "tutorial"
 NEAR_NODE, FAR_NODE = "n1", "n2"
@@ -71,20 +70,19 @@ class TutorialRun:
 def record_run(level: Level, offer: str) -> TutorialRun:
     """Record a run in two passes: the first finds the instants at which the second samples the replicas."""
     config = configure_run(level, offer=offer)
-    session = Session(config, traced=False)
-    run_stepped(session.advance(session.duration))
-    run_stepped(session.settle())
-    reports = tuple(filter(None, map(session.request_report, range(len(level.requests)))))
-    session.close()
+    with Rerun.start(config) as rerun:
+        rerun.advance(level.duration_us)
+        rerun.settle()
+        reports = tuple(filter(None, map(rerun.session.request_report, range(len(level.requests)))))
 
     events = [request.at for request in level.requests] + [level.duration_us]
     events += [at for fault in level.faults for at in (fault.at, fault.at + (fault.for_us or 0))]
     instants = {0, *events, *(at - 1 for at in events), *(hop.sent_us for report in reports for hop in report.path)}
-    session = Session(config, traced=False)
     states = {}
-    for at in sorted(instants):
-        run_stepped(session.advance(at))
-        prices = {replica.node: replica.value for replica in session.service.requests.replicas(reports[0].request.key)}
-        states[at] = ClusterState(prices, bool(session.cluster.network.links[NEAR_NODE, FAR_NODE].down))
-    session.close()
+    with Rerun.start(config) as rerun:
+        for at in sorted(instants):
+            rerun.advance(at)
+            replicas = rerun.session.service.requests.replicas(reports[0].request.key)
+            is_cut = bool(rerun.session.cluster.network.links[NEAR_NODE, FAR_NODE].down)
+            states[at] = ClusterState({replica.node: replica.value for replica in replicas}, is_cut)
     return TutorialRun(reports, states)

@@ -6,7 +6,7 @@ import asyncio
 from dataclasses import replace
 from itertools import count
 
-from capgame.analyses.outlook.run import Outlook, OutlookQuery
+from capgame.analyses.outlook.answer import Outlook, OutlookQuery
 from capgame.i18n import Wording, current_wording
 from capgame.moves import Move
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable

@@ -17,8 +17,8 @@ from capgame.game.past import Moment
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.level import has_traffic
+from capgame.reruns.rerun import Rerun
 from capgame.runtime import gc
-from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.autopause import AutoPause
 
 REPLAY_SLICE_US = 50_000  # simulated time between deadline checks
@@ -48,7 +48,7 @@ class CatchUpRun:
 
     def __init__(self, session: Session) -> None:
         self.session = session
-        run_stepped(session.advance(session.now))
+        Rerun(session).advance(session.now)
 
     @property
     def moment(self) -> Moment:
@@ -57,30 +57,27 @@ class CatchUpRun:
     def advance_to(self, target: Moment, moves: TimedMoves, deadline: float = float("inf")) -> bool:
         """Replay the moves up to `target`. Return whether it was reached before `deadline`."""
         session = self.session
-        history_us = MESSAGE_HISTORY_US if has_traffic(session.level) else STEP_HISTORY_US
+        earlier_count = sum(at < target.at for at, _ in moves)
+        rerun = Rerun.resume(session, moves[: max(earlier_count, target.move_count)])
         with gc.gc_paused():
-            while True:
-                if session.now >= target.at - history_us:
-                    self._record_messages()
-                submitted = len(session.operator.records)
-                due = [
-                    move
-                    for move in moves[submitted : submitted + 1]
-                    if move[0] < target.at or submitted < target.move_count
-                ]
-                if due and due[0][0] == session.now:
-                    session.operator.submit(due[0][1])
-                elif session.now >= target.at:
-                    return True
-                elif time.perf_counter() > deadline:
+            self._record_messages_near(target)
+            rerun.advance(session.now)
+            while session.now < target.at:
+                if time.perf_counter() > deadline:
                     return False
-                else:
-                    run_stepped(session.advance(min(session.now + REPLAY_SLICE_US, target.at, *(at for at, _ in due))))
+                rerun.advance(min(session.now + REPLAY_SLICE_US, target.at))
+                self._record_messages_near(target)
+        return True
 
-    def _record_messages(self) -> None:
+    def _record_messages_near(self, target: Moment) -> None:
+        """Record messages from now on, if the map may show them at `target`."""
+        is_experiment = not has_traffic(self.session.level)
+        history_us = STEP_HISTORY_US if is_experiment else MESSAGE_HISTORY_US
+        if self.session.now < target.at - history_us:
+            return
         for service in self.session.services:
             service.watch()
-            if not has_traffic(self.session.level):  # an experiment labels the messages that are in flight
+            if is_experiment:  # it labels the messages that are in flight
                 service.requests.trace_all()
 
 
@@ -147,7 +144,7 @@ class RewindHistory:
         catch_up = self._take_catch_up_run(present)
         catch_up.advance_to(present, moves)
         catch_up.session.full_rounds = 0  # only its scores are used
-        run_stepped(catch_up.session.settle())
+        Rerun(catch_up.session).settle()
         return catch_up.session
 
     def prepare_in_background(self, present: Moment, moves: TimedMoves, deadline: float) -> bool:

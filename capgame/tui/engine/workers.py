@@ -22,7 +22,7 @@ from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.extras import Extra, contain_errors
 
 if TYPE_CHECKING:
-    from capgame.analyses.outlook.run import Outlook, OutlookQuery
+    from capgame.analyses.outlook.answer import Outlook, OutlookQuery
     from capgame.game.crashes import RunCrash
     from capgame.playback.outlooks import Progress
     from capgame.reruns.keeper import KeeperRequest

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.analyses.outlook.run import Outlook, OutlookQuery
+from capgame.analyses.outlook.answer import Outlook, OutlookQuery
 from capgame.moves import Move
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.extras import Extra, contain_errors

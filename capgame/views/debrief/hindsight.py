@@ -12,9 +12,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from capgame.game.headless import RunChoices, build_move_script
-from capgame.game.script import ScriptRunner
-from capgame.game.session import Session
+from capgame.game.headless import RunChoices
 from capgame.levels.forecast import forecast_at
 from capgame.levels.known_night import with_known_crowds
 from capgame.levels.layouts import night_before_placement
@@ -24,8 +22,8 @@ from capgame.levels.paging import fault_page_time, page_times
 from capgame.levels.sections.cluster import RateStep
 from capgame.moves.verbs import Move
 from capgame.nemesis.faults import Fault
+from capgame.reruns.rerun import Rerun
 from capgame.reruns.runner import run_trial
-from capgame.sim.stepped import run_stepped
 from capgame.views.debrief.plays import CLOSE_POINTS, timed_moves
 from capgame.views.shift.visibility import VisibilityFilter
 
@@ -68,10 +66,10 @@ def needs_hindsight(level: Level, own: RunChoices, other: RunChoices) -> bool:
 
 def _similar_nights(level: Level, own: RunChoices, at: int) -> Iterator[Level]:
     """Yield the other nights that the player could have expected at `at`, with only the faults known by then."""
-    session = Session(own.config(level), traced=False)
-    run_stepped(ScriptRunner(session, build_move_script(session.config, own.moves)).advance(at))
-    possible, tonight = VisibilityFilter(session).possible_causes(), session.level
-    session.close()
+    with Rerun.of_play(level, own) as rerun:
+        rerun.advance(at)
+        possible = VisibilityFilter(rerun.session).possible_causes()
+    tonight = rerun.session.level
     names = (cause.name for cause in level.causes if cause.name in possible and cause.name != tonight.cause)
     expected = with_known_crowds(tonight, at)
     for night in (expected, *(night_before_placement(force_cause(level, name), own.seed) for name in names)):

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from capgame.analyses.outlook.run import Outlook
+from capgame.analyses.outlook.answer import Outlook
 from capgame.game.operator.rules import supports_verb
 from capgame.i18n import as_sentence, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind

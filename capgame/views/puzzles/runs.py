@@ -10,7 +10,6 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from enum import Enum, auto
-from functools import partial
 from typing import NamedTuple
 
 from capgame.errors import BadInput, CapgameError
@@ -26,8 +25,8 @@ from capgame.levels.sections.display import DisplaySpec
 from capgame.puzzles.defence import build_defence_level
 from capgame.puzzles.puzzle import ANY_CLAIM, FaultScript, Puzzle, build_puzzle, script_to_level_text
 from capgame.puzzles.runner import AttackOutcome, run_attack
+from capgame.reruns.rerun import Rerun
 from capgame.runtime import gc
-from capgame.sim.stepped import run_headless
 from capgame.strategies import STRATEGIES
 from capgame.values.sequential import CANCEL, RESERVE
 from capgame.values.units import SECOND_US
@@ -72,10 +71,11 @@ class AttackTimeline(NamedTuple):
 @gc.gc_paused()
 def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackOutcome) -> AttackTimeline:
     """Run the attack again, and sample every machine."""
-    session = Session(configure_run(replace(puzzle.level, faults=script)), traced=False)
+    rerun = Rerun.start(configure_run(replace(puzzle.level, faults=script)))
+    session = rerun.session
     violation = outcome.violation
     until = min(session.duration, violation.at - 1) if violation and violation.raised else session.duration
-    states = _run_and_sample(session, until)
+    states = _run_and_sample(rerun, until)
     operations = session.service.judge.history.operations
     lanes = _machine_lanes(states, operations, until)
     timeline = AttackTimeline(lanes, seconds=second_views(session, until), seats_left=_seats_left(session))
@@ -86,13 +86,13 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
     return timeline._replace(asked=len(due), served=sum(op.in_time for op in due))
 
 
-def _run_and_sample(session: Session, until: int) -> dict[str, list[LaneState]]:
-    """Run the session up to a time, and return each machine's state after every `LANE_SAMPLE_US`."""
+def _run_and_sample(rerun: Rerun, until: int) -> dict[str, list[LaneState]]:
+    """Play up to a time, and return each machine's state after every `LANE_SAMPLE_US`."""
+    session = rerun.session
     states: dict[str, list[LaneState]] = {name: [] for name in session.cluster.machines}
-
-    async def watch() -> None:
+    with rerun:
         while session.now < until:
-            await session.advance(min(until, session.now + LANE_SAMPLE_US))
+            rerun.advance(min(until, session.now + LANE_SAMPLE_US))
             snapshots = session.service.statuses()
             for name, machine in session.cluster.machines.items():
                 if name not in snapshots:
@@ -102,8 +102,6 @@ def _run_and_sample(session: Session, until: int) -> dict[str, list[LaneState]]:
                 else:
                     state = LaneState.LEADS if snapshots[name].leads else LaneState.RUNS
                 states[name].append(state)
-
-    run_headless(session.timeline, watch)
     return states
 
 
@@ -141,9 +139,9 @@ def _seats_left(session: Session) -> tuple[int, ...]:
 def view_attack_at(puzzle: Puzzle, script: FaultScript, at: int) -> ShiftView:
     """Return the view for the map. A puzzle without `show` gets the simple one, on which replicas show their data."""
     level = replace(puzzle.level, faults=script, show=puzzle.level.show or DisplaySpec())
-    session = Session(configure_run(level), traced=False)
-    run_headless(session.timeline, partial(session.advance, min(at + 1, session.duration)))
-    return build_shift_view(session)
+    with Rerun.start(configure_run(level)) as rerun:
+        rerun.advance(at + 1)
+    return build_shift_view(rerun.session)
 
 
 def explain_attack(puzzle: Puzzle, script: FaultScript) -> AttackOutcome:

@@ -12,14 +12,13 @@ from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.registers.durability import stored_value
 from capgame.game.config import RunConfig
 from capgame.game.request_path import RequestPath, names_key
-from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.moves import Move
+from capgame.reruns.rerun import Rerun
 from capgame.sim.auditor import AUDITOR_ENDPOINT
 from capgame.sim.causality import SentMessage, trace_messages
 from capgame.sim.requests import Write
-from capgame.sim.stepped import run_headless
 from capgame.sim.stream import StreamAck
 from capgame.values.sequential import CAS, READ_OPERATIONS, WRITE
 from capgame.views.sequence.attempts import Attempts
@@ -54,22 +53,18 @@ def record_messages(
 
     With `for_player`, the logs use plain words, and leave out what fog and undiscovered faults hide.
     """
-    session = Session(config, traced=False)
-    session.full_rounds = None  # the final reads may be part of the proof
     messages: list[SentMessage] = []
-    session.services[product].requests.traces_paths = False
-    runner = ScriptRunner(session, script)
-    end_us = session.duration if stopped_us is None else stopped_us
-
-    async def main() -> None:
+    with Rerun.start(config, script) as rerun:
+        session = rerun.session
+        session.full_rounds = None  # the final reads may be part of the proof
+        session.services[product].requests.traces_paths = False
+        end_us = session.duration if stopped_us is None else stopped_us
         if since_us > 0:
-            await runner.advance(min(since_us, end_us) - 1)
+            rerun.advance(min(since_us, end_us) - 1)
         trace_messages(session.services[product].cluster, messages.append)
-        await runner.advance(min(until_us, end_us))
+        rerun.advance(min(until_us, end_us))
         if until_us > end_us:
-            await session.settle()
-
-    run_headless(session.timeline, main)
+            rerun.settle()
     return MessageRecording(session, product, messages, for_player=for_player)
 
 

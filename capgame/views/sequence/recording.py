@@ -8,13 +8,12 @@ from typing import TypeVar
 
 from capgame.game.headless import HeadlessRun, build_move_script
 from capgame.game.request_path import RequestHop, RequestPath
-from capgame.game.script import ScriptRunner, SessionHook
+from capgame.game.script import SessionHook
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
-from capgame.runtime import gc
+from capgame.reruns.rerun import Rerun
 from capgame.sim.causality import SentMessage, trace_messages
-from capgame.sim.stepped import run_headless
 
 FOLLOW_US = 1_000_000
 
@@ -54,10 +53,8 @@ def sample_service(run: HeadlessRun, product: int, times: Iterable[int], read: C
     return samples
 
 
-@gc.gc_paused()
 def _repeat(run: HeadlessRun, hooks: Sequence[tuple[int, SessionHook]], until_us: int) -> None:
-    session = Session(run.config, traced=False)
-    for service in session.services:
-        service.requests.traces_paths = False
-    runner = ScriptRunner(session, build_move_script(run.config, run.result.script), hooks)
-    run_headless(session.timeline, partial(runner.advance, until_us))
+    with Rerun.start(run.config, build_move_script(run.config, run.result.script), hooks) as rerun:
+        for service in rerun.session.services:
+            service.requests.traces_paths = False
+        rerun.advance(until_us)

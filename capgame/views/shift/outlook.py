@@ -22,8 +22,8 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import groupby
 
+from capgame.analyses.outlook.answer import Outlook, ProductOutlook
 from capgame.analyses.outlook.clean_up import undoing_moves
-from capgame.analyses.outlook.run import Outlook, ProductOutlook
 from capgame.game.scoring.budgets import ONE, ErrorBudget
 from capgame.game.service import Service
 from capgame.game.session import Session
