@@ -20,12 +20,11 @@ from capgame.levels.paging import page_times
 from capgame.levels.placement import PLACE, Placement, format_placement, number_nodes, role_knob_names
 from capgame.moves import Move, MoveKind
 from capgame.moves.attention import Attention
+from capgame.moves.undo import undoing_move
 from capgame.moves.validation import enumerate_moves
-from capgame.moves.verbs import HOME, READ_MODES, MoveArgument
+from capgame.moves.verbs import HOME, STRONG_READS
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US
-
-STRONG_READS = READ_MODES[1]
 
 
 @dataclass(frozen=True, slots=True)
@@ -213,18 +212,7 @@ class PlaySpace:
 
     def undo(self, candidate: Candidate, move: Move) -> Move | None:
         """Return the move, without a time, that restores what this one changes."""
-        if opposite := move.row.undone_by:
-            return Move(opposite.name, move.args)
-        if not move.args:
-            return None
-        last = move.row.arguments[-1]
-        if last is MoveArgument.MANNER:
-            restored = next(mode for mode in READ_MODES if mode != move.args[-1])
-        elif move.knob_change:
-            restored = (self._configs[candidate.offer].knob_texts | dict(candidate.knobs)).get(move.args[0], "")
-        else:
-            restored = HOME if last is MoveArgument.WAY else move.row.resets
-        return Move(move.verb, (*move.args[:-1], restored)) if restored and restored != move.args[-1] else None
+        return undoing_move(move, self._configs[candidate.offer].knob_texts | dict(candidate.knobs))
 
 
 def _whole_seconds_after(starts: Sequence[int], end_us: int) -> list[int]:

@@ -4,6 +4,7 @@
 - `parser`: the command language that the screen, scripts, replays and the command line share.
 - `validation`: checks and completes moves against what a level allows.
 - `attention`: the budget that pays for moves.
+- `undo`: which move undoes which.
 
 This package knows nothing of levels, faults or strategies; the legal names are passed in as `LegalMoves`. A verb is a
 member of `MoveKind`, a row in `VERBS` and an entry in `HANDLERS` (`game/operator/handlers.py`). A strategy that

@@ -80,7 +80,8 @@ class MoveTrait(Enum):
 
 HOME = "home"  # the argument of `route` that sends a client group back to its own region's nodes
 ALL_KEYS = "all"
-READ_MODES = ("stale", "strong")
+STRONG_READS = "strong"
+READ_MODES = ("stale", STRONG_READS)
 MERGE_POLICIES = ("lww", "merge", "replay")
 REPLAY_ALL = "reconcile all replay"
 

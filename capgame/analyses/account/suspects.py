@@ -15,7 +15,8 @@ from capgame.game.operator.console import MoveRecord
 from capgame.game.recovery import can_replay
 from capgame.game.session import Session
 from capgame.moves import Move, MoveKind
-from capgame.moves.verbs import RepeatEffect
+from capgame.moves.undo import undoing_move
+from capgame.moves.verbs import STRONG_READS, RepeatEffect
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.runner import NOBODY, ActiveFault
 from capgame.values.units import SECOND_US
@@ -150,18 +151,9 @@ def _as_it_happened(cause: FaultCause, shift: range) -> Fault:
 
 def _undoing_move(session: Session, move: Move) -> Move | None:
     """Return the move that restores the state at the start of the shift, if there is one."""
-    verb = move.row
-    if verb.undone_by:
-        return Move(verb.undone_by.name, move.args)
-    if verb.resets and not verb.is_reset(move.args):
-        return Move(verb.name, (move.args[0], verb.resets))
-    if verb.name == MoveKind.READS and move.args[1] == "stale":
-        return Move(verb.name, (move.args[0], "strong"))
-    if move.knob_change:
-        name, value = move.knob_change
-        planned = session.config.knob_texts.get(name, value)
-        return None if planned == value else Move(verb.name, (name, planned))
-    return None
+    if move.verb == MoveKind.READS and move.args[-1] == STRONG_READS:  # they are strong at the start
+        return None
+    return undoing_move(move, session.config.knob_texts)
 
 
 def _lacks_replay(session: Session, moves: Sequence[MoveCause], healed_us: int) -> bool:

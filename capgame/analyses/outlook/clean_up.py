@@ -26,11 +26,12 @@ from capgame.game.refunds import RefundableSale, refundable_tickets, refunding_n
 from capgame.game.scoring.budgets import ZERO, lookup_amount
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.moves import VERBS, Move, MoveKind
+from capgame.moves import VERBS, Move, MoveKind, Verb
+from capgame.moves.undo import undoing_move
 from capgame.moves.verbs import ALL_KEYS, NodeDuty
 from capgame.nemesis.faults import Fault
 from capgame.values.sequential import CANCEL
-from capgame.values.units import SECOND_US
+from capgame.values.units import PERCENT_PPM, SECOND_US
 
 CLEAN_UP_DELAY_US = SECOND_US // 2  # replicas need a moment to find out what they have missed
 REPLAY = Move(MoveKind.RECONCILE, (ALL_KEYS, REPLAY_POLICY))
@@ -77,15 +78,20 @@ def undoing_moves(session: Session) -> Iterator[Move]:
         undoes_freeze_or_fence = verb.undoes and verb.origin.duty is NodeDuty.ANSWERS
         if session.nemesis.active and not undoes_freeze_or_fence:
             continue  # a drain or shedding may be the answer to a node or link that is still slow
-        if verb.undoes:
-            flag = verb.origin.sets  # "frozen" for `thaw`
-            for name, machine in session.cluster.machines.items():
-                if getattr(machine, flag):
-                    yield Move(verb.name, (name,))
-        elif verb.free_reset:  # `shed GROUP 0`
-            for group, clients in session.clients.items():
-                if clients.shed_ppm:
-                    yield Move(verb.name, (group, verb.resets))
+        yield from filter(None, map(undoing_move, _moves_in_force(session, verb)))
+
+
+def _moves_in_force(session: Session, undoing_verb: Verb) -> Iterator[Move]:
+    """Yield the moves that the cluster's state amounts to, of those that this verb undoes for free."""
+    if undoing_verb.undoes:
+        origin = undoing_verb.origin
+        for name, machine in session.cluster.machines.items():
+            if getattr(machine, origin.sets):  # "frozen" for `thaw`
+                yield Move(origin.name, (name,))
+    elif undoing_verb.free_reset:  # `shed GROUP 0`
+        for group, clients in session.clients.items():
+            if clients.shed_ppm:
+                yield Move(undoing_verb.name, (group, str(clients.shed_ppm // PERCENT_PPM)))
 
 
 def _should_replay(session: Session) -> bool:

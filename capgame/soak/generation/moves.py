@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from capgame.game.config import build_workload, configure_run
 from capgame.levels.level import Level
 from capgame.moves import VERBS, Move, MoveKind
+from capgame.moves.undo import undoing_move
 from capgame.moves.verbs import HOME, MERGE_POLICIES, READ_MODES, MoveArgument
 from capgame.soak.claims import max_wipes, strategy_nodes
 from capgame.soak.generation.cluster import candidate_values
@@ -107,9 +109,7 @@ def _undo_moves(moves: Sequence[Move], until_us: int) -> list[Move]:
     """Return the moves, at `until_us`, that undo the given ones."""
     undone: dict[tuple[str, ...], Move] = {}
     for move in moves:
-        verb, first = move.row, move.args[:1]
-        if verb.undone_by is not None:
-            undone[verb.name, *first] = Move(verb.undone_by.name, first, until_us)
-        elif verb.resets:
-            undone[verb.name, *first] = Move(verb.name, (*first, verb.resets), until_us)
+        if move.row.undone_by or move.row.resets:
+            undo = undoing_move(move) or move  # one that already restores the default is repeated
+            undone[move.words[:2]] = replace(undo, at=until_us)
     return list(undone.values())
