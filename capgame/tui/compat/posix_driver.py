@@ -8,8 +8,10 @@ import signal
 import sys
 import threading
 import time
+from contextlib import suppress
+from io import TextIOWrapper
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, TextIO, cast
 
 from textual.app import App
 from textual.drivers import linux_driver
@@ -38,6 +40,27 @@ class TerminalInputDecoder(codecs.IncrementalDecoder):
         return self._utf8.decode(data, final)
 
 
+class TerminalOutput:
+    """The terminal's output, which discards what is written once the terminal is gone.
+
+    The error would end Textual's writer thread. Its queue would then fill up, and block the game as it exits.
+    """
+
+    def __init__(self, file: TextIO) -> None:
+        self._file = file
+
+    def write(self, text: str) -> None:
+        with suppress(OSError):
+            self._file.write(text)
+
+    def flush(self) -> None:
+        with suppress(OSError):
+            self._file.flush()
+
+    def fileno(self) -> int:
+        return self._file.fileno()
+
+
 class PromptExitSelector(selectors.SelectSelector):
     """A selector that returns at once when nothing is registered.
 
@@ -60,6 +83,8 @@ class PosixDriver(linux_driver.LinuxDriver):
         super().__init__(app, **options)
         if sys.__stderr__ is None or not sys.__stderr__.isatty():
             self._file = sys.__stdout__
+        assert self._file is not None, "the game starts only on a terminal"
+        self._file = cast("TextIOWrapper", TerminalOutput(self._file))
 
     def stop_application_mode(self) -> None:
         """Stop reading input first: a late terminal reply could re-enable a mode that was just turned off."""
