@@ -69,7 +69,8 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
     progress = _Progress(level.id, expected_runs(level, budget, seed_count))
     seed = configure_run(level, seed=options.seed or "").seed
     result = diagnosis = None
-    with suppress(KeyboardInterrupt), make_pool(options) as pool:
+    # Even a single job gets a worker, because the progress bar's thread would keep the trials from branching here.
+    with suppress(KeyboardInterrupt), make_pool(options, isolated=True) as pool:
         if not options.json:
             _warn_of_faultless_losses(level, seed, pool)
         with DelayedProgressBar(progress.status.text, progress.status.fraction):

@@ -195,6 +195,7 @@ def make_pool(
     `default_jobs` applies without `--jobs` (None means one per core), and `max_jobs` is how many can be kept busy. A
     single job runs in this process unless `isolated` is set. `scripts` is user code that the tasks carry.
     """
+    from capgame.reruns.forking import can_fork
     from capgame.runtime.pools.base import InlinePool
     from capgame.runtime.pools.processes import ProcessPool
 
@@ -209,7 +210,7 @@ def make_pool(
         jobs = min(jobs, max_jobs)
     if jobs <= 1 and not isolated:
         return InlinePool()
-    return ProcessPool(jobs, copies=True)
+    return ProcessPool(jobs, copies=can_fork())
 
 
 @contextmanager

@@ -1,7 +1,7 @@
 """Run trials that share an offer, knobs and seed, simulating their common prefix only once.
 
 1. Where the trials' moves diverge, each branch runs in a forked process, because a running session cannot be copied any
-   other way. Without `os.fork`, each trial runs from the start.
+   other way. Where that is not safe, each trial runs from the start.
 2. Moves that are refused immediately change nothing, so such a trial rejoins those that made no move.
 3. For most trials only a win matters. Those stop as soon as they are certain to lose.
 4. Messages are not traced unless a play claims a digest, `events` or `virtual_s`.
@@ -26,9 +26,9 @@ from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
 from capgame.moves import Move
+from capgame.reruns.forking import can_fork, run_in_fork
 from capgame.reruns.outcome import LOST_EARLY, OutcomeDict, TrialOutcome, summarize
 from capgame.runtime import gc
-from capgame.runtime.pools.fork import CAN_FORK, run_in_fork
 from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US
 
@@ -67,7 +67,7 @@ def run_trials(
     ]
     traced = any(word in claim for trial in trials for claim in claimed.get(trial, ()) for word in TRACE_WORDS)
     outcomes: OutcomeDict = {}
-    for group in [started] if CAN_FORK else [[run] for run in started]:
+    for group in [started] if can_fork() else [[run] for run in started]:
         with _recording_crash(level, group, outcomes):
             _run_in_new_session(config, group, outcomes, traced=traced)
     return outcomes

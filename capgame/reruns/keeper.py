@@ -24,10 +24,11 @@ from capgame.game.past import RewindableRun
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.i18n import Wording, current_wording
+from capgame.reruns.forking import can_fork
 from capgame.reruns.rerun import Rerun
 from capgame.reruns.snapshots import KeeperJob, RunPosition, SnapshotProcess, fork_first_snapshot
 from capgame.runtime import gc
-from capgame.runtime.pools.fork import CAN_FORK, wait_for_exit
+from capgame.runtime.pools.fork import wait_for_exit
 from capgame.sim.stepped import run_stepped
 
 SNAPSHOT_INTERVAL_US = 4_000_000
@@ -55,7 +56,7 @@ class RunKeeper(Protocol):
 
 
 def create_keeper(config: RunConfig) -> RunKeeper:
-    return SnapshotKeeper(config) if CAN_FORK else ReplayKeeper(config)
+    return SnapshotKeeper(config) if can_fork() else ReplayKeeper(config)
 
 
 class SnapshotKeeper:

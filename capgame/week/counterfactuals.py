@@ -6,8 +6,8 @@ from functools import partial
 from typing import NamedTuple
 
 from capgame.i18n import join_names, join_sentences, tr
+from capgame.reruns.forking import run_on_copy
 from capgame.runtime import gc
-from capgame.week.desk import run_on_copy
 from capgame.week.editions import KIT_FIELDS, improvement_effects
 from capgame.week.lifecycle import USE_KIT_PREFIX, NightCost, NightResult, Week
 from capgame.week.names import day_name

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from functools import partial
+from collections.abc import Sequence
 from typing import TypeVar
 
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
 from capgame.moves.parser import parse_immediate_move
-from capgame.runtime.pools.fork import can_fork_now, run_in_fork
+from capgame.reruns.forking import run_on_copy
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
@@ -148,8 +147,3 @@ class Desk:
             return week.end_night().cost
 
         return run_on_copy(self._week, tried)
-
-
-def run_on_copy(week: Week, job: Callable[[Week], T]) -> T:
-    """Return the job's result on a copy of the week: a forked process if possible, otherwise a replay."""
-    return run_in_fork(partial(job, week)) if can_fork_now() else job(week.copy())

@@ -16,10 +16,10 @@ from functools import partial
 from statistics import mean
 from typing import Any
 
+from capgame.reruns.forking import run_on_copy
 from capgame.runtime import gc
 from capgame.values.seed import pronounceable_seed
 from capgame.values.units import SECOND_US
-from capgame.week.desk import run_on_copy
 from capgame.week.editions import EDITIONS, LATEST_EDITION, PAY_DEBTS
 from capgame.week.lifecycle import NightCost, Week, raise_par
 from capgame.week.night import NightMoves

@@ -13,26 +13,26 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from capgame.analyses.account.causes import Cause, Causes, FaultCause, MoveCause
-from capgame.analyses.account.comparison import Rerun
+from capgame.analyses.account.comparison import RerunHarms
 from capgame.analyses.account.harms import read_harms
 from capgame.analyses.account.investigation import Investigation
 from capgame.analyses.account.items import Account, Basis, Item
+from capgame.analyses.account.nights import clean_up_hooks
 from capgame.analyses.account.obstacles import Trouble
 from capgame.analyses.account.reasons import Blocked
 from capgame.analyses.account.recording import Recording
-from capgame.analyses.account.reruns import clean_up_hooks
 from capgame.checkers.contracts import NO_LOST_WRITES
-from capgame.game.script import ScriptRunner, SessionHook
+from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import join_names, join_sentences, punctuate, tr
 from capgame.moves import Move
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.runner import ActiveFault, Nemesis
-from capgame.runtime import gc
-from capgame.sim.stepped import run_stepped
+from capgame.reruns.forking import run_on_copy
+from capgame.reruns.rerun import Rerun
+from capgame.reruns.steps import Steps
 from capgame.views.account.items import ItemView, item_views
 from capgame.week.counterfactuals import replay_to_last_dusk
-from capgame.week.desk import run_on_copy
 from capgame.week.fault_origins import Origin, SideEffect
 from capgame.week.lifecycle import USE_KIT_PREFIX, NightResult, Week
 from capgame.week.narration import describe_called_debt
@@ -49,27 +49,38 @@ class NightAccount:
     origins: Origins
 
 
-@gc.gc_paused()
-def measure_night(seed: str, results: tuple[NightResult, ...]) -> NightAccount:
+class _WeekNight:
+    """A week's night as the account's `Night`. `origins` is known once it has been recorded."""
+
+    def __init__(self, at_dusk: Week, night: NightResult) -> None:
+        self._at_dusk = at_dusk
+        self._night = night
+        self.origins: Origins = {}
+
+    def record(self) -> Steps[Recording]:
+        played = self._at_dusk.copy()
+        yield None
+        recording = Recording(played.session, _shift(self._night))
+        samples = [(at, recording.sample) for at in recording.sample_times]
+        _play(played, self._night.moves, samples, recording.shift.stop)
+        played.end_night()
+        if self._night.cost.split:  # even one such order ends the week, so it must rank first and never be pooled
+            played.session.tally.contracts[NO_LOST_WRITES] = False
+        self.origins = played.tonight.faults.origins
+        recording.services = played.session.services
+        recording.faults = _one_fault_per_origin(played.session.nemesis, self.origins)
+        return recording
+
+    def rerun(self, without: Causes, until_us: int) -> RerunHarms:
+        return run_on_copy(self._at_dusk, partial(_rerun, self._night, self.origins, without, until_us))
+
+
+def measure_night(seed: str, results: tuple[NightResult, ...]) -> Steps[NightAccount]:
     """Return the account of the last of these nights."""
-    night = results[-1]
-    at_dusk = replay_to_last_dusk(seed, results)
-    played = at_dusk.copy()
-    recording = Recording(played.session, _shift(night))
-    samples = [(at, recording.sample) for at in recording.sample_times]
-    _play(played, night.moves, samples, recording.shift.stop)
-    played.end_night()
-    if night.cost.split:  # even one such order ends the week, so it must rank first and never be pooled
-        played.session.tally.contracts[NO_LOST_WRITES] = False
-    origins = played.tonight.faults.origins
-    faults = _one_fault_per_origin(played.session.nemesis, origins)
-
-    def play_again(without: Causes, until_us: int) -> Rerun:
-        return run_on_copy(at_dusk, partial(_rerun, night, origins, without, until_us))
-
-    products = [service.name for service in played.session.services]
-    account = Investigation(recording, products, play_again, faults=faults).finish()
-    return NightAccount(account, night, origins)
+    night = _WeekNight(replay_to_last_dusk(seed, results), results[-1])
+    recording = yield from night.record()
+    account = yield from Investigation(night, recording).steps()
+    return NightAccount(account, results[-1], night.origins)
 
 
 def night_item_views(measured: NightAccount) -> tuple[ItemView, ...]:
@@ -92,11 +103,10 @@ def _play(week: Week, moves: NightMoves, hooks: Iterable[tuple[int, SessionHook]
         week.submit(text)
 
     submissions = [(dusk_us(week.day) + at, partial(submit, text)) for at, text in moves]
-    runner = ScriptRunner(week.session, (), [*submissions, *hooks])
-    run_stepped(runner.advance(until_us))
+    Rerun(week.session, hooks=[*submissions, *hooks]).advance(until_us)
 
 
-def _rerun(night: NightResult, origins: Origins, without: Causes, until_us: int, week: Week) -> Rerun:
+def _rerun(night: NightResult, origins: Origins, without: Causes, until_us: int, week: Week) -> RerunHarms:
     """Play the night again on a `week` at dusk, `without` some causes, and return its harms up to `until_us`."""
     left_out = [origins[cause.fault] for cause in without if isinstance(cause, FaultCause)]
     if night.called_debt is None:
@@ -107,7 +117,7 @@ def _rerun(night: NightResult, origins: Origins, without: Causes, until_us: int,
     _play(week, moves, clean_up_hooks(without), min(until_us, shift.stop))
     if until_us > shift.stop:
         week.end_night()
-    return Rerun.of(read_harms(week.session, shift), until_us, week.session.timeline.events)
+    return RerunHarms.of(read_harms(week.session, shift), until_us, week.session.timeline.events)
 
 
 def _remaining_moves(moves: NightMoves, without: Causes) -> Iterator[tuple[int, str]]:

@@ -9,7 +9,7 @@ import pytest
 from capgame.analyses.account.attribution import attribute
 from capgame.analyses.account.budget import EVENT_BUDGET, RerunBudget
 from capgame.analyses.account.causes import FaultCause, MoveCause, Omission
-from capgame.analyses.account.comparison import HarmGroups, Rerun
+from capgame.analyses.account.comparison import HarmGroups, RerunHarms
 from capgame.analyses.account.harms import FAILED, Harm, HarmKey
 from capgame.analyses.account.items import Basis
 from capgame.checkers.anomaly import AnomalyKind
@@ -54,7 +54,7 @@ def findings(failing, suspects=(A, B, C), omissions=(), events=EVENT_BUDGET, fam
         ticks = failing(everything - set(without))
         if ticks is None:
             return None
-        return groups.compare(Rerun.of(harms_at(ticks, family), until_us, events_by(until_us)), until_us, range(0))
+        return groups.compare(RerunHarms.of(harms_at(ticks, family), until_us, events_by(until_us)), until_us, range(0))
 
     found = attribute(groups.split(harms), suspects, omissions, RerunBudget(measure, events_by, events))
     assert sum(len(finding.harms) for finding in found) == len(harms)

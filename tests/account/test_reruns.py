@@ -9,7 +9,7 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.analyses.account import reruns
+from capgame.analyses.account import nights as reruns
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.items import Basis
 from capgame.game.headless import RunChoices, run_level

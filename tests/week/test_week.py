@@ -21,11 +21,11 @@ from capgame.errors import NotVerified
 from capgame.i18n import catalogue, tr, using_language
 from capgame.records import daily
 from capgame.records.progress import Progress
+from capgame.reruns.forking import run_on_copy
 from capgame.tui.terminal.crashes import replay_command
 from capgame.tui.week.reference import RUNBOOKS
 from capgame.values.seed import pronounceable_seed
 from capgame.week import Desk, Week, WeekRecord, lifecycle, load_policy, play_week
-from capgame.week.desk import run_on_copy
 from capgame.week.editions import EDITIONS, morning_offers, nights_of
 from capgame.week.measurement import BLIND_SCRIPTS, is_fit_for_date
 from capgame.week.names import _checked_seeds

@@ -37,7 +37,7 @@ AS_GOOD_AS_ALL = 0.95  # the rest of such a group is not worth a search of its o
 
 
 @dataclass(frozen=True, slots=True)
-class Rerun:
+class RerunHarms:
     """What a rerun came to. It is small, because it leaves a forked process."""
 
     harms: tuple[tuple[HarmKey, float], ...]  # each with its share of a limit
@@ -46,7 +46,7 @@ class Rerun:
     errors: Mapping[HarmKey, str]
 
     @classmethod
-    def of(cls, harms: Iterable[Harm], until_us: int, events: int) -> Rerun:
+    def of(cls, harms: Iterable[Harm], until_us: int, events: int) -> RerunHarms:
         """Summarize the harms of a rerun that was played to `until_us`."""
         # A request that is still on its way has not failed.
         decided = [harm for harm in harms if harm.anomaly or harm.decided_us <= until_us]
@@ -103,7 +103,7 @@ class HarmGroups:
     def split(self, harms: Iterable[Harm]) -> list[list[Harm]]:
         return list(self._by_group(harms).values())
 
-    def compare(self, rerun: Rerun, until_us: int, changed: range) -> Comparison:
+    def compare(self, rerun: RerunHarms, until_us: int, changed: range) -> Comparison:
         """Return which of the run's harms are gone in a rerun, and which recur.
 
         The rerun was played to `until_us`, and left out what was in force during `changed`.
@@ -131,7 +131,7 @@ class HarmGroups:
             repeated_errors=frozenset(harm.error for harm in decided if rerun.errors.get(harm.key) == harm.error),
         )
 
-    def _differences(self, rerun: Rerun, decided: Sequence[Harm], until_us: int) -> list[_Difference]:
+    def _differences(self, rerun: RerunHarms, decided: Sequence[Harm], until_us: int) -> list[_Difference]:
         """Pair the run's harms with the rerun's, and return what is left over in each group of `decided` harms."""
         unmatched = Counter(key for key, _ in rerun.harms)
         spared = []

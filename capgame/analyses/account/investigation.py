@@ -1,8 +1,8 @@
-"""Works out a run's account, at once or one rerun at a time."""
+"""Works out a night's account, one rerun at a time. The commands, the API, the screens and the week all come here."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable
 from contextlib import closing
 from dataclasses import replace
 
@@ -10,23 +10,20 @@ from capgame.analyses.account.attribution import Finding, attribute
 from capgame.analyses.account.budget import EVENT_BUDGET, RerunBudget
 from capgame.analyses.account.builder import AccountBuilder
 from capgame.analyses.account.causes import Causes
-from capgame.analyses.account.comparison import Comparison, HarmGroups, Rerun
+from capgame.analyses.account.comparison import Comparison, HarmGroups
 from capgame.analyses.account.harms import read_harms
 from capgame.analyses.account.items import Account, Basis
+from capgame.analyses.account.nights import LevelNight, Night
 from capgame.analyses.account.recording import Recording
-from capgame.analyses.account.reruns import NightPlayer
 from capgame.analyses.account.suspects import list_omissions, list_prime_suspects, list_suspects
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
 from capgame.game.past import can_replay_run
-from capgame.game.results.schema import RunResult, worst_product_index
+from capgame.game.results.schema import RunResult
 from capgame.game.script import TimedMoves
 from capgame.levels.level import Level
-from capgame.nemesis.runner import ActiveFault
-
-# Plays the night without some causes, up to a time. It returns None if that run crashes.
-PlayAgain = Callable[[Causes, int], Rerun | None]
+from capgame.reruns.steps import Steps, finish
 
 
 def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
@@ -58,15 +55,14 @@ def observed_account(run: HeadlessRun, product: str | None = None) -> Account:
 
 def _investigate(config: RunConfig, moves: TimedMoves, result: RunResult, events: int) -> Account | None:
     """Play a run again, and return its weakest product's account. Return None if that doesn't reproduce `result`."""
-    with closing(NightPlayer(config, moves, _end_us(config.level.duration_us, result))) as player:
+    with closing(LevelNight(config, moves, result.stopped_us)) as night:
         try:
-            recording = player.record()
+            recording = finish(night.record())
         except CapgameError:
             return None
         if recording.history_digest(is_stopped=result.stopped_us is not None) != result.history_digest:
             return None
-        weakest = recording.session.services[worst_product_index(result.products)]
-        return Investigation(recording, [weakest.name], player.rerun, events).finish()
+        return finish(Investigation(night, recording, events).steps())
 
 
 def _has_harm(result: RunResult) -> bool:
@@ -77,35 +73,24 @@ def _end_us(duration_us: int, result: RunResult) -> int:
     return duration_us if result.stopped_us is None else result.stopped_us
 
 
-class _TurnOver(Exception):
-    """Interrupts the attribution when it asks for a second new rerun in one turn."""
+class _StepOver(Exception):
+    """Interrupts the attribution when it asks for a second new rerun in one step."""
 
 
 class Investigation:
-    """The search for the causes of some products' harms in a recorded night.
+    """The search for the causes of the harms in a night's `recording`. `events` is the budget for reruns."""
 
-    Call `finish` to get the account at once, or `take_turn` until it returns one. `events` is the budget for reruns,
-    and `faults` limits the faults that are suspected.
-    """
-
-    def __init__(
-        self,
-        recording: Recording,
-        products: Collection[str],
-        play_again: PlayAgain,
-        events: int = EVENT_BUDGET,
-        faults: Sequence[ActiveFault] | None = None,
-    ) -> None:
+    def __init__(self, night: Night, recording: Recording, events: int = EVENT_BUDGET) -> None:
+        self._night = night
         self._recording = recording
-        self._play_again = play_again
         self._events = events
-        begun = recording.session.nemesis.begun if faults is None else faults
-        self._suspects = list_suspects(recording.session, recording.shift, begun)
+        self._suspects = list_suspects(recording.session, recording.shift, recording.faults)
         self._builder = AccountBuilder(recording, self._suspects)
         self._omissions = list_omissions(recording.session, recording.shift, self._suspects)
         harms = read_harms(recording.session, recording.shift)
         boundaries = [at for suspect in self._suspects for at in (suspect.at_us, suspect.until_us)]
         self._groups = HarmGroups(harms, boundaries)
+        products = [service.name for service in recording.services]
         self._harms = [harm for harm in harms if harm.key.product in products and not harm.is_waived]
         self._measured: dict[tuple[Causes, int], Comparison | None] = {}
         self._prime_suspects = list_prime_suspects(self._suspects, self._harms, recording.failures)
@@ -114,25 +99,27 @@ class Investigation:
         """Return what was seen, to be shown until the causes are known."""
         return replace(self._builder.build([Finding(self._harms, Basis.UNKNOWN)]), is_complete=False)
 
-    def finish(self) -> Account:
-        """Make all the reruns that are still needed, and return the account."""
-        return self._attribute(self._measure)
+    def steps(self) -> Steps[Account]:
+        """Make one rerun in each step, and return the account."""
+        while (account := self._take_step()) is None:
+            yield None
+        return account
 
-    def take_turn(self) -> Account | None:
+    def _take_step(self) -> Account | None:
         """Make at most one more rerun. Return the account if it needs no more.
 
-        Each turn reasons from the start, with the reruns so far. That is quick, and keeps the reasoning plain code.
+        Each step reasons from the start, with the reruns so far. That is quick, and keeps the reasoning plain code.
         """
         known = len(self._measured)
 
         def measure_one(without: Causes, until_us: int) -> Comparison | None:
             if len(self._measured) > known and (without, until_us) not in self._measured:
-                raise _TurnOver
+                raise _StepOver
             return self._measure(without, until_us)
 
         try:
             return self._attribute(measure_one)
-        except _TurnOver:
+        except _StepOver:
             return None
 
     def _attribute(self, measure: Callable[[Causes, int], Comparison | None]) -> Account:
@@ -146,7 +133,7 @@ class Investigation:
     def _measure(self, without: Causes, until_us: int) -> Comparison | None:
         """Compare the run with a rerun `without` some causes, which is played only once. Return None if it crashes."""
         if (without, until_us) not in self._measured:
-            rerun = self._play_again(without, until_us)
+            rerun = self._night.rerun(without, until_us)
             changed = range(min(cause.at_us for cause in without), max(cause.until_us for cause in without))
             self._measured[without, until_us] = self._groups.compare(rerun, until_us, changed) if rerun else None
         return self._measured[without, until_us]

@@ -42,8 +42,10 @@ def check_in_parallel(
     if jobs == 1:
         yield map(check, histories)
         return
-    from capgame.runtime.pools.base import WorkerLost  # a single history does not pay for this import
-    from capgame.runtime.pools.processes import ProcessPool  # a single history does not pay for this import
+    # A single history does not pay for these imports.
+    from capgame.reruns.forking import can_fork
+    from capgame.runtime.pools.base import WorkerLost
+    from capgame.runtime.pools.processes import ProcessPool
 
     def result(history: HistoryInput, future: Future[T]) -> T:
         try:
@@ -51,7 +53,7 @@ def check_in_parallel(
         except WorkerLost as error:
             return lost(history, str(error))
 
-    with ProcessPool(jobs, copies=True) as pool:
+    with ProcessPool(jobs, copies=can_fork()) as pool:
         # All are submitted at once, so that one slow history does not leave the other workers idle.
         yield map(result, histories, [pool.submit(partial(check, history)) for history in histories])
 

@@ -16,7 +16,7 @@ from typing import TypeAlias
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.compat.members import aliased
 from capgame.game.ledger.entries import LedgerTotals
-from capgame.game.scoring.budgets import RunOutcome
+from capgame.game.scoring.budgets import RunOutcome, Tally
 from capgame.game.scoring.refusals import RefusalCause
 from capgame.history.operation import Operation
 from capgame.moves import Move, MoveStatus
@@ -310,6 +310,6 @@ def _cumulative_shares(slo: SloResult, costs: Sequence[Number]) -> list[float]:
     return [min(1000.0, scale * total) for total in accumulate(costs)]  # 2^1000 is close to the largest float
 
 
-def worst_product_index(products: Sequence[ProductResult]) -> int:
+def worst_product_index(products: Sequence[ProductResult | Tally]) -> int:
     """Return the index of the product with the lowest score, or 0 if there are none."""
     return min(range(len(products)), key=lambda index: (products[index].score, products[index].stars), default=0)

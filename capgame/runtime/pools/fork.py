@@ -1,6 +1,6 @@
 """Forked copies of this process, which start instantly with everything already imported and loaded.
 
-Only a single-threaded process is forked. Another thread's held lock or half-written output would be frozen in the copy.
+Whether forking is safe is for `capgame.reruns.forking` to say.
 """
 
 from __future__ import annotations
@@ -8,20 +8,10 @@ from __future__ import annotations
 import os
 import signal
 import sys
-import threading
 from collections.abc import Callable
 from contextlib import suppress
-from typing import cast
 
 from capgame.runtime import gc
-from capgame.runtime.pools.base import T, WorkerLost, pack_outcome, unpack_result
-
-# On macOS a forked child can crash in the system's libraries, and under WebAssembly `os.fork` exists but fails.
-CAN_FORK = hasattr(os, "fork") and sys.platform not in {"darwin", "emscripten", "wasi"}
-
-
-def can_fork_now() -> bool:
-    return CAN_FORK and threading.active_count() == 1
 
 
 def fork(work: Callable[[], object]) -> int:
@@ -40,24 +30,6 @@ def wait_for_exit(pid: int) -> int:
     with suppress(ChildProcessError):
         return os.waitpid(pid, 0)[1]
     return 0
-
-
-def run_in_fork(task: Callable[[], T]) -> T:
-    """Return the result of a task without letting it change this process. Raise WorkerLost if the fork dies."""
-    read_end, write_end = os.pipe()
-
-    def run_child() -> None:
-        os.close(read_end)
-        with os.fdopen(write_end, "wb") as out:
-            out.write(pack_outcome(task))
-
-    pid = fork(run_child)
-    os.close(write_end)
-    with os.fdopen(read_end, "rb") as pipe:
-        outcome = pipe.read()
-    if wait_for_exit(pid) or not outcome:
-        raise WorkerLost
-    return cast("T", unpack_result(outcome))
 
 
 class ForkedProcess:

@@ -1,7 +1,7 @@
 """A pool of local worker processes, each driven by one thread of this process.
 
 1. A worker is normally a new interpreter with this one's module path. That works on every platform and beside other
-   threads. A command that has no other threads can ask for forks instead.
+   threads. A command that `capgame.reruns.forking` allows to fork can ask for forks instead.
 2. A task runs in the worker's main thread, so it may set an alarm or fork.
 3. Workers ignore Ctrl-C. They exit with the parent, even if it is killed, and take their own forks with them.
 
@@ -22,10 +22,11 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import Any
+from queue import SimpleQueue
+from typing import Any, BinaryIO
 
 from capgame.runtime.pools.base import Pool, T, WorkerLost, pack_task, run_packed_task, unpack_result
-from capgame.runtime.pools.fork import ForkedProcess, can_fork_now
+from capgame.runtime.pools.fork import ForkedProcess
 
 MAX_ATTEMPTS = 2  # per task; its first worker may have died for an unrelated reason
 _WORKER_PROGRAM = "import sys; from capgame.runtime.pools.processes import serve; serve(int(sys.argv[1]))"
@@ -77,13 +78,13 @@ def fork_worker() -> WorkerProcess:
 
 
 class WorkerGroup:
-    """One worker per calling thread. Up to `copies` of them are forked in advance, where forking is safe."""
+    """One worker per calling thread. Up to `copies` of them are forked in advance."""
 
     def __init__(self, copies: int = 0) -> None:
         self._thread_local = threading.local()
         self._all: list[WorkerProcess] = []
         with suppress(OSError):  # out of memory; a new interpreter needs less
-            for _ in range(copies if can_fork_now() else 0):
+            for _ in range(copies):
                 self._all.append(fork_worker())
         self._idle = [*self._all]
         self._lock = threading.Lock()
@@ -131,26 +132,51 @@ class WorkerGroup:
 
 def serve(parent: int) -> None:
     """Run tasks in a worker until the parent closes the pipe."""
-    _set_up_signals(parent)
-    tasks, results = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
+    _set_up_signals()
+    pipe, results = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
     os.dup2(2, 1)
+    next_task = _end_with_parent(parent, pipe)
     with suppress(EOFError, OSError):
         while True:
-            pickle.dump(run_packed_task(pickle.load(tasks)), results)
+            pickle.dump(run_packed_task(next_task()), results)
             results.flush()
     os._exit(0)
 
 
-def _set_up_signals(parent: int) -> None:
+def _set_up_signals() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Windows sends it to every process on the console
-    if sys.platform == "linux":  # a watchdog thread would stop tasks from forking
+    if hasattr(os, "killpg"):
+        signal.signal(signal.SIGCHLD, signal.SIG_DFL)  # tasks wait for their forks, even if our parent ignores SIGCHLD
+        signal.signal(signal.SIGTERM, lambda *_: _end_process_group())
+
+
+def _end_with_parent(parent: int, pipe: BinaryIO) -> Callable[[], bytes]:
+    """Make this worker end with its parent, even during a task. Return a function that waits for the next task."""
+    if sys.platform == "linux":  # a second thread would stop tasks from forking
         ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGTERM)
         if os.getppid() != parent:
             os._exit(1)  # the parent died before the call above
+        return partial(pickle.load, pipe)
+    else:  # noqa: RET505 (mypy skips only this form of a check of the platform)
+        tasks: SimpleQueue[bytes] = SimpleQueue()
+        threading.Thread(target=_read_tasks, args=(pipe, tasks), daemon=True).start()
+        return tasks.get
+
+
+def _read_tasks(pipe: BinaryIO, tasks: SimpleQueue[bytes]) -> None:
+    """Read tasks until the pipe ends, as it does however the parent ends. Then end this worker."""
+    with suppress(EOFError, OSError, pickle.UnpicklingError):
+        while True:
+            tasks.put(pickle.load(pipe))
+    _end_process_group()
+
+
+def _end_process_group() -> None:
+    """End this worker, and the processes that its tasks have started."""
     if hasattr(os, "killpg"):
-        signal.signal(signal.SIGCHLD, signal.SIG_DFL)  # tasks wait for their forks, even if our parent ignores SIGCHLD
-        signal.signal(signal.SIGTERM, lambda *_: os.killpg(0, signal.SIGKILL))
+        os.killpg(0, signal.SIGKILL)
+    os._exit(1)
 
 
 class ProcessPool(Pool):

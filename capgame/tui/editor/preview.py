@@ -17,7 +17,6 @@ from capgame.levels.level import Level
 from capgame.playback.moments import shift_view_job
 from capgame.render.pages.editor import UnattendedRunView, unattended_run_view
 from capgame.reruns.keeper import KeeperRequest
-from capgame.runtime.pools.fork import CAN_FORK
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory, replay_to
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
@@ -92,9 +91,8 @@ class LevelPreview:
 
     async def _play_to_end(self, run: RewindableRun) -> None:
         """Play on to the end, resuming where an edit or cursor move last interrupted it."""
-        chunk_us = PLAY_CHUNK_US if CAN_FORK else run.until  # without fork, each chunk would restart at 0:00
         while self._played_us < run.until:
-            until = min(self._played_us + chunk_us, run.until)
+            until = min(self._played_us + PLAY_CHUNK_US, run.until)
             view: ShiftView | None = await self._keeper.ask(run.config, KeeperRequest((), until, shift_view_job(0)))
             if self._outdated.is_set():
                 return

@@ -8,13 +8,13 @@ from dataclasses import dataclass, replace
 
 from capgame.analyses.account.investigation import Investigation
 from capgame.analyses.account.items import Account
-from capgame.analyses.account.reruns import NightPlayer
+from capgame.analyses.account.nights import LevelNight
 from capgame.errors import SimulationError
 from capgame.game.crashes import RunCrash, describe_crash
 from capgame.game.headless import RunChoices, build_move_script
-from capgame.game.service import Service
 from capgame.i18n import current_wording
 from capgame.levels.level import Level
+from capgame.reruns.steps import finish
 from capgame.views.debrief.outcome import Outcome, read_outcome
 from capgame.views.debrief.theorem import count_allowed_stale_reads
 
@@ -58,22 +58,19 @@ def _turns(level: Level, choices: RunChoices, stopped_us: int | None) -> Generat
     """
     config = choices.config(level)
     moves = tuple(build_move_script(config, choices.moves))
-    with closing(NightPlayer(config, moves, level.duration_us if stopped_us is None else stopped_us)) as player:
-        recording = player.record()
+    with closing(LevelNight(config, moves, stopped_us)) as night:
+        recording = finish(night.record())
         session = recording.session
-        weakest = min(session.services, key=_standing)
-        investigation = Investigation(recording, [weakest.name], player.rerun)
+        (weakest,) = recording.services
+        investigation = Investigation(night, recording)
         digest = recording.history_digest(is_stopped=stopped_us is not None)
         outcome = read_outcome(weakest)._replace(allowed_stale_reads=count_allowed_stale_reads(session.services))
         progress = AccountProgress(investigation.so_far(), outcome, digest)
-        account = None
-        while account is None:
-            yield progress
-            account = investigation.take_turn()
+        steps = investigation.steps()
+        try:
+            while True:
+                yield progress
+                next(steps)
+        except StopIteration as end:
+            account = end.value
     yield replace(progress, account=account)
-
-
-def _standing(service: Service) -> tuple[int, int]:
-    """Return the key that sorts products from weakest to strongest."""
-    tally = service.judge.meters.tally
-    return tally.score, tally.stars

@@ -13,7 +13,7 @@ from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import Any
 
-from capgame.runtime.pools.fork import CAN_FORK
+from capgame.reruns.forking import PLATFORM_CAN_FORK
 from capgame.web.server.game_process import GameRequest
 
 
@@ -21,7 +21,7 @@ class GameLauncher:
     """Starts games from a fork server that has the game preloaded, or by spawning where fork is unavailable."""
 
     def __init__(self) -> None:
-        can_fork = CAN_FORK and "forkserver" in multiprocessing.get_all_start_methods()
+        can_fork = PLATFORM_CAN_FORK and "forkserver" in multiprocessing.get_all_start_methods()
         self._context: Any = multiprocessing.get_context("forkserver" if can_fork else "spawn")
         if can_fork:
             self._context.set_forkserver_preload(["capgame.web.server.preload"])
