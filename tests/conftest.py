@@ -7,6 +7,7 @@ import gc
 import inspect
 import os
 import sys
+import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -17,8 +18,10 @@ import pytest
 from hypothesis import settings
 
 from capgame.i18n import ENGLISH, NO_WORDS, set_language, set_level_words
+from capgame.reruns import forking
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
+from tests.support import run_guard
 from tests.support.sampling import SHORT_SOAKS
 
 os.environ["CAPGAME_LANG"] = "en"  # whatever the machine's locale is
@@ -32,6 +35,7 @@ gc.set_threshold(300_000, 20, 100)  # collecting the tests allocates millions of
 # No deadline: a busy machine is slow, not wrong.
 settings.register_profile("capgame", deadline=None, max_examples=50)
 settings.load_profile("capgame")
+run_guard.install()
 
 # `capgame test` and real servers need POSIX processes and signals.
 collect_ignore = ["maelstrom", "real/test_servers.py"] if sys.platform == "win32" else []
@@ -42,6 +46,27 @@ def _english() -> None:
     """Undo a change of language or of level words by an earlier test."""
     set_level_words(NO_WORDS)
     set_language(ENGLISH)
+
+
+@pytest.fixture(autouse=True)
+def _only_the_engine_starts_runs() -> Iterator[None]:
+    run_guard.offenders.clear()
+    yield
+    assert not run_guard.offenders
+
+
+@pytest.fixture(autouse=True, scope="module")
+def _forks_beside_xdist(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Overlook an xdist worker's thread, which only reads its pipe. Otherwise no test here would ever fork.
+
+    The tests of the API and the plugin see what a user's tests see.
+    """
+    if "PYTEST_XDIST_WORKER" not in os.environ or request.path.parent.name == "api":
+        yield
+        return
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(forking, "count_threads", threading.active_count)
+        yield
 
 
 @contextmanager

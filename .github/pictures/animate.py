@@ -16,18 +16,19 @@ from collections.abc import Sequence
 from itertools import groupby
 from pathlib import Path
 
+from capgame.analyses.measuring import measure_play
+from capgame.analyses.what_if import WhatIf
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME
 from capgame.report.svg import canvas_to_svg
+from capgame.reruns.steps import finish
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.views.debrief.plays import measure_play
-from capgame.views.debrief.what_if import WhatIf
 
 FOLDER = Path(__file__).parent
 sys.path.insert(0, str(FOLDER.parents[1]))
@@ -101,7 +102,7 @@ async def draw_what_if(saves: Path) -> list[str]:
     """Film the what-if as the selection goes from a lost run to the earliest move, and back."""
     level = find_level("overbooked")
     what_if = WhatIf(level, RunChoices("crdt", level.seed, (), ("28s freeze n3",)), ["crdt"])
-    measured = {choices: measure_play(level, choices, "") for choices in what_if.wanted()}
+    measured = {choices: finish(measure_play(level, choices, "")) for choices in what_if.wanted()}
     async with playing(saves, size=SIZE, level=level, options=OPTIONS, skip_home=True) as player:
         film = Film(player)
         await player.app.push_screen(WhatIfScreen(what_if, measured, lambda *_: None))

@@ -22,8 +22,8 @@ from capgame.levels.validation.claims import claim_warnings
 from capgame.real.headless import RealRun
 from capgame.render.text import wrap_document
 from capgame.report.result_text import PAGE_WIDTH
+from capgame.report.summary import DebriefSummary
 from capgame.report.text import report_without_command
-from capgame.views.debrief.summary import DebriefSummary
 
 SIMULATOR_OPTIONS = ("policy", "until", "save", "trace")
 

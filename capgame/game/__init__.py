@@ -6,8 +6,10 @@ Start with `session`, which builds and advances a run, or `headless`, which play
 - `service`: one product's cluster, clients and judge. Its parts are `probes`, `move_tracker`, `log_growth`,
   `replica_reports`, `wipes` and `final_check`, which see it as a `service_state`.
 - `operator`: the player's moves. `scoring`: checks and budgets. `results`: the final result and its JSON.
-- `ledger`: what became of each acknowledged update. `outlook`: where a run is heading.
+- `ledger`: what became of each acknowledged update.
+- `script`: advances a session through timed moves. `past`: a played run as the inputs that repeat it.
 - `settling`: the final reads after the shift. `fog`: what the player learns, and when.
+- `clues`: which hidden causes the player can rule out.
 - `events`: the typed events that the pager reports. `attribution`: the fault behind a wrong answer.
 - `requests` and `request_path`: single requests sent by hand, and the messages that they cause.
 - `expectations`, `frontier`, `sweep` and `rerun`: tools built on headless runs.

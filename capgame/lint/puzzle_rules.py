@@ -19,9 +19,9 @@ from capgame.levels.yaml.writer import format_flow
 from capgame.lint.findings import LintFinding
 from capgame.nemesis.serialization import fault_to_mapping
 from capgame.puzzles.attempt import EXTRA_NIGHT_SEEDS, ROBUST_NIGHTS_MIN, fault_budget
-from capgame.puzzles.puzzle import FaultScript, Puzzle, build_puzzle
+from capgame.puzzles.puzzle import FIRST_FAULT_US, FaultScript, Puzzle, build_puzzle
 from capgame.puzzles.runner import run_attack
-from capgame.puzzles.search import FIRST_FAULT_US, AttackSearch
+from capgame.puzzles.search import AttackSearch
 from capgame.runtime import shell
 
 PUZZLE_RULES = ("puzzle", "par", "cheaper", "obvious", "remedy")

@@ -1,12 +1,10 @@
-"""Access to any past moment of a run, for rewinding, inspecting and racing.
+"""Plays a night again in order to show it. Each function here runs the simulator and returns a view.
 
-Running coroutines cannot be pickled, so a snapshot is a forked process that sleeps (`reruns/snapshots.py`). To answer
-a query, the keeper wakes the last snapshot before the requested time and runs it forward.
-
-- `keeper`: maintains the snapshots of one run, in a worker process beside the game.
-- `jobs`, `space_time`: the queries that can be run against a moment.
-- `outlooks`: the other job of the keeper's process, which needs no snapshot.
-- `past`: a played run and the moments that the player can jump to.
-- `race`: compares the current run with another one as it plays.
-- `storage`: how a best run is kept in the save file.
+- `moments`, `space_time`: queries for any past moment of a run, which the keeper answers.
+- `result`, `other_causes`, `weaker_model`: what a result's pages and report add to the analyses.
+- `cases`, `messages`: one example of a harm, and the messages behind a wrong answer.
+- `attacks`: the runs behind the puzzle screen.
+- `chooser`, `start`: the choice page, with the cluster at 0:00.
+- `pasted_code`, `best_run`: replays of what was shared or saved.
+- `tutorial`: the tutorial's two runs, as steps.
 """

@@ -1,30 +1,28 @@
 """Queries that a keeper runs against a session at a chosen moment.
 
-Each public `*_job` function returns a picklable job. `shown` is the index of a product in `session.services`.
+Each public `*_query` function returns a picklable query. `shown` is the index of a product in `session.services`.
 """
 
 from __future__ import annotations
 
 from functools import partial
 
-from capgame.game.headless import finish_run
 from capgame.game.results.projection import RunProjection
 from capgame.game.script import TimedMoves
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.levels.level import has_traffic
 from capgame.reruns.rerun import Rerun
-from capgame.reruns.snapshots import KeeperJob
+from capgame.reruns.snapshots import SessionQuery
 from capgame.sim.network import MessageInFlight
-from capgame.views.debrief.plays import PlayPoint, play_point
 from capgame.views.experiment.builder import as_past_experiment
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
 
 
-def shift_view_job(shown: int, known: tuple[RunProjection, ...] = ()) -> KeeperJob[ShiftView]:
-    """Return a job that builds the `ShiftView` of a moment, using the `known` projections made up to that time."""
+def shift_view_query(shown: int, known: tuple[RunProjection, ...] = ()) -> SessionQuery[ShiftView]:
+    """Return a query that builds the `ShiftView` of a moment, using the `known` projections made up to that time."""
     return partial(_build_view, shown=shown, known=known)
 
 
@@ -34,18 +32,8 @@ async def _build_view(session: Session, shown: int, known: tuple[RunProjection, 
     return as_past_experiment(view, session) if view.is_playground and not has_traffic(session.level) else view
 
 
-def play_point_job(moves: TimedMoves, product: str) -> KeeperJob[PlayPoint]:
-    """Return a job that plays the rest of the night and measures it. `moves` include those already made."""
-    return partial(_play_point, moves=moves, product=product)
-
-
-async def _play_point(session: Session, moves: TimedMoves, product: str) -> PlayPoint:
-    Rerun.resume(session, moves).advance(session.duration)
-    return play_point(session.config.level, await finish_run(session), product)
-
-
-def wrong_answer_times_job(shown: int) -> KeeperJob[tuple[int, ...]]:
-    """Return a job that lists the times of a product's wrong answers so far. In fog the list is empty."""
+def wrong_answer_times_query(shown: int) -> SessionQuery[tuple[int, ...]]:
+    """Return a query that lists the times of a product's wrong answers so far. In fog the list is empty."""
     return partial(_wrong_answer_times, shown=shown)
 
 
@@ -54,8 +42,8 @@ async def _wrong_answer_times(session: Session, shown: int) -> tuple[int, ...]:
     return tuple(charge.anomaly.at for charge in charges)
 
 
-def visible_event_times_job(shown: int, moves: TimedMoves, until: int) -> KeeperJob[tuple[int, ...]]:
-    """Return a job that lists the times worth stopping at, from the session's current time to `until`.
+def visible_event_times_query(shown: int, moves: TimedMoves, until: int) -> SessionQuery[tuple[int, ...]]:
+    """Return a query that lists the times worth stopping at, from the session's current time to `until`.
 
     These are the times of pager lines and, outside fog, the midpoints of messages, where they are easiest to see.
     """

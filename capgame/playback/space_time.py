@@ -7,9 +7,10 @@ from typing import NamedTuple
 
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
-from capgame.reruns.snapshots import KeeperJob
+from capgame.playback.messages import record_messages
+from capgame.reruns.snapshots import SessionQuery
 from capgame.values.units import SECOND_US
-from capgame.views.sequence.messages import proof_operations, record_messages
+from capgame.views.sequence.messages import proof_operations
 from capgame.views.sequence.view import MessageLog
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.anomalies import as_shown
@@ -23,8 +24,10 @@ class SpaceTimeView(NamedTuple):
     keys: tuple[str, ...]  # the key of the latest wrong answer, then the other requested keys, newest first
 
 
-def space_time_job(shown: int, moves: TimedMoves, *, explains: bool = True, key: str = "") -> KeeperJob[SpaceTimeView]:
-    """Return a job for one product at the session's time. `moves` are those made so far.
+def space_time_query(
+    shown: int, moves: TimedMoves, *, explains: bool = True, key: str = ""
+) -> SessionQuery[SpaceTimeView]:
+    """Return a query for one product at the session's time. `moves` are those made so far.
 
     Unless it `explains` a wrong answer, it lists the last `WINDOW_US`, for all keys or the given one.
     """

@@ -11,6 +11,10 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from typing import NamedTuple, TypeVar
 
+from capgame.analyses.cap_labels import run_label
+from capgame.analyses.correctness import CorrectnessUsage
+from capgame.analyses.plays import canonical_choices
+from capgame.analyses.what_if import WhatIf
 from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, run_level
 from capgame.game.results.schema import standing_counts
@@ -26,11 +30,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import WHOLE_PPM
-from capgame.views.debrief.cap_labels import run_label
 from capgame.views.debrief.ending import correctness_usage
-from capgame.views.debrief.plays import canonical_choices
-from capgame.views.debrief.what_if import WhatIf
-from capgame.views.wording.correctness import CorrectnessUsage
 from capgame.workloads import WORKLOADS
 
 T = TypeVar("T")

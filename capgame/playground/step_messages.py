@@ -28,6 +28,13 @@ def trace_step(state: PlaygroundState, since_us: int, product: int) -> tuple[Req
             rerun.advance(int(min(past.until, session.timeline.next_event_us)))
 
 
+def play_steps(state: PlaygroundState) -> None:
+    """Play an experiment up to its time, to see that it neither crashes nor hangs."""
+    past = state.past
+    with Rerun.start(past.config, past.moves) as rerun:
+        rerun.advance(past.until)
+
+
 def _hop(message: ShownMessage, is_lost: bool) -> RequestHop:
     sent = message.sent
     route = hop_end(sent.source), hop_end(sent.target), sent.sent_us, sent.arrives_us

@@ -17,8 +17,7 @@ from capgame.levels.level import Level
 from capgame.levels.sections.puzzle import PuzzleSpec, expand_placeholders
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FAULTS
-from capgame.puzzles.puzzle import FaultScript, Puzzle
-from capgame.puzzles.search import FIRST_FAULT_US
+from capgame.puzzles.puzzle import FIRST_FAULT_US, FaultScript, Puzzle
 from capgame.values.units import SECOND_US
 
 BUDGET_ABOVE_PAR = 2

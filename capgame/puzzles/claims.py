@@ -130,3 +130,11 @@ def violation_from_crash(error: Exception, at: int) -> ClaimViolation:
     return ClaimViolation(
         CRASH_VIOLATION, f"{type(error).__name__} {error} at {frame.name}, line {frame.lineno}", at, raised=repr(error)
     )
+
+
+@dataclass(frozen=True, slots=True)
+class AttackOutcome:
+    """The first violation, if any, and the number of operations answered until the run stopped."""
+
+    violation: ClaimViolation | None
+    answered: int

@@ -218,3 +218,6 @@ def script_to_level_text(puzzle: Puzzle, script: FaultScript, name: str = "") ->
     identity = {"seed": puzzle.level.seed} | ({"id": name} if name else {})
     faults = [fault_to_mapping(fault) for fault in script] or None
     return replace_keys(puzzle.level.source, {**identity, "chair": None, "faults": faults})
+
+
+FIRST_FAULT_US = 3 * SECOND_US

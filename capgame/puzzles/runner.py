@@ -3,26 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 
 from capgame.game.config import configure_run
 from capgame.game.session import Session
-from capgame.puzzles.claims import ClaimViolation, SafetyClaim, violation_from_crash
+from capgame.puzzles.claims import AttackOutcome, ClaimViolation, SafetyClaim, violation_from_crash
 from capgame.puzzles.puzzle import FaultScript, Puzzle
 from capgame.runtime import gc
 from capgame.sim.stepped import run_headless
 from capgame.values.units import SECOND_US
 
 CHECK_INTERVAL_US = SECOND_US // 2  # how often the claim is checked during a run
-
-
-@dataclass(frozen=True, slots=True)
-class AttackOutcome:
-    """The first violation, if any, and the number of operations answered until the run stopped."""
-
-    violation: ClaimViolation | None
-    answered: int
 
 
 @gc.gc_paused()

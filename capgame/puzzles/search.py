@@ -24,13 +24,12 @@ from capgame.game.config import build_topology, build_workload, configure_run
 from capgame.i18n import tr
 from capgame.levels.sections.puzzle import expand_placeholders
 from capgame.nemesis.faults import Fault
-from capgame.puzzles.claims import ClaimViolation
-from capgame.puzzles.puzzle import FaultScript, Puzzle
-from capgame.puzzles.runner import AttackOutcome, run_attack
+from capgame.puzzles.claims import AttackOutcome, ClaimViolation
+from capgame.puzzles.puzzle import FIRST_FAULT_US, FaultScript, Puzzle
+from capgame.puzzles.runner import run_attack
 from capgame.runtime.pools.base import InlinePool, Pool, submit_in_order
 from capgame.values.units import SECOND_US
 
-FIRST_FAULT_US = 3 * SECOND_US
 GAPS_US = (0, SECOND_US, 4 * SECOND_US)
 GUESSED_PAIRS_MAX = 300
 ASSUMPTION_DISCOUNT = 3  # when ordering pairs, subtracted for each fault that breaks an assumption

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from functools import cache, cached_property
+from dataclasses import dataclass
+from functools import cached_property
 
+from capgame.analyses.comparison import compare_run
+from capgame.analyses.measuring import PlayTable
+from capgame.analyses.plays import play_point
 from capgame.errors import sanitize
-from capgame.game.headless import HeadlessRun, RunChoices
+from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import command_for_recipient, rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.script import SessionHook
@@ -15,13 +18,13 @@ from capgame.i18n import LevelWords, in_level_words, tr
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_code import encode_run_if_it_fits
+from capgame.report.summary import DebriefSummary, summarize_run
 from capgame.report.text import report_without_command, text_report
-from capgame.reruns.runner import Runner
+from capgame.reruns.inline import run_inline
+from capgame.reruns.jobs import JobRunner
 from capgame.runtime import shell
 from capgame.views.account.items import ItemView
 from capgame.views.debrief.notes import result_items
-from capgame.views.debrief.plays import PlayPoint, compared_plays, play_point
-from capgame.views.debrief.summary import DebriefSummary, summarize_run
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import offer_views
 from capgame.views.shift.builder import build_shift_view
@@ -65,23 +68,16 @@ class CapturedRun:
     @in_level_words
     def trade_off(self) -> TradeOffView:
         """The plays that the game's result compares the run with. Computing it takes a run for each."""
-        level, config, result = self.level, self.run.service.config, self.result
-        yours, runner, is_whole = play_point(level, result, config.product), Runner(level), result.stopped_us is None
+        return run_inline(self._compare)
 
-        @cache
-        def measure(choices: RunChoices) -> PlayPoint | None:
-            if choices == yours.choices and is_whole:
-                return yours
-            other = runner.rerun(choices)
-            return play_point(level, other, config.product) if other else None
-
-        offers, score = [offer.offer for offer in offer_views(level, result)], result.score if result.won else 0
-        measured: dict[RunChoices, PlayPoint | None] = {}
-        for choices in compared_plays(level, yours.choices, config.product, offers, measured, score):
-            measured[choices] = measure(choices)
-        others = tuple(point for point in measured.values() if point and point is not yours)
-        without_moves = measure(replace(yours.choices, moves=())) if result.moves_done and is_whole else None
-        return TradeOffView(level, config, yours, others, without_moves=without_moves)
+    async def _compare(self, runner: JobRunner) -> TradeOffView:
+        config = self.run.service.config
+        yours = play_point(self.level, self.result, config.product)
+        table = PlayTable(runner, self.level, config.product)
+        comparison = await compare_run(table, yours, [offer.offer for offer in offer_views(self.level, self.result)])
+        points = (table.points[choices] for choices in comparison.known)
+        others = tuple(point for point in points if point and point is not yours)
+        return TradeOffView(self.level, config, yours, others, without_moves=comparison.without_moves)
 
     @property
     @in_level_words

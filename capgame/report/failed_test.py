@@ -17,11 +17,12 @@ from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.i18n import tr, using_level_words
+from capgame.playback.messages import record_messages
 from capgame.render.text import hanging_indent
 from capgame.report.result_text import PAGE_WIDTH, result_lines, title_lines, wrap_text
 from capgame.strategies.user_strategies import is_built_in
 from capgame.views.sequence.listing import listing_rows
-from capgame.views.sequence.messages import MessageRecording, proof_operations, record_messages
+from capgame.views.sequence.messages import MessageRecording, proof_operations
 from capgame.views.sequence.view import MessageLog
 from capgame.views.wording.anomalies import as_shown
 

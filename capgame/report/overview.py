@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from capgame.analyses.correctness import result_correctness
 from capgame.game.config import RunConfig
 from capgame.game.decisions import describe_plan
 from capgame.game.rerun import command_for_recipient, load_arguments_for
@@ -22,7 +23,12 @@ from capgame.views.debrief.ending import correctness_usage, describe_broken_limi
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.theorem import theorem_remark
 from capgame.views.shift.timeline import fault_spans
-from capgame.views.wording.correctness import describe_prices, format_cost, result_correctness
+from capgame.views.wording.correctness import (
+    describe_prices,
+    describe_usage,
+    format_cost,
+    name_unit,
+)
 
 MAX_FAULTS, MAX_MOVES = 4, 6
 
@@ -108,7 +114,7 @@ def _promises(part: RunConfig, run: RunResult) -> Iterator[str]:
     yield tr("overview.uptime", share=format_share(contract.uptime_ppm), deadline=deadline)
     result = next((product for product in run.products if product.name == part.product), run)
     usage = result_correctness(part.level, result)
-    limit = f"{format_cost(usage.allowed)} {usage.unit_name}"
+    limit = f"{format_cost(usage.allowed)} {name_unit(usage)}"
     yield tr(
         "overview.correctness", limit=limit if usage.unit else punctuate("{} ({})", limit, describe_prices(part.level))
     )
@@ -156,6 +162,9 @@ def _outcome(captured: CapturedRun) -> tuple[str, ...]:
     result = captured.result
     outcome = format_outcome(result.outcome, result.stars, result.score, went_back=bool(captured.went_back))
     ending = tr("pages.of-1000", score=outcome)
-    uptime, correctness = format_fraction(result.uptime.value), correctness_usage(captured.level, result).text
+    uptime, correctness = (
+        format_fraction(result.uptime.value),
+        describe_usage(correctness_usage(captured.level, result)),
+    )
     measured = tr("overview.measured", ending=capitalize(ending), uptime=uptime, correctness=correctness)
     return measured, *_cause(captured)

@@ -37,7 +37,10 @@ from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.shift.view import NodeView, ShiftView
 from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_anomaly
-from capgame.views.wording.correctness import format_cost
+from capgame.views.wording.correctness import (
+    format_cost,
+    name_unit,
+)
 from capgame.views.wording.dirty_reads import describe_dirty_read
 
 FORMAT = "capgame-film-1"
@@ -186,7 +189,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
         "uptime": format_fraction(result.uptime.value),
         "uptime_slo": format_fraction(result.uptime.slo),
         "truth": format_cost(usage.used),
-        "truth_slo": f"{format_cost(usage.allowed)} {usage.unit_name}",
+        "truth_slo": f"{format_cost(usage.allowed)} {name_unit(usage)}",
         "duration": format_clock(data["until"], tenths=False),
         "closing": overview_html.closing(captured, file_name or f"{overview.default_file_stem(result)}.html", site),
         "text": captured.text,

@@ -14,12 +14,12 @@ from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.level import Level
+from capgame.playback.weaker_model import describe_weaker_model
 from capgame.render.text import wrap_document
 from capgame.report.result_text import MAX_ITEMS, PAGE_WIDTH, join_paragraphs, result_lines, title_lines, wrap_text
-from capgame.views.analysis.weaker_model import describe_weaker_model
+from capgame.report.summary import DebriefSummary, summarize_run
 from capgame.views.debrief.lesson import find_ending
 from capgame.views.debrief.notes import describe_hidden_costs
-from capgame.views.debrief.summary import DebriefSummary, summarize_run
 
 MAX_MOVE_LINES = 3
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from capgame.analyses.plays import unbeaten_plays
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Rect
@@ -15,8 +16,8 @@ from capgame.render.palette import DARK_PALETTE
 from capgame.report.capture import CapturedRun
 from capgame.report.html import escape_html
 from capgame.report.svg import canvas_to_svg
-from capgame.views.debrief.plays import unbeaten_plays
 from capgame.views.debrief.trade_off import describe_hidden_loss
+from capgame.views.wording.correctness import describe_total
 
 OUTCOME_CLASSES = {RunOutcome.WON: "ok", RunOutcome.LOST: "wrong", RunOutcome.PENDING: "link"}
 AXIS_HEIGHT = 34
@@ -61,7 +62,7 @@ def comparison_lines(captured: CapturedRun) -> list[str]:
             "overview.known-play",
             play=view.describe(point, names_placement=names_placement),
             uptime=format_percent(point.uptime_ppm),
-            harm=f"{point.harm.brief} {describe_hidden_loss(point)}".strip(),
+            harm=f"{describe_total(point.harm)} {describe_hidden_loss(point)}".strip(),
         )
         for point in view.listed
     ]

@@ -44,27 +44,19 @@ class ActiveTrial:
     moves: list[tuple[int, Move]]  # earliest first
     claims: ExpectationChecker
     hooks: list[tuple[int, Any]]  # (time, check) for the timed claims, earliest first
-    detailed: bool
     refused: list[MoveRecord] = field(default_factory=list)  # refused in a fork, so missing from this session's records
 
 
 def run_trials(
-    level: Level,
-    trials: Mapping[RunChoices, bool],
-    claimed: Mapping[RunChoices, Iterable[str]],
-    *,
-    detailed: bool = False,
+    level: Level, trials: Mapping[RunChoices, bool], claimed: Mapping[RunChoices, Iterable[str]]
 ) -> OutcomeDict:
     """Run trials with the same offer, knobs and seed. A trial mapped to False may stop early as `LOST_EARLY`.
 
-    Only `detailed` results keep their lists of wrong answers, refusals and seconds.
+    The results don't keep their lists of wrong answers, refusals and seconds.
     """
     first = next(iter(trials))
     config = first.config(level)
-    started = [
-        _start_trial(config, trial, run_to_end, claimed.get(trial, ()), detailed)
-        for trial, run_to_end in trials.items()
-    ]
+    started = [_start_trial(config, trial, run_to_end, claimed.get(trial, ())) for trial, run_to_end in trials.items()]
     traced = any(word in claim for trial in trials for claim in claimed.get(trial, ()) for word in TRACE_WORDS)
     outcomes: OutcomeDict = {}
     for group in [started] if can_fork() else [[run] for run in started]:
@@ -89,12 +81,10 @@ def _recording_crash(level: Level, runs: list[ActiveTrial], outcomes: OutcomeDic
             outcomes.setdefault(run.trial, TrialOutcome(None, crash=describe_crash(level, run.trial, error)))
 
 
-def _start_trial(
-    config: RunConfig, trial: RunChoices, run_to_end: bool, claimed: Iterable[str], detailed: bool
-) -> ActiveTrial:
+def _start_trial(config: RunConfig, trial: RunChoices, run_to_end: bool, claimed: Iterable[str]) -> ActiveTrial:
     claims = ExpectationChecker(claimed, page_times(config.level))
     hooks = sorted(claims.hooks(), key=lambda hook: hook[0])
-    return ActiveTrial(trial, run_to_end, build_move_script(config, trial.moves), claims, hooks, detailed)
+    return ActiveTrial(trial, run_to_end, build_move_script(config, trial.moves), claims, hooks)
 
 
 def _run_to_end(session: Session, active: list[ActiveTrial], outcomes: OutcomeDict) -> None:
@@ -144,7 +134,7 @@ def _judge_trial(session: Session, run: ActiveTrial) -> TrialOutcome:
     operator.records = sorted([*shared, *run.refused], key=lambda record: record.at)
     result = build_result(session)
     operator.records = shared  # the next trial did not make this one's refused moves
-    return TrialOutcome(result if run.detailed else summarize(result), tuple(run.claims.failed(result)))
+    return TrialOutcome(summarize(result), tuple(run.claims.failed(result)))
 
 
 def _branch_on_moves(session: Session, active: list[ActiveTrial], outcomes: OutcomeDict) -> list[ActiveTrial]:

@@ -9,7 +9,7 @@ from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.session import Session
 from capgame.reruns.forking import can_fork
-from capgame.reruns.snapshots import KeeperJob, SnapshotProcess, fork_first_snapshot
+from capgame.reruns.snapshots import SessionQuery, SnapshotProcess, fork_first_snapshot
 from capgame.runtime import gc
 from capgame.runtime.pools.fork import wait_for_exit
 from capgame.sim.stepped import run_stepped
@@ -30,7 +30,7 @@ class Checkpoints:
                 self._snapshots.append(fork_first_snapshot(session))
 
     @gc.gc_paused()
-    def branch_before(self, at: int, query: KeeperJob[T]) -> T:
+    def branch_before(self, at: int, query: SessionQuery[T]) -> T:
         """Return the query's result on a session that hasn't reached `at`: the latest snapshot, or else a new one.
 
         Raises EOFError if the snapshot's fork ends without an answer.
@@ -39,7 +39,7 @@ class Checkpoints:
         if earlier:
             # The snapshot may have died, and it lacks any file that the strategy had open.
             with suppress(CapgameError, OSError):
-                return earlier[-1].run_job((), earlier[-1].at, query)
+                return earlier[-1].run_query((), earlier[-1].at, query)
         with closing(Session(self._config, traced=False)) as session:
             return run_stepped(query(session))
 

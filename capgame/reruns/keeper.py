@@ -19,14 +19,16 @@ from pathlib import Path
 from typing import Any, NamedTuple, Protocol, TypeVar
 
 from capgame.game.config import RunConfig
-from capgame.game.crashes import RunCrash, describe_crash, is_crash
+from capgame.game.crashes import describe_crash
 from capgame.game.past import RewindableRun
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.i18n import Wording, current_wording
+from capgame.reruns.crashes import RerunCrashed
 from capgame.reruns.forking import can_fork
+from capgame.reruns.jobs import Job, Worker, job
 from capgame.reruns.rerun import Rerun
-from capgame.reruns.snapshots import KeeperJob, RunPosition, SnapshotProcess, fork_first_snapshot
+from capgame.reruns.snapshots import RunPosition, SessionQuery, SnapshotProcess, fork_first_snapshot
 from capgame.runtime import gc
 from capgame.runtime.pools.fork import wait_for_exit
 from capgame.sim.stepped import run_stepped
@@ -46,11 +48,11 @@ class RunKeeper(Protocol):
     Every call passes all `moves` submitted up to the queried time. There are few, so no increments are tracked.
     """
 
-    def follow(self, moves: TimedMoves, now: int, job: KeeperJob[T], ahead_us: int = 0) -> T:
-        """Advance to `now` and return the job's result there, or `ahead_us` later if no further move is made."""
+    def follow(self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
+        """Advance to `now` and return the query's result there, or `ahead_us` later if no further move is made."""
 
-    def query_past(self, moves: TimedMoves, at: int, job: KeeperJob[T]) -> T:
-        """Return the job's result at the earlier time `at`, without moving the followed run."""
+    def query_past(self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
+        """Return the query's result at the earlier time `at`, without moving the followed run."""
 
     def close(self) -> None: ...
 
@@ -76,7 +78,7 @@ class SnapshotKeeper:
         self._created_count = 0  # snapshots created so far, including dropped ones
         self._at_memory_limit = False
 
-    def follow(self, moves: TimedMoves, now: int, job: KeeperJob[T], ahead_us: int = 0) -> T:
+    def follow(self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
         if not self._head.leads_to(moves, now):
             self._rewind_to(moves, now)
         while (stop := self._snapshots[-1].at + SNAPSHOT_INTERVAL_US) <= now:
@@ -85,10 +87,10 @@ class SnapshotKeeper:
             self._snapshots.append(self._head.fork())
             self._thin_out()
         self._head.advance(moves, now)
-        return self._head.run_job(moves, now + ahead_us, job)
+        return self._head.run_query(moves, now + ahead_us, query)
 
-    def query_past(self, moves: TimedMoves, at: int, job: KeeperJob[T]) -> T:
-        return self._nearest(moves, at).run_job(moves, at, job)
+    def query_past(self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
+        return self._nearest(moves, at).run_query(moves, at, query)
 
     def close(self) -> None:
         for snapshot in (self._head, *self._snapshots):
@@ -153,7 +155,7 @@ def _process_memory_mb(pid: int) -> float | None:
 class ReplayKeeper:
     """A keeper for platforms without fork, which replays the run for each query.
 
-    A session that its job left unchanged is kept, because a player stepping through a run usually asks about a later
+    A session that its query left unchanged is kept, because a player stepping through a run usually asks about a later
     moment next.
     """
 
@@ -161,15 +163,15 @@ class ReplayKeeper:
         self._setting = config
         self._idle: list[tuple[RunPosition, Session]] = []  # least recently used first
 
-    def follow(self, moves: TimedMoves, now: int, job: KeeperJob[T], ahead_us: int = 0) -> T:
-        return self.query_past(moves, now + ahead_us, job)
+    def follow(self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
+        return self.query_past(moves, now + ahead_us, query)
 
-    def query_past(self, moves: TimedMoves, at: int, job: KeeperJob[T]) -> T:
+    def query_past(self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
         session = self._take_session(moves, at)
         with ExitStack() as cleanup, gc.gc_paused():
             cleanup.callback(session.close)
             Rerun.resume(session, moves).advance(at)
-            result = run_stepped(job(session))
+            result = run_stepped(query(session))
             if session.now == at and not session.over:
                 cleanup.pop_all()
                 self._keep_idle(RunPosition(at, moves), session)
@@ -195,14 +197,14 @@ class ReplayKeeper:
 
 
 class KeeperRequest(NamedTuple):
-    """A request to run `job` at time `now`, or `ahead_us` later.
+    """A request to run `query` at time `now`, or `ahead_us` later.
 
     `is_past` means that the live run is already beyond `now`, so the keeper must not rewind to it.
     """
 
     moves: TimedMoves
     now: int
-    job: KeeperJob[Any]
+    query: SessionQuery[Any]
     ahead_us: int = 0
     is_past: bool = False
 
@@ -234,19 +236,20 @@ class _KeeperCache:
 _keeper_cache = _KeeperCache()
 
 
+def keeper_job(config: RunConfig, request: KeeperRequest) -> Job[Any]:
+    return job(handle_request, config, request).on(Worker.KEEPER)
+
+
 def handle_request(config: RunConfig, request: KeeperRequest) -> Any:
-    """Answer a request in the keeper's process. Return a `RunCrash` if the run crashed, None if a snapshot died."""
+    """Answer a request in the keeper's process. Return None if a snapshot has died."""
     try:
         keeper = _keeper_cache.keeper_for(config)
         if request.is_past:
-            return keeper.query_past(request.moves, request.now, request.job)
-        return keeper.follow(request.moves, request.now, request.job, request.ahead_us)
-    except (EOFError, OSError):  # a snapshot died; the next request starts a new keeper
+            return keeper.query_past(request.moves, request.now, request.query)
+        return keeper.follow(request.moves, request.now, request.query, request.ahead_us)
+    except (EOFError, OSError):  # the next request starts a new keeper
         _keeper_cache.close()
         return None
     except Exception as error:
-        return _describe_crash(config, request, error) if is_crash(error) else None
-
-
-def _describe_crash(config: RunConfig, request: KeeperRequest, error: Exception) -> RunCrash:
-    return describe_crash(config.level, RewindableRun(config, request.moves, request.now).choices, error)
+        choices = RewindableRun(config, request.moves, request.now).choices
+        raise RerunCrashed(describe_crash(config.level, choices, error)) from error

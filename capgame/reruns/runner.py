@@ -13,14 +13,12 @@ from concurrent.futures import Future, as_completed
 from functools import partial
 from itertools import islice
 
-from capgame.errors import BadInput
 from capgame.game.crashes import RunCrash
 from capgame.game.headless import RunChoices
-from capgame.game.results.schema import RunResult
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.reruns.branching import run_trials
-from capgame.reruns.outcome import OutcomeDict, TrialOutcome, TrialOutcomes
+from capgame.reruns.outcome import OutcomeDict, TrialOutcomes
 from capgame.reruns.trials import claims_by_trial, trial_on_night
 from capgame.runtime.pools.base import InlinePool, Pool
 
@@ -82,23 +80,6 @@ class Runner:
         self.crashes += filter(None, (outcomes[trial].crash for trial in new))
         ran = {choices: outcomes[trial] for choices, trial in trials.items() if trial in outcomes}
         return {choices: outcome for choices, outcome in ran.items() if not outcome.crash}
-
-    def rerun(self, choices: RunChoices) -> RunResult | None:
-        """Return a play's whole result, or None if no run is left, the level refuses the play, or it crashes."""
-        if self.runs_left < 1:
-            return None
-        self.runs += 1
-        try:
-            outcome = run_trial(self._level, choices)
-        except BadInput:
-            return None
-        self.crashes += filter(None, [outcome.crash])
-        return outcome.summary
-
-
-def run_trial(level: Level, choices: RunChoices) -> TrialOutcome:
-    """Run one play in this process, and keep its whole result. Raises BadInput."""
-    return run_trials(level, {choices: True}, {}, detailed=True)[choices]
 
 
 def submit_trials(

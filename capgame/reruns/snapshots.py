@@ -2,7 +2,7 @@
 
 - A snapshot holds one end of a pipe and only its keeper holds the other. If the keeper dies in any way, the snapshot
   reads end-of-file and exits.
-- To run a job, a snapshot forks again, so the sleeping process stays at its own time.
+- To run a query, a snapshot forks again, so the sleeping process stays at its own time.
 - Work is killed after `WORK_TIMEOUT_S`, so that a strategy stuck in a loop cannot outlive the game.
 
 Forked processes share memory pages until one writes to them, so a snapshot costs only what the run has changed since.
@@ -34,7 +34,7 @@ MAX_OPEN_FILES = 1_024  # more than a keeper opens; the system's limit is not us
 T = TypeVar("T")
 # A query run against a session. It must be picklable (a module-level function or a partial of one), and it may advance
 # or settle the session.
-KeeperJob = Callable[[Session], Coroutine[Any, Any, T]]
+SessionQuery = Callable[[Session], Coroutine[Any, Any, T]]
 
 
 class AdvanceCommand(NamedTuple):
@@ -48,12 +48,12 @@ class ForkCommand(NamedTuple):
     """Fork a new snapshot. The file descriptor of its pipe is sent next."""
 
 
-class RunJobCommand(NamedTuple):
-    """Run `job` at time `at` in a temporary fork and send back its result."""
+class QueryCommand(NamedTuple):
+    """Run `query` at time `at` in a temporary fork and send back its result."""
 
     moves: TimedMoves
     at: int
-    job: KeeperJob[Any]
+    query: SessionQuery[Any]
 
 
 class ReadyReply(NamedTuple):
@@ -92,9 +92,9 @@ class SnapshotProcess(RunPosition):
         self.at = at
         self.moves = moves
 
-    def run_job(self, moves: TimedMoves, at: int, job: KeeperJob[T]) -> T:
-        """Return the job's result at `at`. Raises SimulationError if the strategy fails, EOFError if none arrives."""
-        return cast("T", self._execute(RunJobCommand(moves, at, job)))
+    def run_query(self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
+        """Return the query's result at `at`. Raises SimulationError if the strategy fails, EOFError if none arrives."""
+        return cast("T", self._execute(QueryCommand(moves, at, query)))
 
     def fork(self) -> SnapshotProcess:
         """Return a new snapshot at the same position."""
@@ -110,13 +110,13 @@ class SnapshotProcess(RunPosition):
     def close(self) -> None:
         self.connection.close()
 
-    def _execute(self, command: AdvanceCommand | RunJobCommand) -> Any:
-        """Send a command to the snapshot and return its result. Raises its error, or EOFError if a job gave nothing."""
+    def _execute(self, command: AdvanceCommand | QueryCommand) -> Any:
+        """Send a command to the snapshot and return its result. Raises its error, or EOFError if there is none."""
         self.connection.send(command)
         result = self._receive_result()
         if isinstance(result, CapgameError):
             raise result
-        if isinstance(command, RunJobCommand) and result is None:
+        if isinstance(command, QueryCommand) and result is None:
             raise EOFError
         return result
 
@@ -145,14 +145,14 @@ def _serve_commands(session: Session, connection: Connection) -> NoReturn:
     while True:
         try:
             connection.send(ReadyReply(os.getpid()))
-            command: AdvanceCommand | ForkCommand | RunJobCommand = connection.recv()
+            command: AdvanceCommand | ForkCommand | QueryCommand = connection.recv()
             match command:
                 case ForkCommand():
                     connection = _fork_with_new_connection(connection)
                 case AdvanceCommand(moves, at):
                     _send_result(connection, partial(Rerun.resume(session, moves).advance, at))
-                case RunJobCommand():
-                    wait_for_exit(fork(partial(_send_result, connection, partial(_run_job, session, command))))
+                case QueryCommand():
+                    wait_for_exit(fork(partial(_send_result, connection, partial(_run_query, session, command))))
         except (EOFError, OSError):
             os._exit(0)
 
@@ -182,9 +182,9 @@ def _fork_with_new_connection(connection: Connection) -> Connection:
     return Connection(handle)
 
 
-def _run_job(session: Session, command: RunJobCommand) -> Any:
+def _run_query(session: Session, command: QueryCommand) -> Any:
     Rerun.resume(session, command.moves).advance(command.at)
-    return run_stepped(command.job(session))
+    return run_stepped(command.query(session))
 
 
 def _send_result(connection: Connection, work: Callable[[], Any]) -> None:

@@ -13,6 +13,7 @@ from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.lint.promises import weak_promises
+from capgame.playback.weaker_model import describe_weaker_model
 from capgame.reruns.trials import trial_on_night
 from capgame.runtime.pools.base import Pool
 from capgame.search.by_cause import choices_on_night
@@ -21,7 +22,6 @@ from capgame.search.standings import best_standings
 from capgame.search.targets import Obstacle
 from capgame.search.writing import written_promises
 from capgame.views.account.items import leading_items
-from capgame.views.analysis.weaker_model import describe_weaker_model
 from capgame.views.debrief.notes import result_items
 
 

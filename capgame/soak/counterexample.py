@@ -5,10 +5,11 @@ from __future__ import annotations
 from capgame.game.config import configure_run
 from capgame.i18n import tr
 from capgame.levels.level import Level, has_traffic
+from capgame.playback.messages import record_messages
 from capgame.puzzles.claims import ClaimViolation
 from capgame.soak.case import case_script
 from capgame.views.sequence.listing import listing_lines
-from capgame.views.sequence.messages import proof_operations, record_messages
+from capgame.views.sequence.messages import proof_operations
 
 FEW_REQUESTS = 10  # the shrinker's aim
 

@@ -10,10 +10,11 @@ from capgame.game.config import configure_run
 from capgame.history.operation import Operation
 from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest
+from capgame.playback.messages import record_messages
 from capgame.soak.case import case_script, without_traffic
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
-from capgame.views.sequence.messages import proof_operations, record_messages
+from capgame.views.sequence.messages import proof_operations
 
 MAX_REQUESTS = 1_000  # more would use up the shrinker's runs
 

@@ -16,6 +16,7 @@ from capgame.game.session import Session
 from capgame.game.settling import SettlePhase
 from capgame.i18n import tr
 from capgame.levels.level import Level
+from capgame.playback.messages import record_messages
 from capgame.puzzles.claims import CRASH_VIOLATION, ClaimViolation, violation_from_crash
 from capgame.sim.stepped import run_headless
 from capgame.soak.case import case_moves, case_script, without_retries
@@ -23,7 +24,6 @@ from capgame.soak.claims import broken_assumptions, claim_for, inherited_assumpt
 from capgame.soak.coverage import Coverage, case_coverage
 from capgame.soak.final_reads import describe_blocked_read, proven_charges
 from capgame.soak.liveness import STUCK, find_liveness_failure, recovery_window
-from capgame.views.sequence.messages import record_messages
 
 
 @dataclass(frozen=True, slots=True)

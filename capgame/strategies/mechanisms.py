@@ -1,7 +1,7 @@
 """The ways in which protocols give wrong answers, as data. A strategy lists its own in `Strategy.mechanisms`.
 
 A debrief names a mechanism only if the run reached its state, at its knob values, for the very requests that went
-wrong. `account/evidence.py` makes that match.
+wrong. `analyses/account/evidence.py` makes that match.
 """
 
 from __future__ import annotations

@@ -8,13 +8,13 @@ Start with `app/application.py` (the app and its shared services), `app/navigati
 - `home`, `briefing`, `puzzles`, `week`, `playground`, `editor`, `debrief`, `shift`, `sharing`, `lookback`: one
   feature each. They ask the app for another screen by posting one of `messages`.
 - `widgets`: base screens, the canvas widget, themes and the clipboard.
-- `engine`: advancing, pausing and rewinding a run in real time, and the worker processes.
+- `engine`: advancing, pausing and rewinding a run in real time, and the scheduler of background jobs.
 - `progress`, `preferences`: the player's campaign state and settings.
 - `terminal`: what the host can do, keyboard layouts, signals and crash reports.
 - `compat`: code that depends on Textual's private parts.
 
 Rules:
-1. A screen receives immutable views and posts small messages. It never reaches into a node, link or timeline.
+1. A screen draws immutable views and posts small messages. Only `engine` starts a run; a screen gives it a job.
 2. Nothing may touch a session while it advances; await `LiveRun.wait_idle()` first.
 3. Real time must not affect a run: its digest equals the headless one whatever the player does with the clock.
 4. Every binding has an id. Events carry the key that was pressed, and `GameScreen.resolve_key` maps it to the game's.

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from capgame.analyses.cap_labels import offer_label
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.i18n import join_sentences, tr, tr_prose
@@ -13,7 +14,6 @@ from capgame.levels.campaign import is_main_level, main_act, position_label
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.strategies.cap import CapLabel
-from capgame.views.briefing.cards import offer_label
 from capgame.views.home import MAX_STARS, LevelRecord
 from capgame.views.spoilers import is_solved
 from capgame.views.wording.designs import name_with_design

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from enum import Enum
+from enum import Enum, auto
 
 from capgame.game.past import Moment, RewindableRun
 from capgame.views.shift.view import ShiftView
@@ -12,10 +12,10 @@ from capgame.views.shift.view import ShiftView
 class MomentKind(Enum):
     """The kinds of moment that the player can step between."""
 
-    EVENT = "event"  # any of the kinds below, or any other pager line
-    PAGE = "page"
-    WRONG = "wrong answer"
-    MOVE = "move"
+    EVENT = auto()  # any of the kinds below, or any other pager line
+    PAGE = auto()
+    WRONG = auto()  # a wrong answer
+    MOVE = auto()
 
 
 def moments_of_kind(

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import Enum
 
-from capgame.errors import BadInput, CapgameError, Undecided
+from capgame.errors import BadInput
 from capgame.game.decisions import describe_plan
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_prose
@@ -14,10 +14,9 @@ from capgame.nemesis.descriptions import fault_label
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.replay_file import Replay
-from capgame.records.share_code import encode_run, without_later_codes
+from capgame.records.share_code import encode_run
 from capgame.records.share_text import STARS_MAX, format_outcome, format_share_text
 from capgame.values.units import format_duration
-from capgame.views.rival import describe_target
 
 MAX_MOVES_SHOWN = 6
 PASTED_CODE_NAME = "code"  # the name that error messages use for it
@@ -85,8 +84,8 @@ def own_code_view(
     except BadInput as error:
         line = ""
         sentences = (str(error),)
-    if _is_attack(level, result):
-        return CodeView(tr("puzzles.share-title"), CodeState.SHARED, sentences, _attack_facts(level, result), line)
+    if is_attack_run(level, result):
+        return CodeView(tr("puzzles.share-title"), CodeState.SHARED, sentences, attack_facts(level, result), line)
     facts = result_facts(result, level, went_back, is_own=True)
     return CodeView(tr("shared.title"), CodeState.SHARED, sentences, facts, line)
 
@@ -101,52 +100,6 @@ def pending_code_view(replay: Replay) -> CodeView:
     return CodeView(tr("shared.pasted"), CodeState.PLAYING, (tr("shared.claims", says=claim),))
 
 
-def verify_pasted_code(text: str) -> CodeView:
-    """Replay the first code or replay in the text, however long that takes, and return the verdict."""
-    from capgame.records.verification import Unverified, verify
-    from capgame.submissions.extraction import extract_recordings
-
-    recording = extract_recordings(without_later_codes(text), PASTED_CODE_NAME)[0]
-    try:
-        replay = recording.replay
-        run = verify(replay)
-    except CapgameError as error:
-        if isinstance(error, Unverified) and error.today is not None:
-            return replayed_code_view(error.replay, error.today, verified=False, player=recording.player)
-        return code_verdict_view(error.exit_code, None, error.beside(PASTED_CODE_NAME))
-    if _is_attack(run.level, run.result):
-        from capgame.puzzles.defence import original_puzzle
-
-        dare = (tr("puzzles.dare"), *(() if original_puzzle(run.level) else (tr("puzzles.own-puzzle"),)))
-        facts = _attack_facts(run.level, run.result)[:-1]
-        return CodeView(
-            tr("puzzles.pasted-title"),
-            CodeState.VERIFIED,
-            dare,
-            facts,
-            result=run.result,
-            is_attack=True,
-            player=recording.player,
-        )
-    custom_level_note = tr("shared.own-level", id=run.level.id)
-    return replayed_code_view(
-        replay, run.result, message="" if run.level.shipped else custom_level_note, player=recording.player
-    )
-
-
-def replayed_code_view(
-    replay: Replay, result: RunResult, *, verified: bool = True, message: str = "", player: str = ""
-) -> CodeView:
-    """Return the view of a replayed recording. Only one from older rules may differ from `result`."""
-    from capgame.records.verification import load_replay_level, older_rules_notice
-
-    notice = older_rules_notice(replay, result)
-    view = code_verdict_view(0 if verified else Undecided.exit_code, result, f"{notice}\n{message}")
-    outcome = format_outcome(result.outcome, result.stars, result.score, went_back=bool(replay.went_back))
-    facts = result_facts(result, load_replay_level(replay), replay.went_back)
-    return replace(view, target=describe_target(outcome, player), facts=facts, notice=notice, player=player)
-
-
 def code_verdict_view(exit_code: int, result: RunResult | None, message: str) -> CodeView:
     """Return the view of a checked code. `message` holds any accompanying messages, one per line."""
     state = STATE_BY_EXIT_CODE.get(exit_code, CodeState.UNDECIDED)
@@ -156,11 +109,11 @@ def code_verdict_view(exit_code: int, result: RunResult | None, message: str) ->
     return CodeView(tr("shared.pasted"), state, sentences, result=result)
 
 
-def _is_attack(level: Level, result: RunResult) -> bool:
+def is_attack_run(level: Level, result: RunResult) -> bool:
     return level.is_attack and not result.moves
 
 
-def _attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...]:
+def attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...]:
     """Return an attack's facts. The faults come last, so that they can be hidden from a defender."""
     from capgame.puzzles.defence import describe_attack  # imported late to keep start-up fast
 

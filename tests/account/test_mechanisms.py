@@ -14,8 +14,8 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.report.summary import summarize_run
 from capgame.report.text import text_report
-from capgame.views.debrief.summary import summarize_run
 from tests.account.reading import cause_seconds, main_view, mechanism, views_of
 
 FOLDER = Path(__file__).parents[1] / "views" / "explanations"

@@ -9,15 +9,16 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.analyses.account import nights as reruns
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.items import Basis
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.session import Session
 from capgame.levels.loader import load_text
-from capgame.runtime.pools.fork import CAN_FORK
+from capgame.playback.result import account_for_result
+from capgame.reruns import checkpoints
+from capgame.reruns.forking import PLATFORM_CAN_FORK
+from capgame.reruns.steps import finish
 from capgame.sim.stepped import run_stepped
-from capgame.views.debrief.account_turns import continue_account
 
 TEXT = """
 capgame: 1
@@ -44,15 +45,17 @@ def run():
     return CHOICES.run(LEVEL)
 
 
-@pytest.mark.skipif(not CAN_FORK, reason="needs fork")
+@pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
 @pytest.mark.parametrize("events", [20_000, 250_000])
 def test_snapshots_change_no_account_and_leave_no_process(run, monkeypatch, events):
-    monkeypatch.setattr(reruns, "can_fork_now", lambda: False)
+    monkeypatch.setattr(checkpoints, "can_fork", lambda: False)
     from_the_start = account_of(run, events)
     snapshots = []
-    fork_snapshot = reruns.fork_first_snapshot
-    monkeypatch.setattr(reruns, "can_fork_now", lambda: True)
-    monkeypatch.setattr(reruns, "fork_first_snapshot", lambda at: snapshots.append(fork_snapshot(at)) or snapshots[-1])
+    fork_snapshot = checkpoints.fork_first_snapshot
+    monkeypatch.setattr(checkpoints, "can_fork", lambda: True)
+    monkeypatch.setattr(
+        checkpoints, "fork_first_snapshot", lambda at: snapshots.append(fork_snapshot(at)) or snapshots[-1]
+    )
     assert account_of(run, events) == from_the_start
     assert snapshots
     for snapshot in snapshots:
@@ -65,16 +68,17 @@ def test_a_refused_move_stays_out_of_the_reruns(run):
     assert account_of(run) == account_of(replace(CHOICES, moves=CHOICES.moves[:1]).run(LEVEL))
 
 
-def test_turns_give_the_same_account_even_between_those_of_another_run(run):
-    progress = continue_account(LEVEL, CHOICES, None)
-    assert not any(item.causes for item in progress.account.items)
-    for _ in range(40):
-        continue_account(LEVEL, RunChoices("raft", "FIG"), None)
-        progress = continue_account(LEVEL, CHOICES, None)
-        if progress.account.is_complete:
-            break
-    assert progress.account == account_of(run)
-    assert progress.history_digest == run.result.history_digest
+def test_steps_give_the_same_account_even_between_those_of_another_run(run):
+    steps = account_for_result(LEVEL, CHOICES, None)
+    other = account_for_result(LEVEL, RunChoices("raft", "FIG"), None)
+    while (preliminary := next(steps)) is None:
+        next(other, None)
+    assert not any(item.causes for item in preliminary.account.items)
+    next(steps)
+    finish(other)
+    final = finish(steps)
+    assert final.account == account_of(run)
+    assert final.history_digest == run.result.history_digest
 
 
 @pytest.mark.parametrize("seed", ["KIWI", "FIG", "PEAR"])
@@ -101,7 +105,7 @@ def test_causes_are_found_although_a_hook_of_the_strategy_raises(run, monkeypatc
     assert "ZeroDivisionError" in capsys.readouterr().err
 
 
-@pytest.mark.skipif(not CAN_FORK, reason="needs fork")
+@pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
 def test_strategy_that_writes_to_an_open_file_gets_the_same_account(run, monkeypatch, tmp_path):
     expected = account_of(run)
     send = run.config.strategy.send
@@ -111,7 +115,7 @@ def test_strategy_that_writes_to_an_open_file_gets_the_same_account(run, monkeyp
             log.write(b".")
             return send(*args, **named)
 
-        monkeypatch.setattr(reruns, "can_fork_now", lambda: True)
+        monkeypatch.setattr(checkpoints, "can_fork", lambda: True)
         monkeypatch.setattr(run.config.strategy, "send", log_and_send)
         assert account_of(run) == expected
         assert log.tell()

@@ -20,8 +20,11 @@ from against_commit import ROOT, export_commit
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
-from capgame.tui.debrief.preparation import prepare_account, take_account_turn
-from capgame.tui.engine.workers import AnalysisWorker
+from capgame.playback.result import account_for_result
+from capgame.reruns.jobs import job
+from capgame.runtime.pools.processes import ProcessPool
+from capgame.tui.debrief.preparation import prepare_account
+from capgame.tui.engine.scheduler import Priority, Scheduler
 
 MAIN_LINE = (
     "sold-out just-looking overbooked two-out-of-three keep-the-receipt two-box-offices home-crowd volunteers-wanted "
@@ -50,15 +53,15 @@ OLD_ANALYSIS = TIMED_LOSS.format(
 
 
 async def wait_for_account(level, choices, thinking_s):
-    worker = AnalysisWorker()
-    await take_account_turn(worker, level, RunChoices(choices.offer, "WARM"), 1)
+    scheduler = Scheduler(ProcessPool(1), ProcessPool(1))
+    jobs = scheduler.client(Priority.IN_SIGHT)
+    await jobs.run(job(account_for_result, level, RunChoices(choices.offer, "WARM"), 1))
     with suppress(TimeoutError):
-        await asyncio.wait_for(prepare_account(worker, level, lambda: choices), thinking_s)
+        await asyncio.wait_for(prepare_account(jobs, level, lambda: choices), thinking_s)
     started = time.perf_counter()
-    while not (await take_account_turn(worker, level, choices, None)).account.is_complete:
-        pass
+    await jobs.run(job(account_for_result, level, choices, None))
     waited = time.perf_counter() - started
-    worker.stop()
+    scheduler.stop()
     return waited
 
 

@@ -13,11 +13,13 @@ from itertools import count, islice
 from statistics import mean
 
 import capgame
+from capgame.analyses.measuring import play_to_end
 from capgame.analyses.space import PlaySpace
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night
-from capgame.reruns.runner import Runner, run_trial
+from capgame.reruns.runner import Runner
+from capgame.reruns.steps import finish
 from capgame.search.explorer import Explorer
 from tests.campaign.forecast_policies import CHOICES, play
 
@@ -57,7 +59,9 @@ def measure(level: Level, options: argparse.Namespace) -> None:
         print(f"  {cause_for_seed(level, seed).name}: policy {results[seed].score}, search {scores}")
         fixed.append((best.offer, best.moves))
     for offer, moves in fixed:
-        stars = [run_trial(level, RunChoices(offer, seed, moves=moves)).result.stars for seed in nights[-2 * causes :]]
+        stars = [
+            finish(play_to_end(level, RunChoices(offer, seed, moves=moves))).stars for seed in nights[-2 * causes :]
+        ]
         print(f"  three stars on {stars.count(3)}, lost {stars.count(0)} of {len(stars)}:", ", ".join((offer, *moves)))
 
 

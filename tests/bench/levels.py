@@ -34,9 +34,12 @@ for level, offer in offers:
 PROGRAM = """
 import gc, os, resource, subprocess, sys
 import capgame
-if os.path.isdir("capgame/trials"):
+if os.path.isdir("capgame/reruns"):
     from capgame.reruns.branching import run_trials
     from capgame.reruns.trials import make_trial
+elif os.path.isdir("capgame/trials"):  # before version 0.10.0
+    from capgame.trials.branching import run_trials
+    from capgame.trials.plays import make_trial
 else:  # before version 0.6.0
     from capgame.lint.runner import run_trials
     from capgame.lint.trials import make_trial

@@ -18,6 +18,7 @@ sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from capgame.levels.campaign import is_main_level
 from capgame.render.glyphs import RenderMode
+from capgame.reruns.jobs import Worker
 from capgame.runtime.gc import collect_less_often
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.messages import OpenBriefing, StartShift
@@ -35,7 +36,7 @@ def resident_mb():
 async def measure(folder, count):
     sizes = []
     async with playing(folder, won=True, options=PlayerOptions(ink=RenderMode.FULL)) as player:
-        player.app.analysis.adopt(ProcessPool(1))  # the tests' pool keeps every result
+        player.app.scheduler.adopt(Worker.ANALYSIS, ProcessPool(1))  # the tests' pool keeps every result
         levels = list(filter(is_main_level, player.app.campaign.levels))[:count]
         for level in islice(cycle(levels), LATE):
             for message in (OpenBriefing(level.id), StartShift()):

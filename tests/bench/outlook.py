@@ -1,4 +1,4 @@
-"""Measure how long each row of an outlook takes to come from the keeper's process, against one headless run.
+"""Measure how long each row of an outlook takes to come from a worker, against one headless run.
 
     python tests/bench/outlook.py [LEVEL ...]
 
@@ -16,15 +16,17 @@ from statistics import median
 import capgame
 from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.game.headless import RunChoices, build_move_script
-from capgame.tui.engine.outlooks import OutlookRunner
-from capgame.tui.engine.workers import KeeperProcess
+from capgame.runtime.pools.base import Pool
+from capgame.runtime.pools.processes import ProcessPool
+from capgame.tui.engine.outlooks import OutlookRequests
+from capgame.tui.engine.scheduler import Priority, Scheduler
 
 LEVELS = ("just-looking", "overbooked", "two-box-offices", "opening-night", "closing-night", "any-port", "first-cut")
 ROUNDS = 5
 POLL_S = 0.005
 
 
-async def time_row(runner: OutlookRunner, query: OutlookQuery) -> float:
+async def time_row(runner: OutlookRequests, query: OutlookQuery) -> float:
     started_at = time.perf_counter()
     while runner.result(query) is None:
         assert not runner.has_failed(query)
@@ -33,7 +35,7 @@ async def time_row(runner: OutlookRunner, query: OutlookQuery) -> float:
     return time.perf_counter() - started_at
 
 
-async def measure(keeper: KeeperProcess, name: str) -> None:
+async def measure(worker: Pool, name: str) -> None:
     level = capgame.load_level(name)
     choices = RunChoices.of_result(capgame.run(level, play="reference"), level)
     config = choices.config(level)
@@ -44,19 +46,16 @@ async def measure(keeper: KeeperProcess, name: str) -> None:
         started_at = time.perf_counter()
         choices.run(level)
         run_s = time.perf_counter() - started_at
-        runner = OutlookRunner(keeper)
+        runner = OutlookRequests(Scheduler(worker, worker).client(Priority.IN_SIGHT))  # with an empty cache
         rounds.append((run_s, await time_row(runner, query), await time_row(runner, replace(query, move=move))))
     run_s, idle_s, move_s = map(median, zip(*rounds, strict=True))
     print(f"{name:18} run {run_s:.2f} s; first row {idle_s / run_s:.2f}, second row {move_s / run_s:.2f}")
 
 
 async def main() -> None:
-    keeper = KeeperProcess()
-    try:
+    with ProcessPool(1) as worker:
         for name in sys.argv[1:] or LEVELS:
-            await measure(keeper, name)
-    finally:
-        keeper.stop()
+            await measure(worker, name)
 
 
 if __name__ == "__main__":

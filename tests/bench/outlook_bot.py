@@ -9,16 +9,16 @@ It chooses among the reference's moves, with their amounts, or with `--all-moves
 from __future__ import annotations
 
 import sys
-from math import inf
 
 import capgame
 from capgame.analyses.outlook.answer import OutlookQuery
+from capgame.analyses.outlook.run import play_outlook
 from capgame.game.headless import RunChoices, build_move_script, finish_run
 from capgame.game.scoring.budgets import compute_score
 from capgame.game.session import Session
 from capgame.moves import Move
 from capgame.moves.validation import suggest_arguments
-from capgame.playback.outlooks import OutlookWorker
+from capgame.reruns.steps import finish
 from capgame.sim.stepped import run_stepped
 from capgame.views.preview.dispatch import wants_outlook
 from capgame.views.preview.known import KnownState
@@ -34,7 +34,7 @@ MIN_GAIN = 5  # points; less would not show on a bar
 
 def merit(session: Session, move: Move | None) -> int:
     """Return the outlook's score, without the cap on a loss."""
-    outlook = OutlookWorker().take_turn(0, OutlookQuery.of(session, move), inf)
+    outlook = finish(play_outlook(OutlookQuery.of(session, move)))
     scores = []
     for service, end in zip(session.services, outlook.products, strict=True):
         tally = service.judge.meters.tally

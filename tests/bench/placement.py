@@ -21,7 +21,7 @@ from statistics import median
 
 from against_commit import ROOT
 from page_changes import wait_until_quiet
-from result import seconds_until_complete
+from result import measure_wait
 from start_up import Case, read_until, start
 
 FRAME_S = 1 / 15
@@ -69,7 +69,7 @@ def seconds_for_result(is_placed: bool) -> float:
         for play in keys["plays"]:
             play.pop("knobs", None)
     with tempfile.TemporaryDirectory() as saves:
-        return asyncio.run(seconds_until_complete(capgame.load_level(keys), "raft", Path(saves), knobs))
+        return asyncio.run(measure_wait(capgame.load_level(keys), "raft", Path(saves), knobs)).whole_s
 
 
 def main(rounds: int) -> None:

@@ -1,69 +1,143 @@
-"""Measure for how long the result keeps changing after a shift, here and at a commit.
+"""Measure how long a player waits for the result after a shift, here and at a commit.
 
-    python tests/bench/result.py COMMIT [ROUNDS]
+    python tests/bench/result.py COMMIT [--rounds 3] [--no-fork] [LEVEL ...]
 
-Each shift lasts five seconds and ends without a move. The two versions take turns, each in a new process.
+Each shift runs on screen for five seconds, with its frames and both workers, and ends without a move. It uses the
+reference's strategy and settings. The two versions take turns, each in a new process. Memory is measured on Linux: the
+peak of the game and all its processes, with shared pages counted once.
 """
 
 from __future__ import annotations
 
+import argparse
 import asyncio
-import statistics
+import json
+import os
 import subprocess
 import sys
 import tempfile
 import time
+from contextlib import suppress
 from pathlib import Path
+from statistics import median
+from typing import NamedTuple
 
 from against_commit import ROOT, export_commit
 
-CASES = {"overbooked": "crdt", "man-overboard": "quorum", "closing-night": "primary-backup", "first-cut": "raft"}
-SHIFT_S, POLL_S = 5, 0.02
+CHOOSING_S, SHIFT_S, POLL_S, MEMORY_POLL_S = 2, 5, 0.02, 0.25
 
 
-async def seconds_until_complete(level, strategy: str, folder: Path, knobs=None) -> float:
-    from players import playing
+class Wait(NamedTuple):
+    """Seconds from the end of the shift. The result is whole with its causes and rows; the advice is on other pages."""
 
+    causes_s: float
+    rows_s: float
+    whole_s: float
+    advice_s: float
+    memory_mb: float
+
+
+def memory_mb(pid: int) -> float:
+    total = 0.0
+    with suppress(OSError, IndexError):  # the process has just ended
+        total += int(Path(f"/proc/{pid}/smaps_rollup").read_text().split("Pss:")[1].split()[0]) / 1024
+        for children in Path(f"/proc/{pid}/task").glob("*/children"):
+            total += sum(memory_mb(int(child)) for child in children.read_text().split())
+    return total
+
+
+async def measure_wait(level, strategy: str, folder: Path, knobs=None) -> Wait:
     from capgame.game.headless import run_level
+    from capgame.records.progress import Progress
+    from capgame.tui.app.application import CapgameApp
+    from capgame.tui.debrief.screen import DebriefScreen
     from capgame.tui.messages import ShiftOver, StartShift
-    from capgame.tui.preferences.options import PlayerOptions
+    from capgame.tui.shift.screen import ShiftScreen
 
     result = run_level(level, strategy=strategy, knobs=knobs).result
-    options = PlayerOptions(kernel="stepped", prepares_rewind=False)
-    async with playing(folder, level=level, skip_home=True, options=options) as player:
-        app = player.app
+    app = CapgameApp(level, Progress(folder), skip_home=True, tutorial=False)
+    samples = []
+
+    async def sample_memory() -> None:
+        while True:
+            samples.append(memory_mb(os.getpid()))
+            await asyncio.sleep(MEMORY_POLL_S)
+
+    async def seconds_until(is_ready) -> float:
+        while not is_ready():
+            await asyncio.sleep(POLL_S)
+        return time.perf_counter() - ended_at
+
+    async with app.run_test(size=(120, 40)):
+        sampling = asyncio.create_task(sample_memory())
         app.warm_up()
+        await asyncio.sleep(CHOOSING_S)
         app.campaign.set_plan(strategy, knobs or {})
         app.post_message(StartShift(result.offer, seed=result.seed))
-        await asyncio.sleep(SHIFT_S)
-        started_at = changed_at = time.perf_counter()
-        app.post_message(ShiftOver(result))
-        shown = ""
-        while app.workers or time.perf_counter() < changed_at + 1:
+        ends_at = time.perf_counter() + SHIFT_S
+        while time.perf_counter() < ends_at:
             await asyncio.sleep(POLL_S)
-            if (text := str(player.text)) != shown:
-                shown, changed_at = text, time.perf_counter()
-    return changed_at - started_at
+            if isinstance(app.screen, ShiftScreen) and app.screen.is_mounted and app.screen.live.paused:
+                app.screen.attempt.set_running(True)
+        ended_at = time.perf_counter()
+        app.post_message(ShiftOver(result))
+        await seconds_until(lambda: isinstance(app.screen, DebriefScreen) and app.screen.is_mounted)
+        analysis = app.screen._findings
+        causes_s, rows_s, advice_s = await asyncio.gather(
+            seconds_until(lambda: analysis.account.is_complete),
+            seconds_until(lambda: not analysis._view.pending),
+            seconds_until(lambda: not app.workers),
+        )
+        sampling.cancel()
+    return Wait(causes_s, rows_s, max(causes_s, rows_s), advice_s, max(samples))
 
 
-def compare(other: Path, rounds: int) -> None:
-    def measure(checkout: Path, name: str) -> float:
-        return float(subprocess.check_output([sys.executable, __file__, "--measure", str(checkout), name]))
+def measure_reference(name: str) -> Wait:
+    from capgame.levels.catalogue import find_level
 
-    for name in CASES:
-        pairs = [(measure(other, name), measure(ROOT, name)) for _ in range(rounds)]
-        before, now = map(statistics.median, zip(*pairs, strict=True))
-        print(f"{name:<15} {before:5.2f} s -> {now:5.2f} s: {now / before:.2f}")
+    level = find_level(name)
+    play = next(play for play in level.plays if play.name == "reference")
+    with tempfile.TemporaryDirectory() as saves:
+        return asyncio.run(measure_wait(level, play.strategy or level.offers[0].name, Path(saves), dict(play.knobs)))
+
+
+def measure_in(checkout: Path, name: str, *, no_fork: bool) -> Wait:
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "sitecustomize.py").write_text("import os; del os.fork" if no_fork else "")
+        environment = {**os.environ, "PYTHONPATH": os.pathsep.join((folder, str(checkout)))}
+        output = subprocess.check_output([sys.executable, __file__, "--measure", name], env=environment)
+    return Wait(*json.loads(output))
+
+
+def main_levels() -> list[str]:
+    from capgame.levels.catalogue import load_all_levels
+    from capgame.levels.level import MAIN_CAMPAIGN
+
+    return [level.id for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN and not level.branch]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
+    parser.add_argument("commit")
+    parser.add_argument("levels", nargs="*", metavar="LEVEL", help="default: the main line")
+    parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--no-fork", action="store_true", help="as on macOS and Windows")
+    options = parser.parse_intermixed_args()
+    print(f"{'':<18}", *(f"{field:>16}" for field in Wait._fields))
+    with export_commit(options.commit) as baseline:
+        for checkout in (baseline, ROOT):  # compile the code and cache the levels
+            measure_in(checkout, "sold-out", no_fork=options.no_fork)
+        for name in options.levels or main_levels():
+            before, now = [], []
+            for _ in range(options.rounds):
+                before.append(measure_in(baseline, name, no_fork=options.no_fork))
+                now.append(measure_in(ROOT, name, no_fork=options.no_fork))
+            medians = [map(median, zip(*waits, strict=True)) for waits in (before, now)]
+            print(f"{name:<18}", *(f"{old:6.2f} -> {new:6.2f}" for old, new in zip(*medians, strict=True)), flush=True)
 
 
 if __name__ == "__main__":
-    if sys.argv[1] == "--measure":
-        # Older commits have `players` at the top of `tests`.
-        sys.path[:0] = [str(Path(sys.argv[2], folder)) for folder in ("", "tests/support", "tests")]
-        from capgame.levels.catalogue import find_level
-
-        with tempfile.TemporaryDirectory() as saves:
-            print(asyncio.run(seconds_until_complete(find_level(sys.argv[3]), CASES[sys.argv[3]], Path(saves))))
+    if sys.argv[1:2] == ["--measure"]:
+        print(json.dumps(measure_reference(sys.argv[2])))
     else:
-        with export_commit(sys.argv[1]) as baseline:
-            compare(baseline, int(sys.argv[2]) if len(sys.argv) > 2 else 3)
+        main()

@@ -25,7 +25,7 @@ from capgame.game.session import Session
 from capgame.levels.catalogue import load_all_levels
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.playback.moments import shift_view_job
+from capgame.playback.moments import shift_view_query
 from capgame.reruns.keeper import SnapshotKeeper
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory
@@ -68,7 +68,7 @@ score: {uptime: 90%, truth: 99%, prices: {stale-read: 1}, stars: [700, 800]}
 
 async def build_view_timed(session: Session) -> tuple[float, ShiftView]:
     """Return the CPU time of the forked process that runs this job, and its view."""
-    view = await shift_view_job(0)(session)
+    view = await shift_view_query(0)(session)
     return time.process_time(), view
 
 

@@ -13,13 +13,15 @@ import argparse
 from collections.abc import Iterator
 from pathlib import Path
 
+from capgame.analyses.measuring import play_to_end
 from capgame.analyses.space import PlaySpace
 from capgame.game.headless import RunChoices
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
 from capgame.lint.variations import play_per_cause, reference_play
-from capgame.reruns.runner import Runner, run_trial
+from capgame.reruns.runner import Runner
+from capgame.reruns.steps import finish
 from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import InlinePool, Pool
 from capgame.runtime.pools.processes import ProcessPool
@@ -57,7 +59,7 @@ def known_play(level: Level, reference: RunChoices) -> tuple[RunChoices, int]:
 
 def measure(level: Level, reference: RunChoices, pool: Pool, *, whole_budget: bool) -> tuple[object, ...]:
     known, margin = known_play(level, reference)
-    score = run_trial(level, known).score
+    score = finish(play_to_end(level, known)).score
     bare = load_text(replace_keys(level.source, {"plays": None}), level.path)
     space, runner = PlaySpace(bare, known.seed), Runner(bare, pool)
     explorer, reached = Explorer(space, runner, known.seed), None

@@ -16,7 +16,7 @@ sys.path.insert(0, str(Path(__file__).parents[2]))
 from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.comparison import NotMeasured, list_candidates, measure
 from capgame.playground.state import PlaygroundState
-from capgame.playground.step_table import run_steps
+from capgame.playground.step_runs import run_steps
 from tests.support.same_steps import with_more_requests
 
 TRAFFIC = level_text_from_form({"strategy": "raft", "machines": "3+2", "customers": "20/s", "length": "90s"})

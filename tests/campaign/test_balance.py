@@ -6,6 +6,7 @@ from itertools import permutations
 
 import pytest
 
+from capgame.analyses.cap_labels import offer_label
 from capgame.game.config import configure_run
 from capgame.levels.campaign import CampaignRecord, required_level
 from capgame.levels.catalogue import find_level
@@ -14,7 +15,6 @@ from capgame.lint.choice_rule import best_plays
 from capgame.reruns.trials import run_play
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US
-from capgame.views.briefing.cards import offer_label
 from tests.support.sampling import sample_cases
 
 NAMES = ["overbooked", "payday", "anybody-home", "man-overboard", "mind-the-gap", "opening-bell"]

@@ -17,15 +17,14 @@ from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.levels.loader import load_file
 from capgame.moves import parse_move
-from capgame.reruns import keeper
 from capgame.runtime.pools.base import InlinePool
 from capgame.sim.stepped import run_stepped
 from capgame.strategies.majority import Majority
 from capgame.strategies.raft import Raft
 from capgame.tui.debrief.analysis import DebriefAnalysis
-from capgame.tui.engine.outlooks import OutlookRunner
-from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
+from capgame.tui.engine.outlooks import OutlookRequests
 from tests.support.command import capgame
+from tests.support.workers import client_on
 
 LEVEL = """
 capgame: 1
@@ -130,11 +129,11 @@ def test_sweep_goes_on_and_prints_a_command(path: str, options: tuple[str, str])
 @pytest.mark.usefixtures("majority_crashes")
 def test_debrief_reports_a_background_run_and_keeps_the_others(path: str) -> None:
     level, crashes = load_file(Path(path)), []
-    worker = AnalysisWorker(InlinePool(), crashes.append)
-    analysis = DebriefAnalysis(worker, level, run_level(level).result, best=None, unlocked=["raft", "majority"])
-    asyncio.run(analysis.load_rows())
-    asyncio.run(analysis.load_account(lambda: None))
-    asyncio.run(analysis.load_advice())
+    jobs = client_on(on_crash=crashes.append)
+    analysis = DebriefAnalysis(level, run_level(level).result, best=None, unlocked=["raft", "majority"])
+    asyncio.run(analysis.load_rows(jobs))
+    asyncio.run(analysis.load_account(jobs, lambda: None))
+    asyncio.run(analysis.load_advice(jobs))
     assert analysis.outcome.regions
     assert [crash.offer for crash in crashes] == list(analysis.trade_off.failed) == ["majority"]
     assert_repeats_crash(crashes[0].command)
@@ -145,7 +144,7 @@ def test_preview_reports_the_move_that_it_tried(path: str) -> None:
     crashes: list[RunCrash] = []
     session, move = Session(configure_run(load_file(Path(path)))), parse_move("transfer n2")
     run_stepped(session.advance(2_000_000))
-    runner = OutlookRunner(KeeperProcess(InlinePool(), crashes.append))
+    runner = OutlookRequests(client_on(on_crash=crashes.append))
 
     async def poll() -> None:
         query = OutlookQuery.of(session, move)
@@ -156,7 +155,6 @@ def test_preview_reports_the_move_that_it_tried(path: str) -> None:
     try:
         asyncio.run(poll())
     finally:
-        keeper._keeper_cache.close()
         session.close()
     (crash,) = crashes
     assert "2s transfer n2" in crash.command

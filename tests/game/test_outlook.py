@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from math import inf
 from pathlib import Path
 from random import Random
 
 import pytest
 
 from capgame.analyses.outlook.answer import OutlookQuery
+from capgame.analyses.outlook.run import play_outlook
 from capgame.game.headless import RunChoices, build_move_script, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -17,7 +17,7 @@ from capgame.levels.known_night import known_night
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
 from capgame.moves.parser import parse_immediate_move
-from capgame.playback.outlooks import OutlookWorker, Progress
+from capgame.reruns.steps import finish
 from capgame.views.shift.outlook import outlook_view
 from tests.oracle.generated import generated_text
 
@@ -55,7 +55,7 @@ def query(level, now_s, move="", *, made=(), offer="", seed="", seen_s=0):
 
 
 def outlook(*args, **options):
-    return OutlookWorker().take_turn(0, query(*args, **options), inf)
+    return finish(play_outlook(query(*args, **options)))
 
 
 def clean_up(answer):
@@ -224,15 +224,13 @@ def test_it_tells_whether_a_move_fails_or_leaves_two_leaders():
     assert "n2" in outlook(hall("{at: 4s, crash: n2}"), 3, "promote n2").failure
 
 
-def test_short_turns_and_an_abandoned_run_change_nothing():
-    worker = OutlookWorker()
-    assert worker.take_turn(1, query(hall(), 3, "freeze n1"), 0) is Progress.UNFINISHED
-    wanted = query(hall(), 3, "promote n2")
-    turns = 0
-    while (answer := worker.take_turn(2, wanted, 0)) is Progress.UNFINISHED:
-        turns += 1
-    assert turns >= 20
-    assert answer == outlook(hall(), 3, "promote n2")
+def test_an_outlook_takes_many_steps_between_which_another_can_be_played():
+    steps = play_outlook(query(hall(), 3, "promote n2"))
+    other = play_outlook(query(hall(), 3, "freeze n1"))
+    for _ in range(20):
+        next(steps)
+        next(other)
+    assert finish(steps) == outlook(hall(), 3, "promote n2")
 
 
 def test_a_wide_range_of_starts_does_not_lengthen_the_fault():

@@ -7,7 +7,8 @@ from capgame.analyses.space import Candidate, PlaySpace
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
-from capgame.views.briefing.chooser import LevelExperience, chooser_view
+from capgame.playback.chooser import chooser_view
+from capgame.views.briefing.chooser import LevelExperience
 
 LEVEL = """
 capgame: 1

@@ -14,10 +14,10 @@ from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.update_holders import Holding, find_holdings
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.playback.cases.recording import sample_service, trace_operations
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.values.units import SECOND_US
-from capgame.views.sequence.recording import sample_service
-from capgame.views.sequence.tracing import Loss, OperationTrail, trace_operations
+from capgame.views.sequence.tracing import Loss, OperationTrail
 from capgame.workloads import WORKLOADS
 from tests.strategies.test_strategy_workload_pairs import ASKED, PLAYED, level_of
 from tests.support.item_examples import case_of, diagram_of, item_of

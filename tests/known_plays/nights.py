@@ -9,8 +9,8 @@ from capgame.levels.nights import draw_night, resolve_play
 from capgame.levels.reference_plays import winning_offers
 from capgame.lint.variations import reference_play
 from capgame.reruns.branching import run_trials
-from capgame.reruns.runner import run_trial
 from capgame.values.seed import pronounceable_seed
+from tests.support.workers import measure_play
 
 NIGHTS = 24
 MAX_SEEDS = 1000
@@ -28,7 +28,7 @@ def find_nights(level):
         if not wanted[cause]:
             continue
         play = resolve_play(level, reference_play(level), seed)
-        if run_trial(level, RunChoices.of_play(play)).stars < 3 or rewards_a_gamble(level, seed):
+        if measure_play(level, RunChoices.of_play(play)).stars < 3 or rewards_a_gamble(level, seed):
             failed.append(seed)
             continue
         passed.append(seed)

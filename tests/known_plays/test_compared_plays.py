@@ -2,15 +2,14 @@
 
 import pytest
 
+from capgame.analyses.known_plays import best_known_play
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.runtime.pools.base import InlinePool
 from capgame.tui.debrief.analysis import DebriefAnalysis
-from capgame.tui.engine.workers import AnalysisWorker
-from capgame.views.debrief.plays import best_known_play
 from capgame.views.debrief.verdict import describe_third_star
 from tests.support.result_screen import result_on_screen
+from tests.support.workers import INLINE
 
 TEXT = """
 capgame: 1
@@ -32,8 +31,8 @@ UNKNOWN = "★★★ needs 999, which no known play reaches on this night."
 async def analyse(level, offer, *, unlocked=None, **how):
     result = run_level(level, strategy=offer, **how).result
     unlocked = unlocked or [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(AnalysisWorker(InlinePool()), level, result, best=None, unlocked=unlocked)
-    await analysis.load_rows()
+    analysis = DebriefAnalysis(level, result, best=None, unlocked=unlocked)
+    await analysis.load_rows(INLINE)
     return analysis
 
 

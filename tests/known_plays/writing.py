@@ -1,5 +1,6 @@
 """Puts the searched plans into a level's `plays`, as `best OFFER`, or as `best known` for the reference's offer."""
 
+from capgame.analyses.plays import CLOSE_POINTS
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night, force_cause
 from capgame.levels.paging import page_times
@@ -9,7 +10,6 @@ from capgame.levels.yaml.writer import format_flow
 from capgame.lint.variations import reference_play
 from capgame.reruns.trials import run_play
 from capgame.values.page_instants import parse_leading_instant
-from capgame.views.debrief.plays import CLOSE_POINTS
 
 LINE_LENGTH = 130
 

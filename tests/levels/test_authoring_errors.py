@@ -9,8 +9,9 @@ from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, freeze_night
 from capgame.levels.sections.rules import priced_kinds
+from capgame.playback.chooser import chooser_view
 from capgame.values.units import SECOND_US as S
-from capgame.views.briefing.chooser import LevelExperience, chooser_view
+from capgame.views.briefing.chooser import LevelExperience
 from capgame.workloads import WORKLOADS
 
 LEVEL = """capgame: 1

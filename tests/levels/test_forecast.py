@@ -11,6 +11,7 @@ from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night
 from capgame.levels.loader import load_text
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
 from capgame.nemesis.variation import TimeRange
+from capgame.playback.chooser import chooser_view
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.render.timeline.forecast import draw_forecast
@@ -20,7 +21,7 @@ from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.messages import StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US as S
-from capgame.views.briefing.chooser import LevelExperience, chooser_view
+from capgame.views.briefing.chooser import LevelExperience
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.builder import build_shift_view

@@ -17,9 +17,9 @@ from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.levels.schema.vocabulary import MODEL_NAMES
 from capgame.nemesis.kinds import COMMON_KEYS
+from capgame.report.summary import summarize_run
 from capgame.report.text import text_report
 from capgame.strategies import STRATEGIES
-from capgame.views.debrief.summary import summarize_run
 from tests.support.quotes import refusal
 
 SCHEMA = json.loads((Path(__file__).parents[2] / "levels" / "level.schema.json").read_text(encoding="utf-8"))

@@ -29,8 +29,10 @@ MORE_TESTS = {
     "strategies": ["broken_variants", "random_faults"],
     "game": ["recount", "ledger"],
     "soak": ["cli"],
-    "trials": ["lint", "search", "views"],
-    "pytest_plugin": ["api", "lint"],
+    "reruns": ["lint", "search", "tui"],
+    "analyses": ["account", "known_plays", "search", "views"],
+    "playback": ["views", "screens"],
+    "pytest_plugin": ["api"],
 }
 UNUSED_FOLDERS = ("campaign", "released", "project")
 
@@ -64,7 +66,17 @@ SCOPES = {
     "interface": Scope(
         sources=[
             f"{name}/**/*.py"
-            for name in ("tui", "views", "records", "submissions", "search", "trials", "playground", "cli")
+            for name in (
+                "tui",
+                "views",
+                "records",
+                "submissions",
+                "search",
+                "analyses",
+                "playback",
+                "playground",
+                "cli",
+            )
         ],
         tests=[
             "screens",
@@ -76,7 +88,7 @@ SCOPES = {
             "search",
             "playground",
             "render",
-            "rewind",
+            "reruns",
             "week",
         ],
         quick_tests=["i18n", "report", "oracle", "lint", "puzzles", "levels", "maelstrom", "real", "site", "web"],

@@ -6,8 +6,8 @@ import re
 
 from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import RunChoices
+from capgame.playback.cases.narration import CaseNarrator
 from capgame.values.units import SECOND_US
-from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.product_run import ProductRun
 from capgame.views.case.selection import cases_of_item
 from tests.support.quotes import QuotableText, quote

@@ -8,8 +8,10 @@ from math import isclose
 
 from capgame.analyses.account import reasons
 from capgame.analyses.account.investigation import observed_account
+from capgame.analyses.cap_labels import run_label
 from capgame.game.headless import RunChoices
 from capgame.history.operation import OK
+from capgame.report.summary import summarize_run
 from capgame.strategies.cap import CapLabel
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
@@ -22,10 +24,8 @@ from capgame.views.analysis.claims import (
     claims_of,
     join_statements,
 )
-from capgame.views.debrief.cap_labels import run_label
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.notes import result_items
-from capgame.views.debrief.summary import summarize_run
 from tests.oracle.accounts import CAUSE_CHECKS, ChangedNights, adds_up
 from tests.oracle.causes import dirty_reads_behind, failed_over, promoted_nobody
 from tests.oracle.facts import differs

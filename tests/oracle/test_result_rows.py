@@ -9,10 +9,10 @@ from functools import cache
 
 import pytest
 
+from capgame.analyses.known_plays import plays_on_night
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.reference_plays import winning_plays
-from capgame.views.debrief.plays import plays_on_night
 from tests.support.result_screen import result_on_screen
 
 METER = r"([█·]+)┃(█*) +([\d,.]+|broken)"

@@ -7,17 +7,19 @@ from random import Random
 import pytest
 
 import capgame
+from capgame.analyses.comparison import measure_known_plays
+from capgame.analyses.measuring import PlayTable
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.records.share_code import encode_run
+from capgame.report.summary import summarize_run
+from capgame.reruns.inline import run_inline
 from capgame.strategies import STRATEGIES
 from capgame.strategies.escrow.stocks import divide_stock
 from capgame.strategies.knob import Choice
 from capgame.strategies.registry import BUILTIN_STRATEGIES
-from capgame.views.debrief.plays import compared_plays
-from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
 from tests.placement.support import RATES, fixed_level, open_level, place
 from tests.support.command import capgame as command
@@ -234,4 +236,5 @@ def test_a_report_names_the_best_placements_only_with_three_stars(tmp_path, suff
 def test_without_known_plays_the_other_offers_are_compared_on_the_players_placement():
     level = open_level(strategies={"raft": {}, "crdt": {}})
     own = RunChoices("raft", level.seed, (("place", "asia:2 eu:1 us:2"),))
-    assert replace(own, offer="crdt") in compared_plays(level, own, "", ["raft", "crdt"], {})
+    known = run_inline(lambda runner: measure_known_plays(PlayTable(runner, level, ""), own, ["raft", "crdt"]))
+    assert replace(own, offer="crdt") in known

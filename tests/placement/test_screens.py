@@ -4,13 +4,14 @@ from contextlib import asynccontextmanager
 
 import pytest
 
+from capgame.analyses.what_if import DecisionKind, WhatIf
 from capgame.game.headless import RunChoices
 from capgame.i18n import set_language, tr
 from capgame.levels.catalogue import find_level
 from capgame.moves.parser import parse_immediate_move
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.messages import OpenBriefing
-from capgame.views.debrief.what_if import DecisionKind, WhatIf
+from capgame.views.wording.designs import describe_relocations
 from tests.placement.support import example_level, open_level
 from tests.support.players import playing
 from tests.support.result_screen import result_on_screen
@@ -168,5 +169,5 @@ def test_the_what_if_moves_one_machine_and_says_where_a_moves_node_went():
     notes = {}
     for position, stop in enumerate(what_if.stops):
         what_if.turn_to(position)
-        notes[stop.label[0]] = what_if.relocations
+        notes[stop.label[0]] = describe_relocations(what_if.placed_moves)
     assert notes == {"1-0-2": [], "0-1-2": [], "0-0-3": [], "1-1-1": ["n2 is now in EU, not US."]}

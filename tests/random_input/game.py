@@ -11,6 +11,7 @@ from textual import events
 
 from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
+from capgame.reruns.jobs import Worker
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress import nights
@@ -75,7 +76,7 @@ class RandomGame:
         async with playing(
             folder, size=SIZES[0], won=True, projected=True, options=options, home_screen=home
         ) as player:
-            player.app.keeper.adopt(KEEPER)
+            player.app.scheduler.adopt(Worker.KEEPER, KEEPER)
             if home is None:
                 await open_scene(player, *SCENES[self.start])
             first_screen, left_at = type(player.app.screen), 0

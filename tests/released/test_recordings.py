@@ -18,6 +18,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.discovery import EARLIER_EDITIONS_FOLDER, shipped_folder
 from capgame.levels.loader import load_file, load_text
+from capgame.playback.best_run import replay_best_run
 from capgame.playground.codes import decode_playground
 from capgame.playground.drafts import DraftStore
 from capgame.puzzles.attempt import restore_attempt
@@ -32,7 +33,6 @@ from capgame.submissions.extraction import extract_recordings
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.preferences.store import PreferenceStore
 from capgame.tui.progress.campaign import Campaign
-from capgame.tui.sharing.screens import replay_best_run
 from capgame.week.rival import load_rival
 from tests.support.quotes import QuotableText, quote
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture

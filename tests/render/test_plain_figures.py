@@ -5,6 +5,7 @@ from functools import cache
 
 import pytest
 
+from capgame.analyses.budgets import possible_budgets
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -85,7 +86,7 @@ def test_the_uptime_meter_states_its_weights_during_and_after_the_shift():
 @pytest.mark.parametrize("requests", ["", "requests: [{at: 1s, to: n1, op: write, key: k0, value: 1}]"])
 def test_a_weight_is_stated_only_if_its_operation_is_sent(requests):
     level = load_text(LEVEL.replace("reads: 50%", "reads: 100%") + requests)
-    limits = limits_view(level, level.seed, 0)
+    limits = limits_view(level, 0, [budgets[0] for budgets in possible_budgets(level, level.seed)])
     assert ("7" in limits.weights) == bool(requests)
     assert ("7" in limits.uptime_name.harm) == bool(requests)
 
@@ -119,7 +120,7 @@ def test_the_footer_offers_the_pager_once_it_has_an_earlier_page():
 
 def test_several_weights_are_listed_beside_the_meter_instead_of_in_its_name():
     level = load_text(LEVEL.replace("read: 1", "read: 0.5"))
-    limits = limits_view(level, level.seed, 0)
+    limits = limits_view(level, 0, [budgets[0] for budgets in possible_budgets(level, level.seed)])
     assert limits.uptime_name.harm == tr("display.unit-weighted").upper()
     assert limits.weights == "a failed read counts as 0.5, a failed write counts as 7"
 

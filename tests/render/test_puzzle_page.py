@@ -11,6 +11,7 @@ from unittest import mock
 import pytest
 
 from capgame.i18n import tr, tr_lazy
+from capgame.playback.attacks import StrategyTrial
 from capgame.render.flow import Flow
 from capgame.render.glyphs import RenderMode
 from capgame.render.state import RenderState
@@ -18,7 +19,7 @@ from capgame.render.timeline.puzzle import draw_puzzle_timeline, puzzle_axis
 from capgame.tui.playground.survivors import describe_trials
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.puzzles import screens
-from capgame.views.puzzles.runs import AttackTimeline, LaneState, MachineLane, StrategyTrial
+from capgame.views.puzzles.timeline import AttackTimeline, LaneState, MachineLane
 from capgame.views.puzzles.view import FaultChoiceView, PlacedFaultView, PuzzleView, StatusMessage, StatusMood
 from tests.random_input.scenes import PUZZLE
 from tests.support.golden import check_golden_with_messages

@@ -12,7 +12,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.moves import parse_move
-from capgame.playback.space_time import SpaceTimeView, space_time_job
+from capgame.playback.space_time import SpaceTimeView, space_time_query
 from capgame.render.canvas import Rect
 from capgame.render.charts.space_time import SpaceTimeDiagram
 from capgame.render.glyphs import RenderMode
@@ -37,12 +37,12 @@ def two_rooms(at: int, *, explains: bool = True, key: str = "") -> SpaceTimeView
     """Return the view of Two Rooms with a primary in each room."""
     with closing(ReplayKeeper(configure_run(find_level("two-rooms"), offer="pb-async"))) as keeper:
         moves = ((19 * S, parse_move("promote n2")),)
-        return keeper.query_past(moves, at, space_time_job(0, moves, explains=explains, key=key))
+        return keeper.query_past(moves, at, space_time_query(0, moves, explains=explains, key=key))
 
 
 def recent_rows(level: Level) -> tuple[MessageRow, ...]:
     with closing(ReplayKeeper(configure_run(level))) as keeper:
-        return keeper.query_past((), 2 * S, space_time_job(0, ())).log.rows
+        return keeper.query_past((), 2 * S, space_time_query(0, ())).log.rows
 
 
 def drawn(log: MessageLog, width: int = 78, ink: RenderMode = RenderMode.FULL) -> list[str]:

@@ -10,7 +10,7 @@ from capgame.render.map import chips
 from capgame.render.pages import puzzles
 from capgame.render.shift import inspector, side_panel
 from capgame.render.timeline import faults, puzzle
-from capgame.views.puzzles.runs import LaneState
+from capgame.views.puzzles.timeline import LaneState
 from capgame.views.puzzles.view import StatusMood
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.sequence.view import StepKind

@@ -8,7 +8,7 @@ from capgame.analyses.account.investigation import account_of
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.report.capture import CapturedRun, FrameRecorder
-from capgame.views.debrief.summary import DebriefSummary
+from capgame.report.summary import DebriefSummary
 from tests.support.every_verb import TEXT, WORKLOADS
 
 EVIL = "</script><img src=x onerror=alert(1)>"

@@ -20,9 +20,9 @@ from capgame.render.palette import DARK_PALETTE
 from capgame.report.asciicast import asciicast
 from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.card import social_card
+from capgame.report.summary import DebriefSummary
 from capgame.report.svg import canvas_to_svg
 from capgame.report.text import debrief_text
-from capgame.views.debrief.summary import DebriefSummary
 from tests.support import chinese
 from tests.support.accounts import failed_item
 

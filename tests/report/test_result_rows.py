@@ -21,13 +21,9 @@ from capgame.report.result_rows import report_table, table_html
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.views.debrief.rows import Reading, ResultRow, ResultTable
 from tests.report.taken import EVIL, shot
+from tests.support.workers import INLINE
 
 LATE_FREEZE = RunChoices("crdt", "WOSO7", (), ("25s freeze n3",))
-
-
-class InlineWorker:
-    async def run_on_level(self, function, *arguments, **_):
-        return function(*arguments)
 
 
 @cache
@@ -42,8 +38,8 @@ def capture(level_id, choices):
 async def test_report_has_the_rows_and_plays_of_the_result(level_id, choices):
     captured = capture(level_id, choices)
     offers = [offer.name for offer in captured.level.offers]
-    analysis = DebriefAnalysis(InlineWorker(), captured.level, captured.result, best=None, unlocked=offers)
-    await analysis.load_rows()
+    analysis = DebriefAnalysis(captured.level, captured.result, best=None, unlocked=offers)
+    await analysis.load_rows(INLINE)
 
     def figures(table):
         return [(row.play.choices, row.uptime, row.correctness, row.verdict) for row in table.rows]
@@ -56,8 +52,8 @@ async def test_report_has_the_rows_and_plays_of_the_result(level_id, choices):
 async def test_page_of_a_custom_level_has_the_best_plays_of_the_result():
     level = load_text(new_level_text("my-level", ""), "my level.yaml")
     result, offers = RunChoices("", "PEAR").run(level).result, [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(InlineWorker(), level, result, best=None, unlocked=offers)
-    await analysis.load_rows()
+    analysis = DebriefAnalysis(level, result, best=None, unlocked=offers)
+    await analysis.load_rows(INLINE)
     page = page_of_replay(format_replay(result, level), "my level.html", "")
     assert re.findall(r"<td>([^<]+)</td></tr>", page) == [row.verdict for row in analysis.table.rows]
     assert analysis.trade_off.describe(analysis.trade_off.better_play) in unescape(page)

@@ -13,8 +13,8 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.rules import Debrief
+from capgame.report.summary import DebriefSummary
 from capgame.report.text import debrief_text, min_wrong_answers_line
-from capgame.views.debrief.summary import DebriefSummary
 from tests.support.accounts import failed_item, wrong_item
 from tests.support.quotes import QuotableText, quote
 from tests.support.results import SMALL_CUT, make_result

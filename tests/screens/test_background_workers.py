@@ -22,12 +22,15 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.animation import Animator
+from capgame.reruns.jobs import job
 from capgame.reruns.keeper import KeeperRequest
+from capgame.reruns.turns import Finished
 from capgame.runtime.pools.base import InlinePool
+from capgame.runtime.pools.processes import ProcessPool
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.projector import Projector
-from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
+from capgame.tui.engine.scheduler import JobClient, Priority, Scheduler
 from capgame.tui.messages import ShiftOver
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.renderer import RepaintScope, ShiftRenderer
@@ -35,17 +38,20 @@ from capgame.tui.terminal.crashes import CRASH_REPORT_FILE
 from tests.support.players import CONSOLE_OPEN, playing
 from tests.support.quotes import quote
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
+from tests.support.workers import SHARED_POOL, LostPool, client_on, job_of
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
 S = 1_000_000
 
 
-def keeper_that(says: Callable[[KeeperRequest], Any]) -> KeeperProcess:
-    """Return a keeper without a process that answers every request with `says(request)`."""
-    keeper = KeeperProcess()
-    keeper.adopt(SimpleNamespace(submit=lambda task: InlinePool().submit(partial(says, task.args[1]))))
-    return keeper
+def keeper_that(says: Callable[[KeeperRequest], Any]) -> JobClient:
+    """Return a client whose keeper has no process, and answers every request with `says(request)`."""
+
+    def answer(turn):
+        return Finished(says(job_of(turn).args[1]))
+
+    return client_on(keeper=SimpleNamespace(submit=lambda turn: InlinePool().submit(partial(answer, turn))))
 
 
 def test_failed_projection_is_not_requested_again_while_paused() -> None:
@@ -132,18 +138,19 @@ async def test_projection_is_painted_at_once_while_paused(frames: int) -> None:
 
     for _ in range(frames):
         frame()
-    for _ in range(5):
+    for _ in range(10):
         await asyncio.sleep(0)
     assert [frame(), frame(), frame(), frame()] == [RepaintScope.ALL, *[RepaintScope.NOTHING] * 3]
 
 
 def test_stopping_the_analysis_worker_does_not_wait_for_its_task() -> None:
     async def main() -> None:
-        worker = AnalysisWorker()
-        asking = asyncio.create_task(worker.run_on_level(compute_frontier, find_level("first-cut"), "KIWI"))
-        while not worker._process._workers._all:
+        worker = ProcessPool(1)
+        scheduler = Scheduler(worker, LostPool())
+        asking = scheduler.client(Priority.IN_SIGHT).submit(job(compute_frontier, find_level("first-cut"), "KIWI"))
+        while not worker._workers._all:
             await asyncio.sleep(0)
-        worker.stop()
+        scheduler.stop()
         assert await asking is None
 
     asyncio.run(main())
@@ -158,7 +165,7 @@ def test_analysis_exception_degrades_the_debrief_and_writes_a_crash_report(
 
     async def main() -> None:
         async with playing(tmp_path) as player:
-            monkeypatch.setattr(player.app.analysis._process, "submit", breaks)
+            monkeypatch.setattr(SHARED_POOL, "submit", breaks)
             player.app.post_message(ShiftOver(run_level(find_level("first-cut")).result))
             await player.until(lambda: quote("tradeoff.not-run") in player.text)
             await player.press("e")

@@ -5,17 +5,17 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.levels.index import level_key
 from capgame.levels.loader import load_text
+from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.best_known import Distinction, read_distinctions
 from capgame.records.progress import Progress
 from capgame.records.save_merge import merge_saves
-from capgame.runtime.pools.base import InlinePool
 from capgame.tui.debrief.analysis import DebriefAnalysis
-from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.sharing import screens
 from capgame.tui.widgets.clipboard import CopyResult
-from capgame.views.share_code import CodeState, verify_pasted_code
+from capgame.views.share_code import CodeState
 from tests.support.players import playing
 from tests.support.quotes import quote
+from tests.support.workers import INLINE
 
 LEVEL = load_text("""
 capgame: 1
@@ -43,8 +43,9 @@ def routed_at(second):
 )
 async def test_the_distinction_takes_an_unaided_run_that_no_known_play_beats(second, how, is_earned):
     result = routed_at(second)
-    analysis = DebriefAnalysis(AnalysisWorker(InlinePool()), LEVEL, result, best=None, unlocked=["raft"], **how)
-    assert await analysis.find_distinction() == (
+    analysis = DebriefAnalysis(LEVEL, result, best=None, unlocked=["raft"], **how)
+    await analysis.load_rows(INLINE)
+    assert analysis.trade_off.distinction == (
         Distinction(LEVEL.seed, result.score, result.score) if is_earned else None
     )
 

@@ -7,6 +7,7 @@ from capgame.tui.engine.extras import Extra
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE
 from tests.random_input.scenes import SCENES, open_scene
 from tests.support.players import CONSOLE_OPEN, playing
+from tests.support.workers import lose_keeper
 
 pytestmark = pytest.mark.slow
 
@@ -32,7 +33,7 @@ def assert_reported(player, extra):
 async def test_the_shift_goes_on(tmp_path, monkeypatch, function, extra):
     monkeypatch.setattr(f"capgame.tui.{function}", planted_bug)
     async with playing(tmp_path) as player:
-        player.app.keeper.stop()
+        lose_keeper(player.app)
         await player.press("space")
         await player.until_it_stops()
         await player.press("r", "e", "1")

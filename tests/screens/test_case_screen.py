@@ -68,12 +68,12 @@ async def test_the_first_case_waits_for_the_account_but_not_for_the_rivals(tmp_p
     may_load = asyncio.Event()
     load_account = DebriefAnalysis.load_account
 
-    async def load_later(analysis, on_change):
+    async def load_later(*args):
         await may_load.wait()
-        await load_account(analysis, on_change)
+        await load_account(*args)
 
     monkeypatch.setattr(DebriefAnalysis, "load_account", load_later)
-    monkeypatch.setattr(DebriefAnalysis, "rivals", lambda _: asyncio.Event().wait())
+    monkeypatch.setattr(DebriefAnalysis, "rivals", lambda *_: asyncio.Event().wait())
     async with playing(tmp_path, level=find_level("sold-out")) as player:
         await player.end_with(idle_result("sold-out", strategy="raft"))
         await player.press("v")
@@ -86,7 +86,7 @@ async def test_the_playgrounds_debrief_plays_a_case_of_a_stopped_run(tmp_path: P
     level = find_level("sold-out")
     result = run_level(level, strategy="raft", until_us=9_000_000).result
     async with playing(tmp_path, size=(80, 24), level=level) as player:
-        analysis = DebriefAnalysis(player.app.analysis, level, result, best=None, unlocked=())
+        analysis = DebriefAnalysis(level, result, best=None, unlocked=())
         await player.app.push_screen(DebriefScreen(analysis, in_playground=True))
         await player.press("v")
         await player.until(lambda: "Your run, with raft" in player.text)

@@ -11,6 +11,7 @@ import pytest
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.reruns.jobs import Worker
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.playground.screen import PlaygroundScreen
@@ -147,7 +148,7 @@ async def test_trade_off_reports_a_missing_worker_and_keys_still_work(tmp_path):
         raise OSError
 
     async with briefed(tmp_path, size=(80, 24)) as player:
-        player.app.analysis.adopt(SimpleNamespace(submit=refuse, close=lambda: None))
+        player.app.scheduler.adopt(Worker.ANALYSIS, SimpleNamespace(submit=refuse, close=lambda: None))
         await player.end_with(replace(idle_result("sold-out", strategy="crdt"), digest="unseen"))
         await player.until(lambda: tr("tradeoff.not-run") in player.text)
         await player.press("2")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from dataclasses import replace
 from pathlib import Path
 
@@ -13,6 +12,7 @@ from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.reruns.jobs import Worker
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
@@ -21,6 +21,7 @@ from capgame.views.debrief.view import debrief_view
 from tests.support.debriefs import FixedAnalysis, screen_text, words
 from tests.support.players import FIRST_CUT, idle_result, playing
 from tests.support.quotes import QuotableText, quote
+from tests.support.workers import SHARED_POOL, HeldPool
 
 
 @pytest.fixture(scope="module")
@@ -113,23 +114,16 @@ async def test_late_retry_key_does_not_override_going_to_the_next_level(tmp_path
 
 
 @pytest.mark.slow
-async def test_the_outcome_is_shown_while_the_analysis_is_running(
-    tmp_path: Path, lost: RunResult, monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_the_outcome_is_shown_while_the_analysis_is_running(tmp_path: Path, lost: RunResult) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
-        sought, summary = asyncio.Event(), player.app.analysis.run_on_level
-
-        async def slowly(*given, **how):
-            await sought.wait()
-            return await summary(*given, **how)
-
-        monkeypatch.setattr(player.app.analysis, "run_on_level", slowly)
+        worker = HeldPool(SHARED_POOL)
+        player.app.scheduler.adopt(Worker.ANALYSIS, worker)
         await player.end_with(lost)
         await player.press("e")
         await player.until(lambda: quote("report.cost") in player.text)
         assert quote("causes.lost-uptime") in player.text
         assert quote("account.pending") in player.text
-        sought.set()
+        worker.release()
         await player.until(lambda: not player.app.screen.report.is_account_pending)
         assert quote("account.pending") not in player.text
 
@@ -168,20 +162,15 @@ async def test_a_loser_sees_neither_the_mistake_nor_the_solution_until_the_what_
 
 
 @pytest.mark.slow
-async def test_a_what_if_that_opens_early_moves_to_the_mistake_once_it_is_found(tmp_path: Path, monkeypatch) -> None:
+async def test_a_what_if_that_opens_early_moves_to_the_mistake_once_it_is_found(tmp_path: Path) -> None:
     level = find_level("opening-bell")
     async with playing(tmp_path, level=level, home=True) as player:
-        opened, run = asyncio.Event(), player.app.analysis.run_on_level
-
-        async def later(*given, **how):
-            await opened.wait()
-            return await run(*given, **how)
-
-        monkeypatch.setattr(player.app.analysis, "run_on_level", later)
+        worker = HeldPool(SHARED_POOL)
+        player.app.scheduler.adopt(Worker.ANALYSIS, worker)
         await player.end_with(run_level(level, strategy="raft", moves=["3s reads n3 stale"]).result)
         await player.press("i", "escape", "i")
         assert quote("whatif.ask-time") in player.text
-        opened.set()
+        worker.release()
         await player.until(lambda: quote("whatif.ask-new-move") in player.text)
 
 

@@ -16,6 +16,7 @@ from textual import events
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
+from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records import share_code
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, replay_comes_first
@@ -26,7 +27,7 @@ from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.sharing import pasting
 from capgame.tui.sharing.screens import unverified_view, verdict_screen
 from capgame.tui.terminal.capabilities import Platform
-from capgame.views.share_code import CodeState, verify_pasted_code
+from capgame.views.share_code import CodeState
 from tests.support.command import capgame
 from tests.support.platforms import needs_posix
 from tests.support.players import FIRST_CUT, idle_result, playing

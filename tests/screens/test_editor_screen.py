@@ -22,6 +22,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from tests.search.test_frontier_search import LEVEL
 from tests.support.players import ManualFrameClock, Player
 from tests.support.quotes import quote
+from tests.support.workers import lose_keeper
 
 
 @asynccontextmanager
@@ -34,7 +35,7 @@ async def writing(folder: Path, text: str = "", size: tuple[int, int] = (120, 40
     desk._parser._pool = InlinePool()  # to start another takes longer than a test should
     desk._preview.stop()  # nobody plays it beside the text
     app = CapgameApp(find_level("first-cut"), Progress(folder), clock=clock, home_screen=desk)
-    app.keeper.stop()
+    lose_keeper(app)
     app.projector.stop()
     async with app.run_test(size=size) as pilot:
         yield Player(app, pilot, clock)

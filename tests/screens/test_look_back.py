@@ -9,19 +9,20 @@ from typing import Any
 
 import pytest
 
-from capgame.game.config import RunConfig, configure_run
+from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.past import RewindableRun
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
 from capgame.records.share_code import decode_run, encode_run
-from capgame.reruns.keeper import KeeperRequest, ReplayKeeper
+from capgame.reruns.jobs import Job, Worker
+from capgame.reruns.keeper import ReplayKeeper
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.rewind_history import RewindHistory
-from capgame.tui.engine.workers import KeeperProcess
+from capgame.tui.engine.scheduler import JobClient
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import LookBackScreen, Takeover
 from capgame.tui.messages import ResumeRun, StartShift
@@ -69,11 +70,16 @@ score: {uptime: 82%, truth: 99%, prices: {stale-read: 1}, stars: [700, 820]}
 def no_process(monkeypatch: pytest.MonkeyPatch) -> None:
     """Replay in this process instead of the keeper's."""
 
-    async def ask(_: KeeperProcess, setting: RunConfig, question: KeeperRequest) -> Any:
-        keeper, until = ReplayKeeper(setting), question.now + question.ahead_us
-        return await asyncio.to_thread(keeper.query_past, question.moves, until, question.job)
+    submit = JobClient.submit
 
-    monkeypatch.setattr(KeeperProcess, "ask", ask)
+    def replay_here(jobs: JobClient, job: Job, *more: Any) -> Any:
+        if job.worker is not Worker.KEEPER:
+            return submit(jobs, job, *more)
+        setting, question = job.args
+        keeper, until = ReplayKeeper(setting), question.now + question.ahead_us
+        return asyncio.to_thread(keeper.query_past, question.moves, until, question.query)
+
+    monkeypatch.setattr(JobClient, "submit", replay_here)
 
 
 async def play_until(player: Player, at: int) -> None:
@@ -196,7 +202,7 @@ def test_look_back_from_a_lost_shift_starts_at_the_last_page() -> None:
     past = RewindableRun(configure_run(find_level("first-cut")), (), 43 * S)
     played = PlayedRun(past, RewindHistory(past.config, AutoPause(PlayerOptions())), Race(), 0, ())
     log = [SimpleNamespace(at=14 * S, kind="fault"), SimpleNamespace(at=42 * S, kind="over")]
-    left, game = SimpleNamespace(left_ppm=5, spent=False), SimpleNamespace(keeper=None)
+    left, game = SimpleNamespace(left_ppm=5, spent=False), SimpleNamespace(jobs=None)
     views = [
         SimpleNamespace(stars=stars, uptime=left, truth=left, products=(), log=log, savable=False, broken="", fog=False)
         for stars in (0, 1)
@@ -208,7 +214,7 @@ def test_look_back_from_a_lost_shift_starts_at_the_last_page() -> None:
 async def test_look_back_can_switch_products(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         past = RewindableRun(configure_run(find_level("the-long-night")), (), 2 * S)
-        screen = LookBackScreen(PastViews(player.app.keeper, past, 0), past.moment(S), lambda *_: None)
+        screen = LookBackScreen(PastViews(player.app.jobs, past, 0), past.moment(S), lambda *_: None)
         player.app.push_screen(screen)
         for key, shown in (("1", 0), ("2", 1), ("9", 1)):
             await player.press(key)

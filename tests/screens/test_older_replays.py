@@ -7,14 +7,16 @@ import pytest
 from capgame.cli import terminal
 from capgame.game.results.schema import RULES_VERSION
 from capgame.levels.catalogue import find_level
+from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.progress import Progress
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.viewers import recorded
-from capgame.views.share_code import CodeState, verify_pasted_code
+from capgame.views.share_code import CodeState
 from tests.support.command import capgame
 from tests.support.players import Player
+from tests.support.workers import lose_keeper
 
 OLD_CART = Path(__file__).parents[1] / "released" / "old-cart-rules-5.capreplay"
 
@@ -34,7 +36,7 @@ async def test_older_replay_opens_unverified_with_both_scores(tmp_path, monkeypa
     assert code == 0
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), options=PlayerOptions(), home_screen=screen)
     app.projector.stop()
-    app.keeper.stop()
+    lose_keeper(app)
     async with app.run_test(size=(120, 40)) as pilot:
         await Player(app, pilot).look()
         assert isinstance(app.screen, LookBackScreen)

@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
-import asyncio
 import re
 from contextlib import asynccontextmanager
 from math import inf
 
 import pytest
-from capgame.rewind import keeper, outlooks
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.reruns import forking, turns
+from capgame.reruns.jobs import Worker
+from capgame.runtime.pools.base import InlinePool
 from capgame.tui.engine.live_run import MIN_READING_US
-from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 from capgame.tui.messages import StartShift
+from capgame.tui.terminal.capabilities import Platform
 from tests.support.every_verb import level
 from tests.support.players import playing
 from tests.support.quotes import quote
+from tests.support.workers import HeldPool, LostPool
 
 pytestmark = pytest.mark.slow
 
@@ -33,20 +35,16 @@ async def run_to_the_first_stop(player):
 
 @pytest.fixture
 def stopped(tmp_path, monkeypatch):
-    """Open a level at 80x24, stopped at a time. The keeper's work is done in this process, without fork."""
-
-    async def run_here(_, task):
-        return task()
-
-    monkeypatch.setattr(KeeperProcess, "_run", run_here)
-    monkeypatch.setattr(keeper, "CAN_FORK", False)
-    monkeypatch.setattr(outlooks, "TURN_S", inf)
+    """Open a level at 80x24, stopped at a time. The workers' jobs run in this process, without fork."""
+    monkeypatch.setattr(forking, "PLATFORM_CAN_FORK", False)
+    monkeypatch.setattr(turns, "TURN_S", inf)
 
     @asynccontextmanager
     async def open_level(name, offer, at_s):
         shift = find_level(name)
-        options = {"offer": offer, "seed": shift.seed, "size": (80, 24)}
+        options = {"offer": offer, "seed": shift.seed, "size": (80, 24), "platform": Platform(worker=InlinePool)}
         async with playing(tmp_path, level=shift, projected=True, won=True, skip_home=True, **options) as player:
+            player.app.scheduler.adopt(Worker.ANALYSIS, InlinePool())
             player.app.post_message(StartShift(offer, seed=shift.seed))
             await player.look()
             await run_to(player, at_s)
@@ -163,14 +161,10 @@ async def test_the_first_escape_cancels_a_move_that_was_begun_over_a_hint(stoppe
 
 
 @pytest.mark.parametrize("hangs", [True, False], ids=["hung", "unavailable"])
-async def test_the_warning_and_the_keys_do_not_wait_for_the_keeper(tmp_path, monkeypatch, hangs):
-    async def never(*_):
-        if hangs:
-            await asyncio.Event().wait()
-        raise KeeperUnavailable
-
-    monkeypatch.setattr(KeeperProcess, "_run", never)
-    async with playing(tmp_path, level=SPLIT, projected=True, won=True, skip_home=True) as player:
+async def test_the_warning_and_the_keys_do_not_wait_for_a_worker(tmp_path, hangs):
+    platform = Platform(worker=HeldPool if hangs else LostPool)
+    async with playing(tmp_path, level=SPLIT, projected=True, won=True, skip_home=True, platform=platform) as player:
+        player.app.scheduler.adopt(Worker.ANALYSIS, platform.worker())
         await run_to_the_first_stop(player)
         records = player.shift.live.session.operator.records
         await player.burst(":promote n4\r")

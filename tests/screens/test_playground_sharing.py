@@ -10,9 +10,10 @@ from capgame.playground.state import PlaygroundState
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.terminal.capabilities import Platform
-from tests.support.players import SHARED_POOL, playing
+from tests.support.players import playing
 from tests.support.quotes import quote
 from tests.support.shared_playground import FIVE_STEPS, SAMPLE_CODE, WITH_MOVES
+from tests.support.workers import SHARED_POOL
 
 PLATFORM = Platform(lambda: SHARED_POOL, desktop=False)
 

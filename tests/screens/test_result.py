@@ -7,15 +7,16 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from capgame.analyses.known_plays import best_known_play, plays_on_night
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.reruns.jobs import Worker
 from capgame.tui.debrief.analysis import DebriefAnalysis
-from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.views.debrief.plays import best_known_play, plays_on_night
 from capgame.views.debrief.verdict import describe_move_effect, describe_third_star
-from tests.support.players import SHARED_POOL, playing
+from tests.support.players import playing
 from tests.support.result_screen import result_on_screen
+from tests.support.workers import SHARED_POOL, LostPool, client_on
 
 pytestmark = pytest.mark.slow
 
@@ -27,11 +28,10 @@ def play(offer, *moves, night="WOSO7"):
     return RunChoices(offer, night, (), moves)
 
 
-async def analyse(level, choices, worker=None):
+async def analyse(level, choices, jobs=None):
     offers = [offer.name for offer in level.offers]
-    worker = worker or AnalysisWorker(SHARED_POOL)
-    analysis = DebriefAnalysis(worker, level, choices.run(level).result, best=None, unlocked=offers)
-    await analysis.load_rows()
+    analysis = DebriefAnalysis(level, choices.run(level).result, best=None, unlocked=offers)
+    await analysis.load_rows(jobs or client_on(SHARED_POOL))
     return analysis
 
 
@@ -173,9 +173,9 @@ async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_p
         await player.app.workers.wait_for_complete()
         config = player.shift.config
         own = best_known_play(level, config.seed, config.parts[0].product, config.offer.name)
-        player.app.analysis.adopt(None)  # any further run would fail
-        analysis = await analyse(level, replace(own, offer=config.offer.name, moves=own.moves[:1]), player.app.analysis)
-        player.app.analysis.adopt(SHARED_POOL)
+        player.app.scheduler.adopt(Worker.ANALYSIS, LostPool())  # any further run would fail
+        analysis = await analyse(level, replace(own, offer=config.offer.name, moves=own.moves[:1]), player.app.jobs)
+        player.app.scheduler.adopt(Worker.ANALYSIS, SHARED_POOL)
     assert analysis.table.others
     assert analysis.trade_off.without_moves
     assert not analysis.trade_off.failed

@@ -15,18 +15,21 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.nights import cause_for_seed
 from capgame.moves import parse_move
+from capgame.playback.result import account_for_result
+from capgame.reruns.jobs import Worker
+from capgame.reruns.turns import Finished
 from capgame.runtime.pools.base import Pool
-from capgame.tui.debrief.preparation import take_account_turn
+from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.views.debrief.account_turns import continue_account
 from capgame.views.debrief.view import debrief_view
 from tests.render.report_views import anomaly, lost_by_uptime, report, result, won
 from tests.support.accounts import failed_item
 from tests.support.debriefs import FixedAnalysis, debrief_text, words
-from tests.support.players import FIRST_CUT, SHARED_POOL, idle_result, playing
+from tests.support.players import FIRST_CUT, idle_result, playing
 from tests.support.quotes import quote
 from tests.support.result_screen import result_on_screen
+from tests.support.workers import SHARED_POOL, job_of
 
 pytestmark = pytest.mark.slow
 
@@ -46,13 +49,13 @@ class TurnRecordingPool(Pool):
 
     def submit(self, task):
         future = SHARED_POOL.submit(task)
-        if continue_account in getattr(task, "args", ()):
+        if job_of(task).function is account_for_result:
             self.turns.append(future)
         return future
 
     def has_completed(self, history_digest):
         answers = [turn.result() for turn in self.turns if turn.done() and not turn.cancelled()]
-        return any(answer.account.is_complete and answer.history_digest == history_digest for answer in answers)
+        return any(answer.result.history_digest == history_digest for answer in answers if isinstance(answer, Finished))
 
     def close(self):
         """Do nothing; the worker is shared."""
@@ -111,11 +114,13 @@ async def test_counts_come_first_and_the_causes_move_nothing_below_them(tmp_path
     lost = FAILOVER.run(BOX_OFFICES).result
     may_start = asyncio.Event()
 
-    async def held_turn(*args):
-        await may_start.wait()
-        return await take_account_turn(*args)
+    load_account = DebriefAnalysis.load_account
 
-    monkeypatch.setattr("capgame.tui.debrief.analysis.take_account_turn", held_turn)
+    async def load_later(*args):
+        await may_start.wait()
+        await load_account(*args)
+
+    monkeypatch.setattr(DebriefAnalysis, "load_account", load_later)
     async with playing(tmp_path, size=size, level=BOX_OFFICES, skip_home=True) as player:
         await player.end_with(lost)
         await player.until(lambda: tr("tradeoff.running") not in player.text)
@@ -194,7 +199,7 @@ async def test_an_account_prepared_during_the_shift_needs_no_turn_at_the_result(
     options = PlayerOptions(kernel="stepped", reduced_motion=True, prepares_rewind=False, prepares_result=True)
     pool = TurnRecordingPool()
     async with playing(tmp_path, options=options) as player:
-        player.app.analysis.adopt(pool)
+        player.app.scheduler.adopt(Worker.ANALYSIS, pool)
         await player.press("space")
         await player.until_it_stops()
         await player.press("r", "e", "1", "enter")

@@ -56,6 +56,21 @@ def test_signal_restores_the_terminal(tmp_path: Path, number: signal.Signals) ->
     assert b"Traceback" not in last
 
 
+WITHOUT_GRACE = """
+from capgame.__main__ import main
+from capgame.tui.terminal import signals
+signals.EXIT_GRACE_S = 3600
+raise SystemExit(main(["play", "first-cut", "--strategy", "raft"]))
+"""
+
+
+@pytest.mark.slow
+def test_closing_the_terminal_ends_the_game_without_waiting_for_the_grace_period(tmp_path: Path) -> None:
+    terminal = open_shift(tmp_path, "-c", WITHOUT_GRACE)
+    terminal.read(1)
+    assert terminal.close() == 128 + signal.SIGHUP
+
+
 LIKE_WINDOWS = """
 import asyncio, signal
 del signal.SIGHUP

@@ -7,6 +7,7 @@ from capgame.moves.validation import enumerate_moves
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.state import PlaygroundState
+from capgame.reruns.jobs import Worker
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.start import open_playground
 from tests.random_input.events import key_event
@@ -23,7 +24,7 @@ WORKLOADS = {"escrow": "tickets", "crdt": "cart"}
 async def open_paused(player, strategy="raft"):
     """Open a playground that is short and quiet, so that its outlooks are quick."""
     form = {"machines": "3+2", "length": "10s", "customers": "2/s", "workload": WORKLOADS.get(strategy, "register")}
-    player.app.keeper.adopt(KEEPER)
+    player.app.scheduler.adopt(Worker.KEEPER, KEEPER)
     state = PlaygroundState(level_text_from_form(form | {"strategy": strategy}))
     await player.app.switch_screen(open_playground(player.app, state))
     await player.look()

@@ -25,6 +25,7 @@ from capgame.tui.viewers.recorded import replay_screen
 from capgame.views.share_code import CodeState
 from tests.support.players import Player, idle_result
 from tests.support.quotes import QuotableText, quote
+from tests.support.workers import lose_keeper
 
 # Two sessions on one key, with so many reads of another one between an old answer and what proves it.
 BETWEEN = 40
@@ -110,7 +111,7 @@ async def test_recorded_run_opens_at_its_start(tmp_path: Path) -> None:
 
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), options=PlayerOptions(), home_screen=screen)
     app.projector.stop()
-    app.keeper.stop()  # the run itself is not looked at
+    lose_keeper(app)  # the run itself is not looked at
     async with app.run_test(size=(120, 40)) as pilot:
         player = Player(app, pilot)
         await player.look()

@@ -16,6 +16,7 @@ from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import seeds_with_cause
 from capgame.moves import VERBS
+from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.progress import Progress
 from capgame.records.save_merge import merge_saves
 from capgame.records.share_text import format_share_text as in_a_chat
@@ -24,7 +25,6 @@ from capgame.submissions.extraction import extract_recordings
 from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
-from capgame.views.share_code import verify_pasted_code
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import level, run_until
 from tests.support.players import playing

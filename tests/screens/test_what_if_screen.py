@@ -1,18 +1,18 @@
 """The what-if as a player uses it, and where Enter leads after a loss."""
 
-import asyncio
-
 import pytest
 
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.reruns.jobs import Worker
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import StartShift
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.shift.screen import ShiftScreen
 from tests.support.players import idle_result, playing
+from tests.support.workers import HeldPool
 
 pytestmark = pytest.mark.slow
 
@@ -54,10 +54,10 @@ async def test_the_dial_stays_on_the_smallest_screen_below_two_lines_of_advice(t
         assert player.app.screen.body.max_scroll_y == 0
 
 
-async def test_playing_on_with_another_strategy_needs_no_point_and_wins_hollow_stars(tmp_path, monkeypatch):
+async def test_playing_on_with_another_strategy_needs_no_point_and_wins_hollow_stars(tmp_path):
     async with playing(tmp_path, size=(80, 24), level=OVERBOOKED) as player:
-        monkeypatch.setattr(player.app.analysis, "run_cached", lambda *_, **__: asyncio.Event().wait())
-        monkeypatch.setattr(player.app.keeper, "ask", lambda *_: asyncio.Event().wait())
+        player.app.scheduler.adopt(Worker.ANALYSIS, HeldPool())
+        player.app.scheduler.adopt(Worker.KEEPER, HeldPool())
         await player.end_with(idle_result("overbooked", strategy="raft"))
         await player.press("i", "escape", "i")
         await player.click("escrow")

@@ -17,11 +17,11 @@ from capgame.levels.loader import load_file, load_text
 from capgame.levels.template import copied_level_text, load_template, new_level_text
 from capgame.levels.yaml.layout import read_layout
 from capgame.lint.promises import SHARES
+from capgame.playback.weaker_model import describe_weaker_model
 from capgame.render.text import text_width
 from capgame.reruns.trials import run_play
 from capgame.runtime.user_files import match_loaded_files
 from capgame.search.explorer import Explorer
-from capgame.views.analysis.weaker_model import describe_weaker_model
 from tests.support.command import capgame
 
 FILE = Path("mine.yaml")

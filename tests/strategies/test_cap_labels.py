@@ -8,6 +8,7 @@ from itertools import cycle
 
 import pytest
 
+from capgame.analyses.cap_labels import offer_label, run_label
 from capgame.game.config import build_geography, configure_run
 from capgame.game.headless import RunChoices, run_level
 from capgame.history.operation import OK
@@ -17,8 +18,7 @@ from capgame.levels.loader import load_text
 from capgame.levels.nights import freeze_night
 from capgame.levels.sections.cluster import RateStep
 from capgame.strategies.cap import CapLabel
-from capgame.views.briefing.cards import offer_label, strategy_card
-from capgame.views.debrief.cap_labels import run_label
+from capgame.views.briefing.cards import strategy_card
 
 CP, AP, NEITHER = CapLabel.CP, CapLabel.AP, CapLabel.NEITHER
 S = 1_000_000

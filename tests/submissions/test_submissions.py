@@ -12,9 +12,9 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
+from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.allowance import Allowance
 from capgame.records.share_code import encode_run
-from capgame.views.share_code import verify_pasted_code
 from tests.submissions.inbox import LEVEL, code, in_empty_folder, mail, names, rank, replay, rows, write, zipped  # noqa: F401 - a fixture
 from tests.support.command import capgame
 from tests.support.quotes import QuotableText, quote

@@ -10,6 +10,7 @@ from pathlib import Path
 from textual.screen import Screen
 
 from capgame.analyses.account.items import Account
+from capgame.reruns.jobs import JobRunner
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.case.view import CaseSource
@@ -20,33 +21,33 @@ from tests.support.quotes import QuotableText
 
 class FixedAnalysis(DebriefAnalysis):
     def __init__(self, report: DebriefView) -> None:
-        super().__init__(None, FIRST_CUT, idle_result(), best=report.best, unlocked=())
+        super().__init__(FIRST_CUT, idle_result(), best=report.best, unlocked=())
         self.report = report
         self.account = Account(tuple(view.item for view in report.items))
         self.is_revealed |= report.stars == 3
 
-    async def load_account(self, on_change: Callable[[], None]) -> None:
+    async def load_account(self, jobs: JobRunner, on_change: Callable[[], None]) -> None:
         """Keep the given items, and have no picture."""
 
-    async def load_rows(self) -> None:
+    async def load_rows(self, jobs: JobRunner) -> None:
         """Play nothing."""
 
-    async def load_advice(self) -> None:
+    async def load_advice(self, jobs: JobRunner) -> None:
         """Play nothing."""
 
-    async def load_luck(self) -> None:
+    async def load_luck(self, jobs: JobRunner) -> None:
         """Keep the given report."""
 
-    async def load_other_causes(self) -> None:
+    async def load_other_causes(self, jobs: JobRunner) -> None:
         """Play nothing."""
 
-    async def rivals(self) -> tuple[()]:
+    async def rivals(self, jobs: JobRunner) -> tuple[()]:
         return ()
 
-    async def case_steps(self, source: CaseSource) -> None:
+    async def case_steps(self, jobs: JobRunner, source: CaseSource) -> None:
         """Have no cases."""
 
-    async def diagram(self, source: CaseSource) -> None:
+    async def diagram(self, jobs: JobRunner, source: CaseSource) -> None:
         """Have no diagrams."""
 
 
@@ -57,6 +58,8 @@ def screen_text(make_screen: Callable[[], Screen[None]], size: tuple[int, int], 
         async with playing(folder, size=size, home=True, **how) as player:
             await player.app.push_screen(make_screen())
             await player.look()
+            if isinstance(player.app.screen, DebriefScreen):
+                await player.until_analysed()
             await player.press(*keys)
             return player.text
 

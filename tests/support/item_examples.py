@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from capgame.analyses.account.investigation import observed_account
-from capgame.views.case.diagram import CaseDiagram
-from capgame.views.case.example import example_of_item
-from capgame.views.case.narration import CaseNarrator
+from capgame.playback.cases.diagram import CaseDiagram
+from capgame.playback.cases.example import example_of_item
+from capgame.playback.cases.narration import CaseNarrator
 
 
 def item_of(run, kind):

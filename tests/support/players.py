@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import pickle
 import time
 from collections.abc import AsyncIterator, Callable
-from concurrent.futures import Future
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
@@ -21,14 +19,12 @@ from textual.pilot import Pilot
 
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
-from capgame.i18n import current_language
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_offers
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
-from capgame.runtime.pools.base import Pool
-from capgame.runtime.pools.processes import ProcessPool
+from capgame.reruns.jobs import Worker
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.engine.frame_clock import FrameCallback, FrameClock
@@ -37,9 +33,9 @@ from capgame.tui.messages import OpenBriefing, ShiftOver, StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.text import Text
-from capgame.views.debrief.account_turns import AccountProgress
 from tests.support.quotes import QuotableText, Quote
 from tests.support.results import make_result
+from tests.support.workers import SHARED_POOL
 
 FRAME_US = 66_667
 SECOND_US = 1_000_000  # the frame length while waiting
@@ -248,33 +244,6 @@ def idle_result(level: str = "first-cut", **how: Any) -> RunResult:
     return run_level(find_level(level), **how).result
 
 
-def _is_unfinished_account(future: Future[Any]) -> bool:
-    """The same task then takes the next turn."""
-    if not future.done() or future.exception():
-        return False
-    return isinstance(future.result(), AccountProgress) and not future.result().account.is_complete
-
-
-class CachingPool(Pool):
-    """One worker process for the background tasks of all tests, which runs identical tasks only once."""
-
-    jobs = 1
-
-    def __init__(self) -> None:
-        self._process = ProcessPool(1)
-        self._known: dict[bytes, Future[Any]] = {}
-
-    def submit(self, task: Callable[[], Any]) -> Future[Any]:
-        key = pickle.dumps((task, current_language()))
-        if key not in self._known or self._known[key].cancelled() or _is_unfinished_account(self._known[key]):
-            self._known[key] = self._process.submit(task)
-        return self._known[key]
-
-    def close(self) -> None:
-        """Do nothing; the next test needs the worker."""
-
-
-SHARED_POOL: Pool = CachingPool()
 FIRST_CUT = find_level("first-cut")
 # The same level on the full screen, which a level without `show` gets.
 FULL_SCREEN = replace(FIRST_CUT, show=None)
@@ -311,7 +280,7 @@ async def playing(
         app.campaign.set_plan(
             next((name for name in offers if name in winning_offers(app.campaign.level)), offers[0]), {}
         )
-    app.analysis.adopt(SHARED_POOL)
+    app.scheduler.adopt(Worker.ANALYSIS, SHARED_POOL)
     if not projected:
         app.projector.stop()
     async with app.run_test(size=size, notifications=notifications) as pilot:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from math import inf
 from unittest.mock import patch
 
 from capgame.analyses.outlook.answer import OutlookQuery
+from capgame.analyses.outlook.run import play_outlook
 from capgame.game.session import Session
 from capgame.moves import Move
-from capgame.playback.outlooks import OutlookWorker
+from capgame.reruns.steps import finish
 from capgame.tui.shift.input_state import InputState
 from capgame.views.preview.dispatch import preview_move, wants_outlook
 from capgame.views.preview.known import KnownState
@@ -44,7 +44,7 @@ def preview_now(session: Session, move: Move):
 def outlook_of(session, move=None, seen_us=0):
     """Return the outlook at the session's present moment, with a move or its text. The session is left as it is."""
     move = as_move(move) if isinstance(move, str) else move
-    return OutlookWorker().take_turn(0, OutlookQuery.of(session, move, seen_us), inf)
+    return finish(play_outlook(OutlookQuery.of(session, move, seen_us)))
 
 
 def change(session, move):

@@ -5,7 +5,8 @@ from __future__ import annotations
 from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.comparison import list_candidates
 from capgame.playground.state import PlaygroundState
-from capgame.playground.step_table import list_columns, run_steps
+from capgame.playground.step_runs import run_steps
+from capgame.playground.step_table import list_columns
 from capgame.render.pages.step_table import answer_cell
 from capgame.render.text import pad, text_width
 

@@ -86,6 +86,15 @@ class Terminal:
         assert not list((self.folder / "temporary").iterdir())
         return os.waitstatus_to_exitcode(status), last
 
+    def close(self, seconds: float = 60) -> int:
+        """Close the terminal's window, and return the game's exit code."""
+        os.close(self._end)
+        too_long = Timer(seconds, os.kill, (self.process, signal.SIGKILL))
+        too_long.start()
+        _, status = os.waitpid(self.process, 0)
+        too_long.cancel()
+        return os.waitstatus_to_exitcode(status)
+
     def _switched_on(self) -> set[bytes]:
         """Return the terminal modes that are still enabled."""
         on = set(DEFAULT_MODES)

@@ -15,6 +15,7 @@ from textual.renderables.digits import DIGITS, DIGITS3X3_BOLD
 
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.items import Account
+from capgame.analyses.correctness import ANY_KIND
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
@@ -23,7 +24,6 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.views.debrief.view import debrief_view
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.views.wording.correctness import ANY_KIND
 from tests.support.debriefs import debrief_text, words
 from tests.support.quotes import QuotableText, Quote, quote
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture

@@ -17,7 +17,6 @@ import pytest
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
-from capgame.reruns.keeper import KeeperRequest
 from capgame.runtime.pools.base import WorkerLost
 from capgame.tui.editor import file_sync, preview, validation
 from capgame.tui.editor.external_editor import open_external_editor
@@ -119,13 +118,14 @@ def test_seeking_in_the_preview_does_not_restart_the_run(monkeypatch: pytest.Mon
     level, followed = find_level("first-cut"), []
 
     async def main() -> None:
-        async def ask(_: Any, question: KeeperRequest) -> None:
+        async def run(job: Any) -> None:
+            _, question = job.args
             if not question.is_past:
                 followed.append(question.now)
                 alone.seek(question.now if len(followed) in (2, 3) else alone.cursor_us)
 
         alone = LevelPreview(lambda: None)
-        alone._keeper = SimpleNamespace(ask=ask)
+        alone._jobs = SimpleNamespace(run=run)
         alone.set_level(level)
         working = asyncio.create_task(alone.run())
         while followed[-1:] != [level.duration_us]:

@@ -18,13 +18,13 @@ from capgame.levels.loader import load_text
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.live_view import LiveView, describe_loss
 from capgame.tui.engine.projector import Projector
-from capgame.tui.engine.workers import KeeperProcess
 from capgame.tui.shift.headlines import loss_headline
 from capgame.views.shift.budgets import no_projection
 from capgame.views.shift.builder import ShiftViewCache, build_shift_view
 from capgame.views.shift.view import ProductView
 from tests.support.previews import instant_preview
 from tests.support.quotes import QuotableText, quote
+from tests.support.workers import client_on
 
 S = 1_000_000
 
@@ -32,7 +32,7 @@ S = 1_000_000
 def test_spent_budget_is_reported_without_a_projection() -> None:
     """On a busy machine a projection may be a quarter of the shift late."""
     session = Session(configure_run(find_level("first-cut")))
-    seen, found = LiveView(Projector(KeeperProcess()), session, watched=False), []
+    seen, found = LiveView(Projector(client_on()), session, watched=False), []
     for at in (20 * S, 30 * S):
         run_stepped(session.advance(at))
         seen.refresh(session, everything=True)

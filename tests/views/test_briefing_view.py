@@ -12,9 +12,9 @@ from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.levels.nights import force_cause
+from capgame.levels.offer_names import offer_names_by_product
 from capgame.strategies.knob import FailureMode
 from capgame.tui.briefing.contract import correctness_allowance
-from capgame.views.briefing.cards import offer_names_by_product
 from capgame.views.briefing.contract import round_down_to_two_digits
 from capgame.views.briefing.details import briefing_view
 from tests.support.every_verb import edition

@@ -18,12 +18,11 @@ from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
 from capgame.levels.template import load_template
+from capgame.playback.cases.example import example_of_item, list_rivals
+from capgame.playback.cases.story import build_case, build_diagram
 from capgame.render.debrief.case import CasePage, draw_case
 from capgame.render.state import RenderState
-from capgame.views.analysis.rerun import rerun_night
-from capgame.views.case.example import example_of_item, list_rivals
 from capgame.views.case.selection import is_overtaken_list
-from capgame.views.case.story import build_case, build_diagram
 from capgame.views.case.wording import wording_for
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.wording.values import format_value
@@ -78,7 +77,9 @@ def rivals_of(level, result):
 
 
 def items_of(level, result):
-    return observed_account(rerun_night(level, result)).items
+    return observed_account(
+        RunChoices.of_result(result, level).run(level, until_us=result.stopped_us, traced=False)
+    ).items
 
 
 def first_case(level, result):

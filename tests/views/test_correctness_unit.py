@@ -4,8 +4,9 @@ from decimal import Decimal
 
 import pytest
 
+from capgame.analyses.correctness import measure_correctness
 from capgame.levels.catalogue import find_level
-from capgame.views.wording.correctness import measure_correctness
+from capgame.views.wording.correctness import describe_usage
 
 
 @pytest.mark.parametrize(
@@ -30,4 +31,4 @@ from capgame.views.wording.correctness import measure_correctness
 )
 def test_usage_is_a_count_or_a_sum_with_the_largest_cost_first(level, charges, budget, text):
     priced = [(kind, Decimal(price)) for kind, price in charges]
-    assert measure_correctness(find_level(level), priced, Decimal(budget)).text == text
+    assert describe_usage(measure_correctness(find_level(level), priced, Decimal(budget))) == text

@@ -8,6 +8,7 @@ import pytest
 
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.reasons import TooFewReplicas
+from capgame.analyses.hindsight import needs_hindsight
 from capgame.api.forecast import observe_forecast
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, build_move_script, run_level
@@ -20,16 +21,17 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
 from capgame.report.text import text_report
+from capgame.reruns.steps import finish
 from capgame.sim.stepped import run_stepped
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.views.briefing.details import briefing_view
-from capgame.views.debrief.hindsight import needs_hindsight
 from capgame.views.debrief.view import WinScore
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import skip_target
 from tests.account.reading import cause_seconds, main_view
 from tests.support.previews import change, outlook_of
+from tests.support.workers import INLINE
 
 S = 1_000_000
 NIGHT = """
@@ -224,19 +226,14 @@ def test_the_account_says_which_sides_had_no_majority(cut, regions):
 )
 def test_preparing_for_a_fault_needs_hindsight_unless_it_was_announced(text, at, needed):
     own = RunChoices("raft", "KIWI")
-    assert needs_hindsight(load_text(text), own, replace(own, moves=(f"{at}s route b n1",))) is needed
-
-
-class InlineWorker:
-    async def run_on_level(self, job, *args):
-        return job(*args)
+    assert finish(needs_hindsight(load_text(text), own, replace(own, moves=(f"{at}s route b n1",)))) is needed
 
 
 def analyse(level, seed, *moves):
     result, offers = run_level(level, seed=seed, moves=moves).result, [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(InlineWorker(), level, result, best=WinScore(1, 1), unlocked=offers)
-    asyncio.run(analysis.load_rows())
-    asyncio.run(analysis.load_advice())
+    analysis = DebriefAnalysis(level, result, best=WinScore(1, 1), unlocked=offers)
+    asyncio.run(analysis.load_rows(INLINE))
+    asyncio.run(analysis.load_advice(INLINE))
     return analysis.trade_off
 
 
@@ -253,4 +250,6 @@ def test_a_late_mend_is_advised_for_when_the_ferry_has_landed():
     assert late.advised.choices.moves[-1] == "50s mend west bank"
     for view in (late, idle):
         assert {point.name: point.score for point in view.best_of_each_offer} == {"raft": 815, "escrow": 956}
-    assert needs_hindsight(level, late.yours.choices, replace(late.yours.choices, moves=("1s mend west bank", *shares)))
+    assert finish(
+        needs_hindsight(level, late.yours.choices, replace(late.yours.choices, moves=("1s mend west bank", *shares)))
+    )

@@ -3,12 +3,12 @@
 import pytest
 from rich.cells import cell_len
 
+from capgame.playback.messages import record_messages
 from capgame.sim.requests import Ok, Read, Refused, Write
 from capgame.strategies.progress import MessageKind
 from capgame.strategies.raft.messages import AppendEntries, RequestVote
 from capgame.values.log import LogEntry
 from capgame.views.sequence.fields import describe_body
-from capgame.views.sequence.messages import record_messages
 from capgame.views.wording.messages import describe_sending, message_label
 from tests.game.test_request_path import new_session
 

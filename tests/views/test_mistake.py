@@ -2,20 +2,21 @@
 
 import asyncio
 from dataclasses import replace
-from types import SimpleNamespace
 
 import pytest
 
+from capgame.analyses import measuring
+from capgame.analyses.changes import MAX_RUNS, Change, find_mistake
+from capgame.analyses.what_if import Decision, DecisionKind
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.reruns.inline import InlineRunner
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.views.analysis.claims import claims_of
-from capgame.views.debrief.mistake import MAX_RUNS, Change, find_mistake
-from capgame.views.debrief.plays import measure_play
-from capgame.views.debrief.what_if import Decision, DecisionKind
 from tests.support.quotes import QuotableText, quote
 from tests.support.results import make_result
+from tests.support.workers import measure_play
 
 pytestmark = pytest.mark.slow
 
@@ -46,15 +47,17 @@ def analyse(level, offer, *moves, **knobs):
     """Return the finished analysis, and the plays that it ran."""
     level, played = find_level(level) if isinstance(level, str) else level, []
 
-    async def run_at_once(job, *args):
-        played.extend(args[1:2] * (job is measure_play))
-        return job(*args)
+    class RecordingRunner(InlineRunner):
+        async def run(self, job):
+            if job.function is measuring.measure_play:
+                played.append(job.args[1])
+            return await super().run(job)
 
     result = RunChoices(offer, level.seed, tuple(knobs.items()), moves).run(level, traced=False).result
     offers = [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(SimpleNamespace(run_on_level=run_at_once), level, result, best=None, unlocked=offers)
-    asyncio.run(analysis.load_rows())
-    asyncio.run(analysis.load_advice())
+    analysis = DebriefAnalysis(level, result, best=None, unlocked=offers)
+    asyncio.run(analysis.load_rows(RecordingRunner()))
+    asyncio.run(analysis.load_advice(RecordingRunner()))
     return analysis, played
 
 

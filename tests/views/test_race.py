@@ -182,7 +182,7 @@ def test_opponent_run_is_the_rival_on_its_own_seed(tmp_path: Path) -> None:
     assert (again.name, again.rival_run) == (THEIR_RUN_NAME, race.rival_run)
 
     mine = run_level(level).result
-    _, rival = DebriefAnalysis(None, level, mine, best=None, unlocked=(), opponent=campaign.opponent).table.runs
+    _, rival = DebriefAnalysis(level, mine, best=None, unlocked=(), opponent=campaign.opponent).table.runs
     assert rival.name == tr("result.rival", name=rival_label(""), offer="pb-async")
     assert (rival.play.score, rival.play.result.moves) == (theirs.score, theirs.moves)
     assert RunComparison(theirs, mine).parted_us == 0

@@ -11,10 +11,11 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.playback.chooser import chooser_view
+from capgame.report.summary import summarize_run
 from capgame.report.text import text_report
-from capgame.views.briefing.chooser import LevelExperience, chooser_view
+from capgame.views.briefing.chooser import LevelExperience
 from capgame.views.debrief.ending import describe_ending
-from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
 from tests.account.reading import views_of
 from tests.support.debriefs import debrief_text

@@ -16,6 +16,7 @@ from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.notes import describe_hidden_costs
 from capgame.views.debrief.outcome import final_picture, region_outcomes
 from capgame.views.shift.timeline import fault_spans
+from capgame.views.wording.correctness import describe_sum, describe_usage
 from tests.account.reading import views_of
 from tests.recount.recount_runs import generated_run, make_level
 from tests.support.previews import outlook_of
@@ -35,7 +36,8 @@ def test_lost_writes_cost_their_price_and_each_covers_one_read_of_its_key():
     read_keys = [keys[wrong.operations[0]] for wrong in run.result.by_kind["stale-read"]]
     assert (len(read_keys), len(set(read_keys))) == (48, 41)
     assert (
-        correctness_usage(run.config.level, run.result).text == "113 lost writes × 3 + 7 stale reads × 3 = 360 of 341"
+        describe_usage(correctness_usage(run.config.level, run.result))
+        == "113 lost writes × 3 + 7 stale reads × 3 = 360 of 341"
     )
     assert tr("harm.refunded", count=41) in describe_hidden_costs(run.config.level, run.result)
     assert sum(len(item.anomalies) for item in observed_account(run).items) == 113 + 7
@@ -65,7 +67,7 @@ def test_a_write_that_a_wiped_disk_lost_is_dated_at_the_wipe():
 @pytest.mark.slow
 def test_one_count_of_wrong_answers_is_shown():
     run = run_level(find_level(str(CASES / "last-replica.yaml")))
-    assert correctness_usage(run.config.level, run.result).text == "168 of 9 wrong answers"
+    assert describe_usage(correctness_usage(run.config.level, run.result)) == "168 of 9 wrong answers"
     assert sum(region.wrong for region in region_outcomes(run.service)) == 168
     assert sum(len(item.anomalies) for item in observed_account(run).items) == 168
 
@@ -115,7 +117,7 @@ def test_overdrafts_of_different_sizes_are_separate_terms():
         requests=requests,
         rate=0,
     )
-    assert correctness_usage(level, run_level(level).result).terms == ("1 overdraft × 6", "1 overdraft × 2")
+    assert describe_sum(correctness_usage(level, run_level(level).result)) == "1 overdraft × 6 + 1 overdraft × 2"
 
 
 def test_a_late_wrong_answer_is_among_its_regions_failed_requests():

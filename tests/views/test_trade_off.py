@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from types import SimpleNamespace
 
 import pytest
 
+from capgame.analyses.known_plays import known_plays
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -17,7 +17,6 @@ from capgame.strategies.cap import CapLabel
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.debrief.outcome import read_outcome
-from capgame.views.debrief.plays import known_plays
 from capgame.views.debrief.rows import play_row
 from tests.account.reading import views_of
 from tests.support.debriefs import screen_text, words
@@ -75,14 +74,10 @@ def test_an_offers_known_play_is_its_reference_or_else_a_win_or_else_no_moves():
 
 def debrief(name, offer, *moves, keys=(), size=(80, 24)):
     """Return the analysis, and the screen after the keys, once the worker has done its part."""
-
-    async def run_at_once(job, *args, **_options):
-        return job(*args)
-
     level = find_level(name)
     result = run_level(level, strategy=offer, moves=moves, traced=False).result
-    worker, offers = SimpleNamespace(run_on_level=run_at_once), [offer.name for offer in level.offers]
-    analysis = DebriefAnalysis(worker, level, result, best=None, unlocked=offers)
+    offers = [offer.name for offer in level.offers]
+    analysis = DebriefAnalysis(level, result, best=None, unlocked=offers)
     text = screen_text(lambda: DebriefScreen(analysis), size, *keys)
     return analysis, text
 
@@ -154,7 +149,7 @@ def test_a_loser_sees_the_broken_contract_but_no_other_moves():
 def test_a_row_has_its_strategys_label_unless_the_moves_contradict_it(moves, label):
     level = small()
     result = run_level(level, strategy="raft", moves=moves, traced=False).result
-    analysis = DebriefAnalysis(None, level, result, best=None, unlocked=["raft"])
+    analysis = DebriefAnalysis(level, result, best=None, unlocked=["raft"])
     view = analysis.trade_off
     assert play_row("raft", view.yours, view.yours).label is label
     texts = [part.text for part in table_row(analysis.report, view, view.yours, None) if isinstance(part, Span)]

@@ -9,6 +9,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from capgame.analyses.known_plays import best_known_play
+from capgame.analyses.plays import canonical_choices
+from capgame.analyses.what_if import DecisionKind, WhatIf
 from capgame.game.decisions import describe_decisions
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
@@ -21,11 +24,10 @@ from capgame.render.debrief.what_if import dial_note, draw_dial
 from capgame.render.state import RenderState
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.values.pareto import pareto_frontier
-from capgame.views.debrief.plays import best_known_play, canonical_choices, measure_play
 from capgame.views.debrief.trade_off import TradeOffView
-from capgame.views.debrief.what_if import DecisionKind, WhatIf
 from capgame.views.race import Opponent
 from tests.support.sampling import sample_cases
+from tests.support.workers import measure_play
 
 OVERBOOKED = find_level("overbooked")
 
@@ -134,7 +136,7 @@ def test_advice_names_the_best_measured_play():
 def test_a_race_says_who_won():
     def race_result(own, theirs):
         result, opponent = frozen_at(own).result, Opponent(OVERBOOKED, frozen_at(theirs).result)
-        analysis = DebriefAnalysis(None, OVERBOOKED, result, best=None, unlocked=(), opponent=opponent)
+        analysis = DebriefAnalysis(OVERBOOKED, result, best=None, unlocked=(), opponent=opponent)
         return analysis.trade_off.race_result
 
     assert race_result(22, 4) == tr("rival.won", name=tr("rival.unnamed"), own=869, theirs=720)

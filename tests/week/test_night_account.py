@@ -9,6 +9,7 @@ from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Basis, Meter
 from capgame.game.scoring.refusals import IN_TIME, response_status
 from capgame.i18n import tr
+from capgame.reruns.steps import finish
 from capgame.values.units import SECOND_US
 from capgame.week import Week
 from capgame.week.editions import EDITIONS
@@ -44,7 +45,7 @@ def week_of(monkeypatch, name, **changes):
 
 
 def measure(week):
-    return measure_night(week.seed, tuple(week.results))
+    return finish(measure_night(week.seed, tuple(week.results)))
 
 
 @cache
@@ -95,7 +96,7 @@ def test_called_debt_is_named_with_its_time_since_dusk():
 def test_account_is_the_same_without_fork(monkeypatch):
     week = play(by_runbook("FIG/1", 1), "borrow")
     forked = measure(week)
-    monkeypatch.setattr("capgame.week.desk.can_fork_now", lambda: False)
+    monkeypatch.setattr("capgame.reruns.forking.PLATFORM_CAN_FORK", False)
     assert measure(week) == forked
 
 

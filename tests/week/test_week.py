@@ -355,7 +355,7 @@ def test_trial_leaves_the_week_unchanged_with_or_without_fork(monkeypatch):
     week.begin_night()
     week.advance(week.tonight.first_page_us)
     digest, forked = week.digest, Desk(week).trial(["promote n3"])
-    monkeypatch.setattr("capgame.runtime.pools.fork.CAN_FORK", False)
+    monkeypatch.setattr("capgame.reruns.forking.PLATFORM_CAN_FORK", False)
     assert Desk(week).trial(["promote n3"]) == forked
     assert run_on_copy(week, lambda copy: copy.digest) == week.digest == digest
 

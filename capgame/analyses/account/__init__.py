@@ -22,9 +22,9 @@ The account then has one item: 89 lost seats, caused by the partition and the pr
 
 Callers start at `investigation.account_of`. The data is in `items`, `causes` and `reasons`, and the work has 4 stages:
 
-1. Record. `reruns` plays the night as it was, into a `recording`, from which `harms` and `suspects` are read.
+1. Record. `nights` plays the night as it was, into a `recording`, from which `harms` and `suspects` are read.
 2. Find causes. `attribution` decides which reruns to make, with `sufficiency` for causes that are each enough.
-   `budget` limits them, `reruns` plays them, and `comparison` says which harms are gone.
+   `budget` limits them, `nights` plays them, and `comparison` says which harms are gone.
 3. Find reasons. `failures` explains failed requests, with `obstacles` and `true_state`. `wrong_answers` explains
    charges, with `evidence` and `fallbacks`. `failovers` adds what the cluster did by itself.
 4. Report. `builder` makes items of the findings and their reasons, and ranks them.

@@ -14,9 +14,9 @@ Suppose that a partition began at 0:04, and the forecast says that it heals at 0
 
 The screen shows it below the outlook without a move, so that the player can compare the two.
 
-- `run`: the question, the run that answers it, and the answer.
+- `answer`: the question and its answer, as data.
+- `run`: the run that answers it.
 - `clean_up`: the moves that such a run assumes after a heal.
 
-Elsewhere, `levels/known_night.py` builds the known night, `playback/outlooks.py` plays the run in the background, and
-`views/shift/outlook.py` puts the answer into words.
+Elsewhere, `levels/known_night.py` builds the known night, and `views/shift/outlook.py` puts the answer into words.
 """

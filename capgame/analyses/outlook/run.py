@@ -12,11 +12,14 @@ from capgame.analyses.outlook.answer import Outlook, OutlookQuery, ProductOutloo
 from capgame.analyses.outlook.clean_up import clean_up_steps
 from capgame.game.config import RunConfig
 from capgame.game.operator.console import MoveRecord
+from capgame.game.past import RewindableRun
 from capgame.game.service import Service
 from capgame.levels.known_night import KnownNight, known_night
 from capgame.levels.level import Level
 from capgame.moves import Move
 from capgame.moves.attention import UNLIMITED_ATTENTION
+from capgame.reruns.crashes import reporting_crash
+from capgame.reruns.jobs import Job, Worker, job
 from capgame.reruns.rerun import Rerun
 from capgame.reruns.steps import Steps
 from capgame.values.units import SECOND_US
@@ -25,8 +28,18 @@ from capgame.values.units import SECOND_US
 LEADER_COUNT_DELAYS_US = (SECOND_US // 2, 3 * SECOND_US)
 
 
-def outlook_steps(query: OutlookQuery) -> Steps[Outlook]:
-    """Play the run and return its outlook."""
+def outlook_job(query: OutlookQuery) -> Job[Outlook]:
+    return job(play_outlook, query).on(Worker.EITHER)
+
+
+def play_outlook(query: OutlookQuery) -> Steps[Outlook]:
+    """Play the run and return its outlook. Raises RerunCrashed."""
+    moves = query.moves if query.move is None else (*query.moves, (query.now, query.move))
+    with reporting_crash(query.config.level, RewindableRun(query.config, moves, query.now).choices):
+        return (yield from _play_known_night(query))
+
+
+def _play_known_night(query: OutlookQuery) -> Steps[Outlook]:
     tonight = query.config.level
     # In the playground the player wrote the script, and owes nobody a clean-up.
     is_playground = tonight.moves.budget == UNLIMITED_ATTENTION

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
-from typing import NamedTuple
+from dataclasses import replace
 
 from capgame.game.requests import RequestReport
 from capgame.i18n import tr
@@ -26,36 +25,10 @@ from capgame.playback.tutorial.recording import (
     record_run,
 )
 from capgame.views.replica_pair import Animation, ExchangeOutcome, PairFrame
+from capgame.views.tutorial import RunMeters, TutorialAction, TutorialStep
 
 ENTER = "↵"
 CHOICE_KEYS = {REFUSE_OFFER: "1", ANSWER_OFFER: "2"}
-
-
-class TutorialAction(NamedTuple):
-    key: str
-    label: str
-    offer: str = ""  # the offer that this action selects, if any
-    setback: TutorialStep | None = None  # shown instead of the next step, if the action fails the step's task
-
-
-class RunMeters(NamedTuple):
-    """What a run would put on a level's two meters."""
-
-    heading: str
-    requests: int
-    failed: int
-    wrong: int
-
-
-@dataclass(frozen=True, slots=True)
-class TutorialStep:
-    """The animation plays first; then the sentence and the actions appear. Meters then replace it."""
-
-    animation: Animation
-    sentence: str
-    actions: tuple[TutorialAction, ...]
-    heading: str = ""
-    meters: tuple[RunMeters, ...] = ()
 
 
 class Tutorial:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+from capgame.analyses.correctness import displayed_budget
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas, Span
@@ -13,7 +14,10 @@ from capgame.render.indicators import format_percent
 from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.values.units import format_share
 from capgame.views.debrief.view import DebriefView, FinalBudgetView
-from capgame.views.wording.correctness import displayed_budget, usage_wordings
+from capgame.views.wording.correctness import (
+    describe_usage,
+    usage_wordings,
+)
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 
@@ -57,7 +61,7 @@ def totals_text(report: DebriefView) -> StyledText:
     lines = (
         join_styled("   ", (count_text(status, count) for status, count in report.counts)),
         _spending(report.uptime, f"{format_percent(report.uptime.value_ppm)}  {promised}", "unanswered"),
-        _spending(report.truth, report.harm.text, "wrong"),
+        _spending(report.truth, describe_usage(report.harm), "wrong"),
         join_styled("   ", (contract_text(name, kept) for name, kept in report.contracts)),
     )
     return join_styled("\n", lines)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.analyses.plays import PlayPoint
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.promise_chart import ChartPoint, draw_promise_chart
@@ -11,9 +12,9 @@ from capgame.render.flow import NO_BREAK_SPACE, StyledText, join_styled
 from capgame.render.indicators import format_percent
 from capgame.render.text import text_width
 from capgame.values.units import format_share
-from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import ChartAxes
 from capgame.views.debrief.view import DebriefView
+from capgame.views.wording.correctness import describe_usage
 
 MIN_ROWS_FOR_LEGEND = 10
 
@@ -52,7 +53,7 @@ def result_text(point: PlayPoint, axes: ChartAxes) -> StyledText:
     return [
         Span(outcome_label(point.outcome), {"won": "ok", "lost": "fault"}.get(point.outcome), True),
         Span(f"  {uptime_mark}{NO_BREAK_SPACE}{uptime}", uptime_colour),
-        Span(f"  {harm_mark}{NO_BREAK_SPACE}{point.harm.text}", harm_colour),
+        Span(f"  {harm_mark}{NO_BREAK_SPACE}{describe_usage(point.harm)}", harm_colour),
     ]
 
 

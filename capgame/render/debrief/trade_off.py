@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from capgame.analyses.plays import PlayPoint, unbeaten_plays
 from capgame.i18n import tr
 from capgame.records.save_entries import RecentRun
 from capgame.render.canvas import Canvas, Span
@@ -12,8 +13,7 @@ from capgame.render.indicators import cap_label_text, format_percent
 from capgame.render.text import pad
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import format_amount
-from capgame.views.debrief.plays import PlayPoint, describe_play, unbeaten_plays
-from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss, harm_scale
+from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss, describe_play, harm_scale
 from capgame.views.debrief.view import DebriefView
 
 UPTIME_WIDTH, SCORE_WIDTH = 8, 9

@@ -12,6 +12,8 @@ from __future__ import annotations
 
 import math
 
+from capgame.analyses.plays import Measurements, PlayPoint, unbeaten_plays
+from capgame.analyses.what_if import Decision, DecisionKind, WhatIf
 from capgame.game.decisions import describe_setting
 from capgame.i18n import tr, tr_prose
 from capgame.render.canvas import Canvas, Rect, Span
@@ -22,9 +24,8 @@ from capgame.render.indicators import format_percent
 from capgame.render.palette import blend
 from capgame.render.text import clip, clip_middle, first_that_fits, pad, text_width
 from capgame.views.briefing.plan import plan_knobs
-from capgame.views.debrief.plays import Measurements, PlayPoint, unbeaten_plays
 from capgame.views.debrief.trade_off import ChartAxes, chart_axes, describe_hidden_loss
-from capgame.views.debrief.what_if import Decision, DecisionKind, WhatIf
+from capgame.views.wording.designs import describe_relocations
 
 MAX_SCORE = 1000
 BAR_GLYPHS = " ▁▂▃▄▅▆▇█"
@@ -202,7 +203,7 @@ def selected_result(what_if: WhatIf, measured: Measurements) -> StyledText:
     notes = [
         tr("whatif.over", share=f"{math.ceil(100 * point.overspent):,}%") if point.overspent else "",
         describe_hidden_loss(point),
-        *what_if.relocations,
+        *describe_relocations(what_if.placed_moves),
         *(tr("whatif.refused", move=move, why=why) for move, why in point.refused_moves),
     ]
     parts += [Span(note, "wrong") for note in notes if note]

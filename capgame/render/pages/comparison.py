@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from capgame.analyses.cap_labels import STRICT_MODELS
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.nemesis.descriptions import fault_label
@@ -18,7 +19,6 @@ from capgame.render.indicators import cap_label_text, format_percent
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import MILLISECOND_US, format_amount, format_clock
-from capgame.views.debrief.cap_labels import STRICT_MODELS
 from capgame.views.debrief.trade_off import ChartAxes, HarmScale, harm_scale
 from capgame.views.shift.controls import is_risky_by_default
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from capgame.i18n import tr
-from capgame.playback.tutorial.steps import RunMeters, TutorialStep
 from capgame.render.canvas import Canvas
 from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.render.replica_pair import (
@@ -20,6 +19,7 @@ from capgame.render.screen import draw_page
 from capgame.render.state import RenderState
 from capgame.values.units import WHOLE_PPM
 from capgame.views.replica_pair import PairFrame
+from capgame.views.tutorial import RunMeters, TutorialStep
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 _METERS_WIDTH = 64

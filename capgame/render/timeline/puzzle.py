@@ -17,7 +17,7 @@ from capgame.render.timeline.faults import FaultBar, bar_columns, draw_fault_lan
 from capgame.render.timeline.load import draw_load_lane, steps_until
 from capgame.render.timeline.outcomes import draw_outcome_lane
 from capgame.values.units import SECOND_US
-from capgame.views.puzzles.runs import LANE_SAMPLE_US, LaneState, MachineLane
+from capgame.views.puzzles.timeline import LANE_SAMPLE_US, LaneState, MachineLane
 from capgame.views.puzzles.view import PuzzleView
 
 _NAME_WIDTH = 11

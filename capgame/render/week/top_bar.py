@@ -12,7 +12,7 @@ from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width
 from capgame.views.shift.view import ShiftView
-from capgame.week import Debt
+from capgame.week.debts import Debt
 
 MAX_PAGE_WIDTH = 110  # that of the week's other pages
 

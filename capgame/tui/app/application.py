@@ -34,6 +34,7 @@ from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME, Palette
 from capgame.render.palette_256 import to_256_colours
+from capgame.reruns.jobs import job
 from capgame.tui.app.input_queue import InputQueue
 from capgame.tui.app.navigation import Navigator
 from capgame.tui.app.palette import PaletteProvider
@@ -41,7 +42,7 @@ from capgame.tui.compat.common import BaseApp, SafeCommandPalette, active_driver
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
 from capgame.tui.engine.run_host import RunHost, describe_guest_error
-from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
+from capgame.tui.engine.scheduler import Priority, Scheduler
 from capgame.tui.messages import (
     CodePasted,
     FollowLink,
@@ -154,6 +155,9 @@ class CapgameApp(BaseApp, inherit_bindings=False):
                 message = save_run_crash(crash, self.progress.folder)
                 self.notify(sanitize(message), severity="warning", timeout=RUN_CRASH_NOTICE_S, markup=False)
 
+        def on_job_bug(error: Exception) -> None:
+            self.report_contained(error, tr(Extra.ANALYSIS.value))
+
         if not os.environ.get("NO_COLOR"):
             os.environ.pop("NO_COLOR", None)  # an empty value means unset (no-color.org), but Textual obeys it
         self.platform = platform or Platform()
@@ -170,11 +174,11 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.pointer = Pointer()
         self.failure = CrashRecord()
         self.runs = RunHost(on_guest_died)
-        self.analysis = AnalysisWorker(self.platform.worker(), on_run_crash)
-        self.keeper = KeeperProcess(self.platform.worker(), on_run_crash)
+        self.scheduler = Scheduler(self.platform.worker(), self.platform.worker(), on_run_crash, on_job_bug)
+        self.jobs = self.scheduler.client(Priority.IN_SIGHT)
         campaign = Campaign(level, progress, self._load_catalogue, offer=offer, seed=seed)
         self._navigation = Navigator(
-            self, campaign, self.analysis, folders, skip_home=skip_home, home_screen=home_screen
+            self, campaign, self.scheduler, folders, skip_home=skip_home, home_screen=home_screen
         )
         self._first_screen, self._tonight, self._link = first_screen, tonight, link
         self._tutorial = is_first_launch(progress) if tutorial is None else tutorial
@@ -252,7 +256,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     def projector(self) -> Projector:
         from capgame.tui.engine.projector import Projector
 
-        return Projector(self.keeper)
+        return Projector(self.jobs)
 
     @property
     def campaign(self) -> Campaign:
@@ -330,8 +334,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     async def on_unmount(self) -> None:
         self.clock.stop()
-        self.analysis.stop()
-        self.keeper.stop()
+        self.scheduler.stop()
         set_level_words(NO_WORDS)
         guest_error = await self.runs.stop()  # also after an earlier failure
         if guest_error is not None:
@@ -358,11 +361,16 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     def warm_up(self) -> None:
         """Load what the first screen did without, so that the first shift and its debrief open quickly."""
-        self.analysis.warm()
+        self.warm_up_worker()
         loop = asyncio.get_running_loop()
         loop.run_in_executor(None, self.campaign.preload)
         if self.options.kernel == "live":
             loop.run_in_executor(None, import_module, "capgame.tui.engine.trio_guest")
+
+    def warm_up_worker(self) -> None:
+        from capgame.playback.result import warm_up
+
+        self.scheduler.client(Priority.AHEAD).submit(job(warm_up))
 
     @on(Navigation)
     async def _navigate(self, message: Navigation) -> None:

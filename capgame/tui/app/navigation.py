@@ -23,7 +23,7 @@ from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.index import full_name, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, Level
-from capgame.tui.engine.workers import AnalysisWorker
+from capgame.tui.engine.scheduler import Priority, Scheduler
 from capgame.tui.messages import (
     CodePasted,
     GoHome,
@@ -66,11 +66,11 @@ class Navigator:
     """
 
     def __init__(
-        self, app: App[int], campaign: Campaign, analysis: AnalysisWorker, folders: Sequence[Path], *, skip_home: bool,
+        self, app: App[int], campaign: Campaign, scheduler: Scheduler, folders: Sequence[Path], *, skip_home: bool,
         home_screen: Screen[None] | None,
     ) -> None:  # fmt: skip
         self._folders = folders
-        self._app, self._progress, self._analysis = app, campaign.progress, analysis
+        self._app, self._progress, self._scheduler = app, campaign.progress, scheduler
         self.campaign = self._player_campaign = campaign
         self.home_screen = home_screen
         self._skip_home = skip_home
@@ -400,8 +400,9 @@ class Navigator:
             return past._replace(moves=(*past.moves, *shift.attempt.plan.waiting.values())).choices
 
         async def prepare() -> None:
-            await prepare_rows(self._analysis, self.campaign.level, shift.attempt.past.choices, self.campaign.unlocked)
-            await prepare_account(self._analysis, self.campaign.level, choices_with_plan)
+            jobs = self._scheduler.client(Priority.AHEAD)
+            await prepare_rows(jobs, self.campaign.level, shift.attempt.past.choices, self.campaign.unlocked)
+            await prepare_account(jobs, self.campaign.level, choices_with_plan)
 
         if shift.is_attached and shift.game.options.prepares_result:
             shift.run_worker(prepare(), exit_on_error=False)
@@ -592,7 +593,7 @@ class Navigator:
         abandoned = message.played.race.rival_run if message.played else None
         opponent = campaign.opponent
         analysis = DebriefAnalysis(
-            self._analysis, campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
+            campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
             went_back=message.went_back, earlier=earlier, last_try=last_try,
             abandoned=abandoned.choices if abandoned else None,
@@ -600,7 +601,8 @@ class Navigator:
             opponent=opponent if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
         )  # fmt: skip
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once
-            self._app.run_worker(analysis.save_distinction(campaign.progress, campaign.key), exit_on_error=False)
+            jobs = self._scheduler.client(Priority.COVERED)
+            self._app.run_worker(analysis.save_distinction(jobs, campaign.progress, campaign.key), exit_on_error=False)
         backend = ""
         if offers_servers:
             from capgame.tui.real.campaign import suggest_backend

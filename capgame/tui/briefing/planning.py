@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from capgame.game.config import RunConfig, configure_run, find_offer
+from capgame.levels.offer_names import offer_names_by_product
 from capgame.tui.progress.campaign import Campaign
-from capgame.views.briefing.cards import find_matching_offer, offer_names_by_product
+from capgame.views.briefing.cards import find_matching_offer
 from capgame.views.briefing.chooser import ChooserView, ProductChoice, config_for_product
 from capgame.views.briefing.details import BriefingView
 

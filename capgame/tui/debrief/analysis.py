@@ -1,48 +1,37 @@
-"""The analysis of a finished run, filled in as the worker plays other runs of the same night."""
+"""The analysis of a finished run, filled in as the workers play other runs of the same night."""
 
 from __future__ import annotations
 
 import asyncio
-from collections import ChainMap
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Account
+from capgame.analyses.changes import Mistake, decision_time
+from capgame.analyses.comparison import compare_run, find_matched_score
+from capgame.analyses.known_plays import plays_on_night
+from capgame.analyses.luck import play_other_nights
+from capgame.analyses.measuring import PlayTable, play_job
+from capgame.analyses.mistake import search_for_mistake
+from capgame.analyses.plays import Measurements, PlayPoint, play_point
+from capgame.analyses.what_if import WhatIf
 from capgame.game.headless import RunChoices
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_plays
+from capgame.playback.other_causes import rerun_with_each_cause
+from capgame.playback.result import ResultAccount, account_for_result
 from capgame.records.best_known import Distinction
-from capgame.tui.debrief.preparation import take_account_turn
-from capgame.tui.engine.workers import AnalysisWorker
+from capgame.reruns.jobs import JobRunner, job
+from capgame.tui.engine.scheduler import JobClient
 from capgame.views.analysis.luck import describe_luck
 from capgame.views.debrief.ending import weakest_product
-from capgame.views.debrief.hindsight import needs_hindsight
-from capgame.views.debrief.mistake import (
-    MAX_HINDSIGHT_CHECKS,
-    Change,
-    Mistake,
-    clean_ups,
-    decision_time,
-    describe_mistake,
-    find_mistake,
-    list_changes,
-    plays_to_try,
-)
-from capgame.views.debrief.other_causes import CauseOutcome, rerun_with_each_cause
+from capgame.views.debrief.mistake import describe_mistake
+from capgame.views.debrief.other_causes import CauseOutcome
 from capgame.views.debrief.outcome import Outcome
-from capgame.views.debrief.plays import (
-    Measurements,
-    PlayPoint,
-    best_of,
-    compared_plays,
-    measure_play,
-    play_point,
-    plays_on_night,
-)
 from capgame.views.debrief.rows import ResultTable, result_table
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import (
@@ -50,7 +39,6 @@ from capgame.views.debrief.view import (
     WinScore,
     debrief_view,
 )
-from capgame.views.debrief.what_if import WhatIf
 from capgame.views.rival import describe_race, rival_label
 from capgame.views.sequence.view import SequenceView
 from capgame.views.spoilers import is_solved
@@ -77,7 +65,6 @@ class DebriefAnalysis:
 
     def __init__(
         self,
-        worker: AnalysisWorker,
         level: Level,
         result: RunResult,
         *,
@@ -94,20 +81,21 @@ class DebriefAnalysis:
         designs: Sequence[RunResult] = (),
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
-        self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
+        self._best, self._unlocked, self._left = best, unlocked, left
         self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
         self._went_back, self.last_score = went_back, last_try.score if last_try else None
         self._abandoned = abandoned
         # Whether the lesson and better plays may be shown: they spoil nothing after three stars, or on request.
         self.is_revealed = is_solved(level, max(result.stars if result.won else 0, best.stars if best else 0))
-        self._measuring = asyncio.Lock()  # the screen and `find_distinction` ask for the same plays
         self._product = weakest_product(result)
         self.account = Account(is_complete=False)
         self._account_completed = asyncio.Event()
         self._luck = ""
         self._mistake: Mistake | None = None
-        self._known: set[RunChoices] = set()  # the level's plays on this night
-        self._changed_plays: dict[RunChoices, PlayPoint | None] = {}  # tried in the search for it, and not on the chart
+        self._known: tuple[RunChoices, ...] = ()  # the plays that the run is compared with
+        # What each analysis has measured. The what-if's points stay out, or the advice would depend on its timing.
+        self._row_points: Measurements = {}
+        self._advice_points: Measurements = {}
         self.report: DebriefView = self._build_report()
         yours = play_point(level, result, self._product)
         self._view = TradeOffView(
@@ -137,7 +125,7 @@ class DebriefAnalysis:
     @property
     def trade_off(self) -> TradeOffView:
         points = {choices: point for choices, point in self.measured.items() if point and point is not self._view.yours}
-        others = tuple(point for choices, point in points.items() if choices in self._known)
+        others = tuple(points[choices] for choices in self._known if choices in points)
         explored = tuple(point for choices, point in points.items() if choices not in self._known)
         advised = self._mistake.better if self._mistake else None
         failed = dict.fromkeys(choices.offer for choices, point in self.measured.items() if point is None)
@@ -196,27 +184,27 @@ class DebriefAnalysis:
     def open_what_if(self) -> WhatIf:
         """Return a what-if of the run. A player who asks for it has no more solution to be spoiled."""
         self.is_revealed = True
-        self.measured.update(self._changed_plays)
+        self._add_points(self._advice_points)
         return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product, self.measured)
 
-    async def load_account(self, on_change: Callable[[], None]) -> None:
+    async def load_account(self, jobs: JobClient, on_change: Callable[[], None]) -> None:
         """Work out the run's harms and then their causes, calling `on_change` when either arrives.
 
         `prepare_account` has often done the work already.
         """
-        choices = RunChoices.of_result(self.result, self.level)
-        while not self.account.is_complete:
-            progress = await take_account_turn(self._worker, self.level, choices, self.result.stopped_us)
+
+        def show(found: ResultAccount | None) -> None:
             # A strategy of the user's may not be deterministic.
-            if progress is None or progress.history_digest != self.result.history_digest:
+            if found is None or found.history_digest != self.result.history_digest:
                 self.account = Account()
-            elif progress.account.is_complete or self.outcome is None:
-                self.account = progress.account
-                self.outcome = progress.outcome
             else:
-                continue
+                self.account = found.account
+                self.outcome = found.outcome
             self.report = self._build_report()
             on_change()
+
+        choices = RunChoices.of_result(self.result, self.level)
+        show(await jobs.submit(job(account_for_result, self.level, choices, self.result.stopped_us), show))
         self._account_completed.set()
 
     async def wait_for_account(self) -> None:
@@ -224,100 +212,62 @@ class DebriefAnalysis:
         if not self.account.is_complete:
             await self._account_completed.wait()
 
-    async def load_rows(self) -> None:
+    async def load_rows(self, jobs: JobRunner) -> None:
         """Measure the plays that the result is compared with. `prepare_rows` has usually played them already."""
-        own, rival = self._view.yours.choices, self._view.rival
-        has_moves = bool(self.result.moves_done) and self.result.stopped_us is None
-        without_moves = await self._point(replace(own, moves=())) if has_moves else None
+        if not self._view.pending:
+            return
+        yours = self._view.yours
+        table = PlayTable(jobs, self.level, self._product)
+        comparison = await compare_run(table, yours, [offer.offer for offer in self.report.offers])
+        distinction = await self._find_distinction(table, comparison.known)
+        rival = self._view.rival
         if rival is None and self._abandoned is not None:
-            rival = await self._measure(self._abandoned)
-        await self.find_distinction()
-        self._view = replace(self._view, pending=False, without_moves=without_moves, rival=rival)
+            rival = await jobs.run(play_job(self.level, self._abandoned, self._product))
+        self._known = comparison.known
+        self._row_points = table.points
+        self._add_points(table.points)
+        self._view = replace(
+            self._view, pending=False, without_moves=comparison.without_moves, rival=rival, distinction=distinction
+        )
 
-    async def load_advice(self) -> None:
-        """Find the decision with most to gain, after `load_rows` and `load_account`."""
-        if not self._is_advised and self.result.stars < 3 and self.result.stopped_us is None and not self.watched:
-            await self._find_mistake()
-        self._is_advised = True
-
-    async def find_distinction(self) -> Distinction | None:
-        """Measure the known plays, and return the run's distinction if it has earned one.
-
-        It must have won without help, and no play may score more. Its settings or moves must have gained something.
-        """
-        level, result = self.level, self.result
-        offers, score = [offer.offer for offer in self.report.offers], result.score if result.won else 0
-        plays = []
-        for choices in compared_plays(level, self._view.yours.choices, self._product, offers, self.measured, score):
-            plays.append(choices)
-            self._known.add(choices)
-            await self._point(choices)
-        if (best := best_of(plays, self.measured)) is None:
+    async def _find_distinction(self, table: PlayTable, known: Sequence[RunChoices]) -> Distinction | None:
+        """Return the run's distinction, if it has won without help and no known play scores more."""
+        if self.watched or self._left or self._went_back:
             return None
-        is_comparable = result.won and bool(winning_plays(level)) and all(self.measured[play] for play in plays)
-        if is_comparable and best.score <= result.score and not (self.watched or self._left or self._went_back):
-            untouched = await self._point(RunChoices(result.offer, result.seed))
-            if untouched and untouched.score < result.score:
-                self._view = replace(self._view, distinction=Distinction(result.seed, result.score, best.score))
-        return self._view.distinction
+        known_score = await find_matched_score(table, self._view.yours, known)
+        return None if known_score is None else Distinction(self.result.seed, self.result.score, known_score)
 
-    async def save_distinction(self, progress: Progress, key: str) -> None:
-        if distinction := await self.find_distinction():
-            progress.record_distinction(key, distinction, self.level.hash)
+    async def save_distinction(self, jobs: JobRunner, progress: Progress, key: str) -> None:
+        """The screen may load the rows at the same time. The scheduler then runs each play once for both."""
+        await self.load_rows(jobs)
+        if self._view.distinction is not None:
+            progress.record_distinction(key, self._view.distinction, self.level.hash)
 
-    async def _point(self, choices: RunChoices) -> PlayPoint | None:
-        async with self._measuring:
-            if choices not in self.measured:
-                self.measured[choices] = await self._measure(choices)
-        return self.measured[choices]
-
-    async def _find_mistake(self) -> None:
-        """Play variations of the run to find the foreseeable change with most to gain, and keep it as the mistake.
-
-        If the account blames an omission, clean-up moves are tried first, and one that gains a star ends the search.
-        """
-        own, known = self._view.yours, (self._view.yours, *self.trade_off.others)
+    async def load_advice(self, jobs: JobRunner) -> None:
+        """Find the decision with most to gain, after `load_rows` and `load_account`."""
+        if self._is_advised or self.result.stars == 3 or self.result.stopped_us is not None or self.watched:
+            return
+        table = PlayTable(jobs, self.level, self._product, self._row_points)
+        self._advice_points = table.points
         offers = tuple(sorted(self._unlocked))
-        changes = await self._worker.run_on_level(list_changes, self.level, own.choices, offers, self._product, known)
-        measured = ChainMap(self._changed_plays, self.measured)
-        likely = clean_ups(changes or (), own) if any(item.omission for item in self.account.items) else []
-        for tried in (likely, changes or ()):
-            for choices in plays_to_try(tried, own, measured, self.result.events):
-                measured[choices] = await self._measure(choices)
-            self._mistake = await self._foreseeable_mistake(tried, known, measured)
-            if self._mistake and self._mistake.better and self._mistake.better.stars > own.stars:
-                break
+        has_omission = any(item.omission for item in self.account.items)
+        self._mistake = await search_for_mistake(
+            table, self._view.yours, self.trade_off.others, offers, self.result.events, has_omission=has_omission
+        )
+        self._is_advised = True
         if self._mistake and (better := self._mistake.better):
             self.measured[better.choices] = better
 
-    async def _foreseeable_mistake(
-        self, changes: Sequence[Change], known: Sequence[PlayPoint], measured: Measurements
-    ) -> Mistake | None:
-        """Pass over the changes that gain only in hindsight, and after a few of those over all doubtful ones."""
-        own = self._view.yours
-
-        def worst_of(changes: Sequence[Change]) -> Mistake | None:
-            points = {change.choices: measured.get(change.choices) for change in changes}
-            return find_mistake(changes, own, points | {point.choices: point for point in known})
-
-        for _ in range(MAX_HINDSIGHT_CHECKS):
-            mistake = worst_of(changes)
-            if mistake is None or mistake.better is None or mistake.change.is_foreseeable:
-                return mistake
-            play = mistake.change.choices
-            if await self._worker.run_on_level(needs_hindsight, self.level, own.choices, play) is False:
-                return mistake
-            changes = [change for change in changes if change.choices != play]
-        return worst_of([change for change in changes if change.is_foreseeable])
-
-    async def _measure(self, choices: RunChoices) -> PlayPoint | None:
-        return await self._worker.run_on_level(measure_play, self.level, choices, self._product)
-
-    async def load_luck(self) -> None:
+    async def load_luck(self, jobs: JobRunner) -> None:
         """Add a remark to the report if the run was a lucky win, which loses on most other nights."""
         if self.result.won:
-            self._luck = await self._worker.run_on_level(describe_luck, self.level, self.result) or ""
+            self._luck = describe_luck(await jobs.run(job(play_other_nights, self.level, self.result)) or {})
             self.report = self._build_report()
+
+    def _add_points(self, points: Measurements) -> None:
+        """Add points to `measured`. Those that the what-if already shows stay."""
+        for choices, point in points.items():
+            self.measured.setdefault(choices, point)
 
     def retranslate(self) -> None:
         """Discard the findings that were worded in the previous language, so that they can be loaded again."""
@@ -340,23 +290,23 @@ class DebriefAnalysis:
         causes = self.account.main_item.causes if self.account.main_item else ()
         return max((cause.at_us for cause in causes if isinstance(cause, FaultCause)), default=0)
 
-    async def load_other_causes(self) -> None:
+    async def load_other_causes(self, jobs: JobRunner) -> None:
         if self.report.other_causes and self.other_causes is None:
-            self.other_causes = await self._worker.run_on_level(rerun_with_each_cause, self.level, self.result) or ()
+            self.other_causes = await jobs.run(job(rerun_with_each_cause, self.level, self.result)) or ()
 
-    async def rivals(self) -> tuple[CaseOption, ...]:
+    async def rivals(self, jobs: JobRunner) -> tuple[CaseOption, ...]:
         """Return the other choices that would have cost a winner something, as examples to watch."""
-        from capgame.views.case.example import list_rivals  # imported late, so that the debrief opens at once
+        from capgame.playback.cases.example import list_rivals  # imported late, so that the debrief opens at once
 
         unlocked = tuple(sorted(self._unlocked))
-        return await self._worker.run_on_level(list_rivals, self.level, self.result, unlocked) or ()
+        return await jobs.run(job(list_rivals, self.level, self.result, unlocked)) or ()
 
-    async def case_steps(self, source: CaseSource) -> tuple[CaseStep, ...] | None:
-        from capgame.views.case.story import build_case
+    async def case_steps(self, jobs: JobRunner, source: CaseSource) -> tuple[CaseStep, ...] | None:
+        from capgame.playback.cases.story import build_case
 
-        return await self._worker.run_on_level(build_case, self.level, self.result, source)
+        return await jobs.run(job(build_case, self.level, self.result, source))
 
-    async def diagram(self, source: CaseSource) -> SequenceView | None:
-        from capgame.views.case.story import build_diagram
+    async def diagram(self, jobs: JobRunner, source: CaseSource) -> SequenceView | None:
+        from capgame.playback.cases.story import build_diagram
 
-        return await self._worker.run_on_level(build_diagram, self.level, self.result, source)
+        return await jobs.run(job(build_diagram, self.level, self.result, source))

@@ -47,16 +47,16 @@ class CaseScreen(DrawingScreen, inherit_bindings=False):
         """Clear the steps, and fetch those of the current example in the background, followed by the rivals."""
 
         async def fetch() -> None:
-            option = await self._examples.load_current()
+            option = await self._examples.load_current(self.jobs)
             if option is not None:
-                self.steps = await self._examples.analysis.case_steps(option.source) or ()
+                self.steps = await self._examples.analysis.case_steps(self.jobs, option.source) or ()
             is_unaccounted = bool(self._examples.analysis.report.account_placeholder)
             self._notice = "case.failed" if option or is_unaccounted else "case.none"
             self.repaint()
             self.run_worker(fetch_rivals(), group="rivals", exit_on_error=False)
 
         async def fetch_rivals() -> None:
-            await self._examples.load_rivals()
+            await self._examples.load_rivals(self.jobs)
             self.repaint()
 
         self.steps, self._notice = (), "case.loading"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.engine.scheduler import JobClient
 from capgame.views.case.view import CaseOption, is_costly
 
 
@@ -40,23 +41,23 @@ class Examples:
     def may_have_others(self) -> bool:
         return self._awaits_rivals or len(self._options) > 1
 
-    async def load_current(self) -> CaseOption | None:
+    async def load_current(self, jobs: JobClient) -> CaseOption | None:
         """Load the list of examples and return the current one, or None if there are none.
 
         This waits for the final account, and for the rivals' runs only if the position depends on them.
         """
-        self._options = await self._list_options()
+        self._options = await self._list_options(jobs)
         if self.position or self._starts_with_rivals:
-            await self.load_rivals()
+            await self.load_rivals(jobs)
         return self.current
 
-    async def load_rivals(self) -> None:
+    async def load_rivals(self, jobs: JobClient) -> None:
         """Add a winner's other choices to the examples, if they are wanted and still missing."""
         async with self._loading_rivals:
             if self._awaits_rivals:
-                await self.analysis.rivals()  # the worker caches them
+                await self.analysis.rivals(jobs)  # the scheduler caches them
                 self._lists_rivals = True
-                self._options = await self._list_options()
+                self._options = await self._list_options(jobs)
                 self._awaits_rivals = False
 
     @property
@@ -65,11 +66,11 @@ class Examples:
         items = self.analysis.account.items
         return not items or (self._selected is None and not any(map(is_costly, items)))
 
-    async def _list_options(self) -> list[CaseOption]:
+    async def _list_options(self, jobs: JobClient) -> list[CaseOption]:
         """Return the examples in viewing order: usually the selected item, any loaded rivals, and the other items."""
         await self.analysis.wait_for_account()
         items = [CaseOption(view.item, view.harm) for view in self.analysis.report.items]
-        rivals = await self.analysis.rivals() if self._lists_rivals else ()
+        rivals = await self.analysis.rivals(jobs) if self._lists_rivals else ()
         if self._starts_with_rivals:
             return [*rivals, *items]
         first = self._selected or 0

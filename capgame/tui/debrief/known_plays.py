@@ -6,13 +6,13 @@ from functools import partial
 
 from textual.app import ComposeResult
 
+from capgame.analyses.plays import PlayPoint
 from capgame.render.debrief import trade_off
 from capgame.render.timeline.result import draw_lanes
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.text_list import TextList
-from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefView
 

@@ -13,6 +13,7 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.widgets import OptionList
 
+from capgame.analyses.plays import PlayPoint
 from capgame.game.config import configure_run
 from capgame.game.headless import plan_knob_values
 from capgame.game.past import Moment, RewindableRun
@@ -33,6 +34,7 @@ from capgame.tui.debrief.result_page import ResultPage
 from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.tui.debrief.what_if_screen import WhatIfScreen, watch_run
 from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.engine.scheduler import JobClient
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
@@ -41,7 +43,6 @@ from capgame.tui.progress.way_on import WayOn
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.plan import plan_knobs
-from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.verdict import needs_another_choice
 from capgame.views.debrief.view import DebriefView
 
@@ -164,6 +165,11 @@ class DebriefScreen(WidgetScreen):
     def _side_levels(self) -> tuple[Level, ...]:
         return self._onward.side_levels if self._result.won else ()
 
+    @property
+    def is_in_sight(self) -> bool:
+        """The what-if shows what this screen's jobs find."""
+        return self.is_active or (self._what_if is not None and self._what_if.is_active)
+
     def on_mount(self) -> None:
         self._load()
 
@@ -198,25 +204,25 @@ class DebriefScreen(WidgetScreen):
 
         analysis = self._findings
 
-        async def take(step: Callable[[], Awaitable[None]]) -> None:
+        async def take(step: Callable[[JobClient], Awaitable[None]]) -> None:
             if self._in_playground:  # it has nothing to compare a run with
                 return
-            await step()
+            await step(self.jobs)
             self._update()
             if self._what_if is not None:
                 self._what_if.follow_analysis()
 
         async def load() -> None:
-            await asyncio.gather(analysis.load_account(self._update), take(analysis.load_rows))
+            await asyncio.gather(analysis.load_account(self.jobs, self._update), take(analysis.load_rows))
             await take(analysis.load_luck)
             await take(analysis.load_advice)
 
-        self.run_worker(load(), exit_on_error=False)
+        self.run_worker(load(), group="analysis", exclusive=True, exit_on_error=False)
         self._load_other_causes()
 
     def _load_other_causes(self) -> None:
         async def load() -> None:
-            await self._findings.load_other_causes()
+            await self._findings.load_other_causes(self.jobs)
             self._update()
 
         if self.shows_details:

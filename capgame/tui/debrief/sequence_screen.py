@@ -56,10 +56,10 @@ class SequenceScreen(WidgetScreen):
         """Clear the diagram, and fetch that of the current example in the background."""
 
         async def fetch() -> None:
-            self._option = await self._examples.load_current()
+            self._option = await self._examples.load_current(self.jobs)
             if self._option is not None:
                 self.repaint()
-                self.view = await self._examples.analysis.diagram(self._option.source)
+                self.view = await self._examples.analysis.diagram(self.jobs, self._option.source)
             self.ready = True
             self.repaint()
 

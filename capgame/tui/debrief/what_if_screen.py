@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
-from contextlib import suppress
 
 from textual import events
 from textual.app import ComposeResult
@@ -12,21 +11,21 @@ from textual.binding import Binding
 from textual.containers import Horizontal, Vertical
 from textual.widgets import OptionList
 
+from capgame.analyses.measuring import branch_job, play_job
+from capgame.analyses.plays import PlayPoint
+from capgame.analyses.what_if import DecisionKind, WhatIf
 from capgame.game.decisions import describe_timed_move
 from capgame.game.headless import RunChoices
 from capgame.game.past import Moment, RewindableRun
 from capgame.i18n import join_names, join_sentences, tr, tr_lazy
-from capgame.playback.moments import play_point_job
 from capgame.render.actions import WATCH
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.debrief import what_if as parts
 from capgame.render.debrief.trade_off import draw_plays
 from capgame.render.flow import StyledText
-from capgame.reruns.keeper import KeeperRequest
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.known_plays import KnownPlays
 from capgame.tui.engine.extras import Extra, contain_errors
-from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.preferences.keys import bind
@@ -36,8 +35,6 @@ from capgame.tui.widgets.text import Text, heading
 from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import SECOND_US
-from capgame.views.debrief.plays import PlayPoint, measure_play
-from capgame.views.debrief.what_if import DecisionKind, WhatIf
 
 LEAD_IN_US = 2 * SECOND_US  # how long before a decision its run starts to play
 DIAL_ACTIONS = ("turn", "nudge", "best")
@@ -349,22 +346,16 @@ class WhatIfScreen(WidgetScreen):
             self._show()
 
     async def _run_from_start(self, choices: RunChoices) -> PlayPoint | None:
-        """Send the level itself, because a playground's has no text."""
-        level, product = self.what_if.level, self.what_if.product
-        key = level.hash, level.offers, choices, product
-        return await self.game.analysis.run_cached(key, measure_play, level, choices, product, level=level)
+        return await self.jobs.run(play_job(self.what_if.level, choices, self.what_if.product))
 
     async def _run_from_snapshot(self, choices: RunChoices) -> PlayPoint | None:
         """Have the keeper branch off at the play's first move that the dial's other plays don't share."""
         level, shared = self.what_if.level, self.what_if.shared_moves()
-        config, moves, _ = past = RewindableRun.of(level, choices)
-        branch = past.moment(next((at for at, move in moves if move not in shared), self._followed_us))
-        job = play_point_job(moves, self.what_if.product)
-        request = KeeperRequest(moves[: branch.move_count], branch.at, job, is_past=branch.at <= self._followed_us)
+        run = RewindableRun.of(level, choices)
+        branch = run.moment(next((at for at, move in run.moves if move not in shared), self._followed_us))
+        is_past = branch.at <= self._followed_us
         self._followed_us = max(self._followed_us, branch.at)
-        point: PlayPoint | None = None
-        with suppress(KeeperUnavailable):
-            point = await self.game.keeper.ask(config, request)
+        point = await self.jobs.run(branch_job(run, branch, self.what_if.product, is_past=is_past))
         return point or await self._run_from_start(choices)
 
 

@@ -7,19 +7,19 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from contextlib import suppress
 
 from capgame.game.config import configure_run
 from capgame.game.headless import finish_run
 from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.levels.level import Level
-from capgame.playback.moments import shift_view_job
+from capgame.playback.moments import shift_view_query
 from capgame.render.pages.editor import UnattendedRunView, unattended_run_view
-from capgame.reruns.keeper import KeeperRequest
+from capgame.reruns.keeper import KeeperRequest, keeper_job
+from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory, replay_to
-from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
+from capgame.tui.engine.scheduler import Priority, Scheduler
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import ResumeRun
@@ -38,7 +38,9 @@ class LevelPreview:
 
     def __init__(self, on_change: Callable[[], None]) -> None:
         self._on_change = on_change
-        self._keeper = KeeperProcess()  # separate from the app's keeper, which serves shifts started from here
+        # Its own keeper, because the app's serves the shifts that are started from here.
+        self._scheduler = Scheduler(ProcessPool(1), ProcessPool(1))
+        self._jobs = self._scheduler.client(Priority.IN_SIGHT)
         self._run: RewindableRun | None = None
         self._played_us = 0  # how much of the run has been played
         self._outdated = asyncio.Event()
@@ -76,16 +78,15 @@ class LevelPreview:
             self._outdated.clear()
             if started is None:
                 continue
-            with suppress(KeeperUnavailable):  # carry on without a preview
-                view = await self._view_at(started, min(self.cursor_us + PREVIEW_LEAD_US, started.until))
-                if started is self._run:
-                    self.cursor_view = view
-                    self._on_change()
-                    await self._play_to_end(started)
+            view = await self._view_at(started, min(self.cursor_us + PREVIEW_LEAD_US, started.until))
+            if started is self._run:
+                self.cursor_view = view
+                self._on_change()
+                await self._play_to_end(started)
 
     async def _view_at(self, run: RewindableRun, at: int) -> ShiftView | None:
-        view: ShiftView | None = await self._keeper.ask(
-            run.config, KeeperRequest((), at, shift_view_job(0), is_past=True)
+        view: ShiftView | None = await self._jobs.run(
+            keeper_job(run.config, KeeperRequest((), at, shift_view_query(0), is_past=True))
         )
         return view
 
@@ -93,12 +94,14 @@ class LevelPreview:
         """Play on to the end, resuming where an edit or cursor move last interrupted it."""
         while self._played_us < run.until:
             until = min(self._played_us + PLAY_CHUNK_US, run.until)
-            view: ShiftView | None = await self._keeper.ask(run.config, KeeperRequest((), until, shift_view_job(0)))
+            view: ShiftView | None = await self._jobs.run(
+                keeper_job(run.config, KeeperRequest((), until, shift_view_query(0)))
+            )
             if self._outdated.is_set():
                 return
             if until == run.until:
-                result: RunResult | None = await self._keeper.ask(
-                    run.config, KeeperRequest((), until, finish_run, is_past=True)
+                result: RunResult | None = await self._jobs.run(
+                    keeper_job(run.config, KeeperRequest((), until, finish_run, is_past=True))
                 )
                 if run is not self._run:
                     return
@@ -107,7 +110,7 @@ class LevelPreview:
             self._played_us = until
 
     def stop(self) -> None:
-        self._keeper.stop()
+        self._scheduler.stop()
 
 
 async def prepare_shift_from(game: GameContext, level: Level, offer: str, at: int) -> ResumeRun:

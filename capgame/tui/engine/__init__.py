@@ -1,1 +1,1 @@
-"""Running a session in real time: frames, automatic pauses, rewinding and worker processes."""
+"""Running a session in real time: frames, automatic pauses, rewinding and background jobs."""

@@ -15,8 +15,8 @@ from capgame.game.past import submitted_moves
 from capgame.game.results.projection import RunProjection, project_run
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
-from capgame.reruns.keeper import KeeperRequest
-from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
+from capgame.reruns.keeper import KeeperRequest, keeper_job
+from capgame.tui.engine.scheduler import JobClient
 
 MAX_PROJECTIONS = 400  # enough to cover a rewind of about a minute
 MIN_QUERY_GAP_S = 0.2  # nobody reads faster than this
@@ -27,8 +27,8 @@ MAX_LEAD_S = 2.5  # a longer request would delay the next one if the clock pause
 class Projector:
     """Requests and caches projections. Without a keeper, the meters show only what has been charged so far."""
 
-    def __init__(self, keeper: KeeperProcess) -> None:
-        self._keeper = keeper
+    def __init__(self, jobs: JobClient) -> None:
+        self._jobs = jobs
         self._stopped = False
         self._task: asyncio.Task[None] | None = None
         self._config: RunConfig | None = None  # runs with the same configuration share projections
@@ -104,9 +104,8 @@ class Projector:
 
     async def _fetch(self, session: Session, request: KeeperRequest) -> None:
         started_at, moves, at = time.perf_counter(), request.moves, request.now + request.ahead_us
-        try:
-            projection: RunProjection | None = await self._keeper.ask(session.config, request)
-        except KeeperUnavailable:
+        projection: RunProjection | None = await self._jobs.run(keeper_job(session.config, request))
+        if self._jobs.is_keeper_lost:
             self._stopped = True
             return
         took_s, late = time.perf_counter() - started_at, session.now > at

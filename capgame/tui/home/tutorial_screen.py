@@ -5,14 +5,17 @@ from __future__ import annotations
 from textual.binding import Binding
 
 from capgame.i18n import NO_WORDS, tr, tr_lazy
-from capgame.playback.tutorial.steps import Tutorial, TutorialAction
+from capgame.playback.tutorial.steps import Tutorial
 from capgame.render.actions import GO_ON
 from capgame.render.canvas import Canvas
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
+from capgame.reruns.jobs import job
+from capgame.tui.engine.in_process import run_at_once
 from capgame.tui.messages import TutorialOver
 from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.animation_player import AnimationPlayer
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
+from capgame.views.tutorial import TutorialAction
 
 
 class TutorialScreen(DrawingScreen, inherit_bindings=False):
@@ -36,7 +39,7 @@ class TutorialScreen(DrawingScreen, inherit_bindings=False):
         super().__init__()
         self.use_words(NO_WORDS)
         self.animation = AnimationPlayer(self)
-        self.tutorial = Tutorial()
+        self.tutorial = run_at_once(job(Tutorial))
         self._action_label = ""  # of the action that led to this step
         self._marked: int | None = None  # the index of the action that Enter takes, where there is a choice
 

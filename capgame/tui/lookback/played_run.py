@@ -59,7 +59,7 @@ class PlayedRun(NamedTuple):
 
         By default it opens one second before the end, or at the last page if the shift is currently lost.
         """
-        past, past_views = self.past, PastViews(game.keeper, self.past, self.shown, self.projections)
+        past, past_views = self.past, PastViews(game.jobs, self.past, self.shown, self.projections)
         if at is None and final_view is not None and describe_loss(final_view):
             at = next(
                 (page for page in reversed(moments_of_kind(past, final_view, MomentKind.PAGE)) if page < past.last),

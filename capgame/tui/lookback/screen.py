@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -25,7 +25,6 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import CommandLineState
 from capgame.tui.engine.frame_clock import use_idle_time
 from capgame.tui.engine.past_views import PastViews
-from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.space_time_screen import SpaceTimeScreen
 from capgame.tui.preferences.keys import BACK_KEY, bind_pair, key_for_label
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
@@ -110,16 +109,8 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         self.set_interval(1 / 15, self._on_tick)
 
     async def _fetch_views(self) -> None:
-        """Fetch views until the screen closes or the keeper becomes unavailable."""
-        try:
-            await self._serve_requests()
-        except KeeperUnavailable:
-            self._keeper_lost = True
-            self.repaint()
-
-    async def _serve_requests(self) -> None:
-        """Show each requested moment, and fetch its exact figures if the player stays on it."""
-        while True:
+        """Show each requested moment, and its exact figures if the player stays on it, until the keeper is lost."""
+        while not self._keeper_lost:
             await self._moment_changed.wait()
             self._moment_changed.clear()
             if self._final_view is None:
@@ -133,6 +124,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
 
     def _show_view(self, view: ShiftView | None) -> None:
         self.view = view or self.view
+        self._keeper_lost = self._past_views.is_keeper_lost
         self.repaint()
 
     async def _on_tick(self) -> None:
@@ -233,9 +225,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         self.go_to(self._past_views.past.moment((seconds + delta) * SECOND_US))
 
     async def action_jump_to_mark(self, sort: str, delta: int) -> None:
-        wrong = (
-            await _times_or_empty(self._past_views.wrong_answer_times) if MomentKind[sort] is MomentKind.WRONG else ()
-        )
+        wrong = await self._past_views.wrong_answer_times() if MomentKind[sort] is MomentKind.WRONG else ()
         moments = (
             moments_of_kind(self._past_views.past, self._final_view, MomentKind[sort], wrong)
             if self._final_view
@@ -245,7 +235,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
 
     async def action_visible_event(self, delta: int) -> None:
         """Move to the next or previous visible event, or by one second if there is none."""
-        times = await _times_or_empty(lambda: self._past_views.visible_event_times(self.moment))
+        times = await self._past_views.visible_event_times(self.moment)
         moment = _adjacent_moment([self._past_views.past.moment(at) for at in times], self.moment, delta)
         self.go_to(moment or self._past_views.past.moment(self.moment.at + delta * SECOND_US))
 
@@ -307,14 +297,6 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
 
 def _headline(view: ShiftView) -> Headline:
     return LOST_HEADLINE if view.headline.hopeless else view.headline
-
-
-async def _times_or_empty(fetch: Callable[[], Awaitable[tuple[int, ...]]]) -> tuple[int, ...]:
-    """Await a list of times; return none if the keeper is unavailable."""
-    try:
-        return await fetch()
-    except KeeperUnavailable:
-        return ()
 
 
 def _adjacent_moment(moments: Sequence[Moment], current: Moment, delta: int) -> Moment | None:

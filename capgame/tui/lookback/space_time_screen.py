@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import sys
-from contextlib import suppress
 
 from textual.binding import Binding
 
@@ -16,7 +15,6 @@ from capgame.render.charts.space_time import SpaceTimeDiagram, draw_legend
 from capgame.render.footer import draw_footer
 from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.tui.engine.past_views import PastViews
-from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.preferences.keys import bind_pair
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import SECOND_US
@@ -63,9 +61,8 @@ class SpaceTimeScreen(DrawingScreen, inherit_bindings=False):
             await self._outdated.wait()
             self._outdated.clear()
             explains = self._zoomed_in and not self._key_filter
-            with suppress(KeeperUnavailable):
-                view = await self._past_views.messages(self.moment, explains=explains, key=self._key_filter)
-                self.view = view or self.view
+            view = await self._past_views.messages(self.moment, explains=explains, key=self._key_filter)
+            self.view = view or self.view
             self._first_line = 0 if self._explains or self._starts_at_top else sys.maxsize
             self._fetched, self._starts_at_top = True, False
             self.repaint()
@@ -154,12 +151,11 @@ class SpaceTimeScreen(DrawingScreen, inherit_bindings=False):
 
     async def action_wrong_answer(self, delta: int) -> None:
         """Jump to the next or previous wrong answer."""
-        with suppress(KeeperUnavailable):
-            wrong = await self._past_views.wrong_answer_times()
-            later, earlier = ([at for at in wrong if at * sign > self.moment.at * sign] for sign in (1, -1))
-            if nearest := later[:1] if delta > 0 else earlier[-1:]:
-                self.moment = self._past_views.past.moment(nearest[0])
-                self.action_zoom(-1)
+        wrong = await self._past_views.wrong_answer_times()
+        later, earlier = ([at for at in wrong if at * sign > self.moment.at * sign] for sign in (1, -1))
+        if nearest := later[:1] if delta > 0 else earlier[-1:]:
+            self.moment = self._past_views.past.moment(nearest[0])
+            self.action_zoom(-1)
 
     def on_mouse_scroll_up(self) -> None:
         self.action_scroll_time(-1)

@@ -43,6 +43,7 @@ from capgame.render.pages.comparison import (
     table_cells,
 )
 from capgame.render.shift.playground_top import MODEL_KEY
+from capgame.reruns.jobs import job
 from capgame.strategies import STRATEGIES
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.lookback.played_run import PlayedRun
@@ -318,8 +319,7 @@ class StrategyComparisonScreen(CandidatesScreen[Measurement]):
         return [*super()._wanted_runs(), *((self._selected, count) for count in counts)]
 
     async def _run(self, run: RunKey) -> Measurement | NotMeasured | None:
-        job = (self._stage.text, *run)
-        return await self.game.analysis.run_cached(job, measure, *job)
+        return await self.jobs.run(job(measure, self._stage.text, *run))
 
     def _draw_chart(self, canvas: Canvas) -> None:
         if not self._faults:

@@ -13,21 +13,20 @@ from capgame.playground.state import (
 )
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
-from capgame.tui.widgets.game_screen import GameContext
 from capgame.tui.widgets.text_page import TextPageScreen
 from capgame.views.debrief.view import WinScore
 
 
-def playground_survivors_screen(game: GameContext, stage: PlaygroundState) -> TextPageScreen:
+def playground_survivors_screen(stage: PlaygroundState) -> TextPageScreen:
     """Run the faults against every suitable strategy. Moves are left out, being specific to one strategy."""
     from capgame.puzzles.puzzle import puzzle_forbidding_all
     from capgame.tui.playground.survivors import survivors_screen
 
     level = stage.config.level
-    return survivors_screen(game, puzzle_forbidding_all(level), level.faults)
+    return survivors_screen(puzzle_forbidding_all(level), level.faults)
 
 
-def playground_debrief(game: GameContext, stage: PlaygroundState, result: RunResult) -> DebriefScreen:
+def playground_debrief(stage: PlaygroundState, result: RunResult) -> DebriefScreen:
     """Return the debrief of a playground night.
 
     The analysis uses the level as it would be saved, because that allows the moves made. A night without moves is
@@ -36,5 +35,5 @@ def playground_debrief(game: GameContext, stage: PlaygroundState, result: RunRes
     built = stage.level
     level = load_text(export_level_text(stage, built.id, built.title, built.story, built.teaches), UNNAMED_LEVEL_ID)
     score, unattended = WinScore(result.stars, result.score), not result.moves_done
-    analysis = DebriefAnalysis(game.analysis, level, result, best=score, unlocked=[result.offer], watched=unattended)
+    analysis = DebriefAnalysis(level, result, best=score, unlocked=[result.offer], watched=unattended)
     return DebriefScreen(analysis, in_playground=True)

@@ -7,15 +7,14 @@ from dataclasses import replace
 
 from capgame.errors import BadInput, CapgameError
 from capgame.game.rerun import command_for_recipient
-from capgame.game.session import Session
 from capgame.i18n import join_sentences, tr
 from capgame.playground.codes import decode_playground, encode_playground
 from capgame.playground.state import PlaygroundState
+from capgame.playground.step_messages import play_steps
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.share_text import homepage_lines
 from capgame.strategies.user_strategies import is_built_in
-from capgame.tui.engine.rewind_history import CatchUpRun
 from capgame.tui.messages import OpenPlayground
 from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, verify_code
@@ -82,6 +81,5 @@ def _pasted_view(state: CodeState, *sentences: str) -> CodeView:
 
 
 def _replay_moves(text: str) -> CodeView:
-    past = decode_playground(text).past
-    CatchUpRun(Session(past.config)).advance_to(past.last, past.moves)
+    play_steps(decode_playground(text))
     return _pasted_view(CodeState.VERIFIED)

@@ -12,10 +12,12 @@ from capgame.playground.comparison import (
     NotMeasured,
 )
 from capgame.playground.state import PlaygroundState
-from capgame.playground.step_table import StepReports, list_clients, list_closing_steps, list_columns, run_steps
+from capgame.playground.step_runs import run_steps
+from capgame.playground.step_table import StepReports, list_clients, list_closing_steps, list_columns
 from capgame.render.canvas import Span
 from capgame.render.charts.request import draw_lane_names, draw_messages, explain_answer
 from capgame.render.pages.step_table import fault_labels, step_headings, step_row
+from capgame.reruns.jobs import job
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.comparison_screen import CandidatesScreen, ComparisonActions, RunKey
 from capgame.tui.widgets.cell_table import CellTable
@@ -105,5 +107,4 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
         self._verdict.update([Span(name, "you", bold=True), "  ", *unmet, verdict])
 
     async def _run(self, run: RunKey) -> StepReports | NotMeasured | None:
-        job = self._stage.text, run[0]
-        return await self.game.analysis.run_cached(job, run_steps, *job)
+        return await self.jobs.run(job(run_steps, self._stage.text, run[0]))

@@ -11,6 +11,7 @@ from capgame.playground.state import PlaygroundState
 from capgame.playground.step_edits import without_steps
 from capgame.playground.step_messages import trace_step
 from capgame.render.shift.request_panel import ChangeView, RequestView
+from capgame.reruns.jobs import job
 from capgame.tui.playground.request_keys import CLEAR_KEY, FOLLOW_KEY, JUST_AFTER_KEY
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.preferences.keys import KeyHints
@@ -77,8 +78,8 @@ class StripActions:
             session, hops = self._screen.live.session, None
             if entry.at <= session.now:
                 later = (after.at - 1 for after in entries[position:] if after.at - entry.at > TENTH_US)
-                job = workshop.stage._replace(at=min((session.now, *later))), entry.at, session.shown
-                hops = await self._screen.game.analysis.run_cached(job, trace_step, *job)
+                state = workshop.stage._replace(at=min((session.now, *later)))
+                hops = await self._screen.jobs.run(job(trace_step, state, entry.at, session.shown))
             change = ChangeView(position, entry.label, entry.at, session.now, tuple(session.cluster.copies), hops)
         self._change, workshop.requests.index, workshop.state.drawer = change, entry.request_index, ""
         self._screen.repaint()

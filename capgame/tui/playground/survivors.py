@@ -5,23 +5,22 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from capgame.i18n import tr
+from capgame.playback.attacks import StrategyTrial, candidate_strategies, try_script_on
 from capgame.puzzles.puzzle import FaultScript, Puzzle
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, join_styled
-from capgame.tui.widgets.game_screen import GameContext
+from capgame.reruns.jobs import job
 from capgame.tui.widgets.text_page import TextPageScreen
-from capgame.views.puzzles.runs import StrategyTrial, candidate_strategies, try_script_on
 
 
-def survivors_screen(game: GameContext, puzzle: Puzzle, script: FaultScript) -> TextPageScreen:
+def survivors_screen(puzzle: Puzzle, script: FaultScript) -> TextPageScreen:
     """Return the page. It adds a row for each strategy that can serve the level, as its result arrives."""
     trials: list[StrategyTrial] = []
     pending = [*candidate_strategies(puzzle.level)]
 
     async def fill(screen: TextPageScreen) -> None:
         for name in [*pending]:
-            key = puzzle.level.hash, script, name
-            if (trial := await game.analysis.run_cached(key, try_script_on, puzzle, script, name)) is not None:
+            if (trial := await screen.jobs.run(job(try_script_on, puzzle, script, name))) is not None:
                 trials.append(trial)
             pending.remove(name)
             screen.repaint()

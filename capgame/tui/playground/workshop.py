@@ -237,7 +237,7 @@ class Workshop:
         elif command == "help":
             screen.app.push_screen(HelpScreen(screen))
         else:
-            screen.app.push_screen(playground_survivors_screen(screen.game, self.stage))
+            screen.app.push_screen(playground_survivors_screen(self.stage))
         screen.attempt.set_running(self._was_running)  # takes effect when the page closes
 
     def _open_comparison(self) -> None:
@@ -245,7 +245,7 @@ class Workshop:
 
         def explain() -> None:
             assert result is not None
-            screen.app.push_screen(playground_debrief(screen.game, self._accepted_stage, result))
+            screen.app.push_screen(playground_debrief(self._accepted_stage, result))
 
         async def add_partition() -> None:
             if change := toggle_partition(screen.config.topology, ()):

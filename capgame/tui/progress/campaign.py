@@ -25,7 +25,9 @@ from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.levels.placement import Placement
 from capgame.records.progress import Progress
+from capgame.reruns.jobs import job
 from capgame.strategies import STRATEGIES
+from capgame.tui.engine.in_process import run_at_once
 from capgame.tui.progress.courses import check_old_best, read_course, write_course
 from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
@@ -417,9 +419,9 @@ class Campaign:
         return LevelExperience(self.unlocked, lost_with, {name: self.knobs(name) for name in bests})
 
     def chooser(self, picks: Mapping[str, str]) -> ChooserView:
-        from capgame.views.briefing.chooser import chooser_view
+        from capgame.playback.chooser import chooser_view
 
-        return chooser_view(self.level, picks, self.experience, self._nights.reserve(self.level))
+        return run_at_once(job(chooser_view, self.level, picks, self.experience, self._nights.reserve(self.level)))
 
     def briefing(self) -> BriefingView:
         """Return the briefing's view for the current level and plan."""

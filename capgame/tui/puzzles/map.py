@@ -5,15 +5,16 @@ from __future__ import annotations
 import asyncio
 
 from capgame.levels.level import Level
+from capgame.playback.attacks import view_attack_at
 from capgame.puzzles.attempt import PuzzleAttempt
 from capgame.render.canvas import Canvas
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.map.layout import min_map_height
 from capgame.render.shift.screen import MIN_MAP_HEIGHT
 from capgame.render.state import RenderState
-from capgame.tui.engine.workers import AnalysisWorker
+from capgame.reruns.jobs import job
+from capgame.tui.engine.scheduler import JobClient
 from capgame.tui.widgets.drawing import Drawing
-from capgame.views.puzzles.runs import view_attack_at
 from capgame.views.shift.view import ShiftView
 
 
@@ -33,14 +34,13 @@ class PuzzleMap(Drawing):
             self._moment = attempt, at
             self._moved.set()
 
-    async def follow(self, worker: AnalysisWorker) -> None:
+    async def follow(self, jobs: JobClient) -> None:
         while True:
             await self._moved.wait()
             self._moved.clear()
             assert self._moment is not None
             attempt, at = self._moment
-            puzzle, script = attempt.puzzle, attempt.script
-            self.view = await worker.run_cached((puzzle.level.hash, script, at), view_attack_at, puzzle, script, at)
+            self.view = await jobs.run(job(view_attack_at, attempt.puzzle, attempt.script, at))
             self.update()
 
     def _draw_view(self, canvas: Canvas) -> None:

@@ -7,7 +7,7 @@ first, followed by the leadership timeline and the results on other nights.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import TypeVar
 
@@ -21,6 +21,7 @@ from capgame.i18n import NO_WORDS, tr, tr_lazy
 from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.catalogue import load_all_levels, load_all_puzzles
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
+from capgame.playback.attacks import explain_attack, record_attack_timeline, run_as_level, run_undefended
 from capgame.puzzles.attempt import (
     EXTRA_NIGHT_SEEDS,
     TIME_GRID_US,
@@ -29,9 +30,8 @@ from capgame.puzzles.attempt import (
     serialize_attempt,
     stars_for_attack,
 )
-from capgame.puzzles.puzzle import FaultScript, Puzzle, build_puzzle, script_to_level_text
+from capgame.puzzles.puzzle import FIRST_FAULT_US, build_puzzle, script_to_level_text
 from capgame.puzzles.runner import run_attack
-from capgame.puzzles.search import FIRST_FAULT_US
 from capgame.records.puzzle_progress import (
     BEST_SCRIPT_KEY,
     DRAFT_SCRIPT_KEY,
@@ -47,7 +47,7 @@ from capgame.render.flow import COLUMN, StyledText
 from capgame.render.pages import puzzles as parts
 from capgame.render.text import pad, text_width
 from capgame.render.timeline.puzzle import draw_puzzle_timeline, puzzle_axis
-from capgame.tui.engine.workers import AnalysisWorker
+from capgame.reruns.jobs import job
 from capgame.tui.messages import GoHome
 from capgame.tui.playground.survivors import survivors_screen
 from capgame.tui.preferences.keys import bind, bind_pair
@@ -66,7 +66,6 @@ from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import SECOND_US
-from capgame.views.puzzles.runs import explain_attack, record_attack_timeline, run_as_level, run_undefended
 from capgame.views.puzzles.view import AttemptStatus, PuzzleListEntry, puzzle_list_entries, puzzle_view
 
 T = TypeVar("T")
@@ -159,7 +158,7 @@ class PuzzleScreen(WidgetScreen):
         )
         self.repaint()
         self.run_worker(self.evaluator.run(), exit_on_error=False)
-        self.run_worker(self.map.follow(self.game.analysis), exit_on_error=False)
+        self.run_worker(self.map.follow(self.jobs), exit_on_error=False)
 
     def on_unmount(self) -> None:
         if self._undo_stack:
@@ -369,7 +368,7 @@ class PuzzleScreen(WidgetScreen):
 
     def action_survivors(self) -> None:
         if self.attempt.placed:
-            self.app.push_screen(survivors_screen(self.game, self.attempt.puzzle, self.attempt.script))
+            self.app.push_screen(survivors_screen(self.attempt.puzzle, self.attempt.script))
         else:
             self.notify(tr("puzzles.nothing-to-try"), markup=False)
 
@@ -405,27 +404,19 @@ class PuzzleScreen(WidgetScreen):
 async def show_violation(screen: PuzzleScreen, anomaly: Anomaly) -> None:
     from capgame.tui.puzzles.violation import violation_screen
 
-    worker, attempt = screen.game.analysis, screen.attempt
-    night = await run_on_script(worker, run_as_level, attempt.puzzle, attempt.script)
+    night = await screen.jobs.run(job(run_as_level, screen.attempt.puzzle, screen.attempt.script))
     if night is not None and screen.app.screen is screen:
-        screen.app.push_screen(violation_screen(worker, *night, anomaly))
+        screen.app.push_screen(violation_screen(*night, anomaly))
 
 
 async def share_attack(screen: PuzzleScreen) -> None:
     from capgame.tui.sharing.screens import share_screen
 
-    night = await run_on_script(screen.game.analysis, run_undefended, screen.attempt.puzzle, screen.attempt.script)
+    night = await screen.jobs.run(job(run_undefended, screen.attempt.puzzle, screen.attempt.script))
     if night is None:
         screen.notify(tr("puzzles.cannot-share"), severity="warning", markup=False)
     elif screen.app.screen is screen:
         screen.app.push_screen(share_screen(*night))
-
-
-async def run_on_script(
-    worker: AnalysisWorker, job: Callable[..., T], puzzle: Puzzle, script: FaultScript, *args: Hashable
-) -> T | None:
-    """Run `job` on a puzzle and script in the worker. Return None if that fails."""
-    return await worker.run_cached((puzzle.level.hash, script, *args), job, puzzle, script, *args)
 
 
 class ScriptEvaluator:
@@ -453,8 +444,8 @@ class ScriptEvaluator:
             await self._evaluate(self._screen.attempt)
 
     async def _evaluate(self, attempt: PuzzleAttempt) -> None:
-        worker, puzzle, script = self._screen.game.analysis, attempt.puzzle, attempt.script
-        outcome = await run_on_script(worker, explain_attack, puzzle, script)
+        jobs, puzzle, script = self._screen.jobs, attempt.puzzle, attempt.script
+        outcome = await jobs.run(job(explain_attack, puzzle, script))
         if outcome is None:
             self._screen.notify(tr("puzzles.cannot"), severity="warning", markup=False)
             self.update(AttemptStatus(waiting=False, hints=self.results.hints))
@@ -462,17 +453,13 @@ class ScriptEvaluator:
         self.update(self.results._replace(outcome=outcome, waiting=self._script_changed.is_set()))
         if not self._script_changed.is_set():
             # Await this before reading `results`, which the player's keys may change meanwhile.
-            timeline = await run_on_script(worker, record_attack_timeline, puzzle, script, outcome)
+            timeline = await jobs.run(job(record_attack_timeline, puzzle, script, outcome))
             self.update(self.results._replace(timeline=timeline))
         if outcome.violation is None:
             return
         self._save_stars(attempt)
         for night in EXTRA_NIGHT_SEEDS if stars_for_attack(attempt.spec, attempt.price, 1) > 1 else ():
-            other = (
-                None
-                if self._script_changed.is_set()
-                else await run_on_script(worker, run_attack, puzzle, script, night)
-            )
+            other = None if self._script_changed.is_set() else await jobs.run(job(run_attack, puzzle, script, night))
             if self._script_changed.is_set():  # this result belongs to an outdated script
                 return
             broke = other is not None and other.violation is not None
@@ -512,7 +499,7 @@ class PuzzleListScreen(WidgetScreen):
         self._story = Text()
 
     def on_mount(self) -> None:
-        self.game.analysis.warm()
+        self.game.warm_up_worker()
         self.run_worker(self._load_puzzles(), exit_on_error=False)
 
     async def _load_puzzles(self) -> None:

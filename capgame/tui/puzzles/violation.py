@@ -8,7 +8,7 @@ from capgame.levels.level import Level
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.examples import Examples
-from capgame.tui.engine.workers import AnalysisWorker
+from capgame.tui.engine.scheduler import JobClient
 from capgame.views.case.view import CaseOption
 from capgame.views.wording.anomalies import anomaly_name
 
@@ -20,10 +20,10 @@ class _ViolationExample(Examples):
         super().__init__(analysis)
         self._anomaly = anomaly
 
-    async def _list_options(self) -> list[CaseOption]:
+    async def _list_options(self, jobs: JobClient) -> list[CaseOption]:  # noqa: ARG002 (nothing to run)
         return [CaseOption(self._anomaly, anomaly_name(self._anomaly.kind, 1))]
 
 
-def violation_screen(worker: AnalysisWorker, level: Level, result: RunResult, anomaly: Anomaly) -> CaseScreen:
-    analysis = DebriefAnalysis(worker, level, result, best=None, unlocked=[result.offer], watched=True)
+def violation_screen(level: Level, result: RunResult, anomaly: Anomaly) -> CaseScreen:
+    analysis = DebriefAnalysis(level, result, best=None, unlocked=[result.offer], watched=True)
     return CaseScreen(_ViolationExample(analysis, anomaly))

@@ -4,16 +4,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from capgame.game.config import RunConfig
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import ResponseStatus
-from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Span
 from capgame.render.indicators import format_percent
-from capgame.reruns.rerun import Rerun
-from capgame.reruns.steps import finish
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.rows import ResultTable, play_row, table_of_plays
@@ -29,12 +25,6 @@ class RunColumn:
     name: str
     report: DebriefView | None = None
     placeholder: str = ""
-
-
-def simulate(config: RunConfig, moves: TimedMoves, until_us: int) -> RunResult:
-    """Simulate the moves up to `until_us` and settle there, as the real run did."""
-    with Rerun.start(config, moves) as rerun:
-        return finish(rerun.result_steps(until_us))
 
 
 def mark_if_unfinished(result: RunResult, stopped_us: int, duration_us: int) -> RunResult:

@@ -13,6 +13,8 @@ from textual.screen import Screen
 
 from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.account.items import Account
+from capgame.analyses.measuring import simulate
+from capgame.analyses.plays import play_point
 from capgame.api.history_export import product_histories, write_histories
 from capgame.errors import BadInput, sanitize
 from capgame.game.headless import HeadlessRun
@@ -21,21 +23,16 @@ from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
 from capgame.render.actions import DETAILS, RETRY
+from capgame.reruns.jobs import job
 from capgame.runtime import shell
 from capgame.tui.debrief.parts import overview
 from capgame.tui.debrief.result_page import ResultPage
 from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.engine.server_run import ServerRun
 from capgame.tui.messages import GoHome, OpenBriefing
 from capgame.tui.preferences.keys import bind
-from capgame.tui.real.comparison import (
-    RunColumn,
-    comparison_rows,
-    comparison_table,
-    mark_if_unfinished,
-    simulate,
-)
+from capgame.tui.real.comparison import RunColumn, comparison_rows, comparison_table, mark_if_unfinished
 from capgame.tui.real.logs import LogScreen
-from capgame.tui.real.run import ServerRun
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.table import Table
 from capgame.tui.widgets.text import Text, heading
@@ -43,7 +40,6 @@ from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import format_clock
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.outcome import Outcome, read_outcome
-from capgame.views.debrief.plays import play_point
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.verdict import describe_move_effect
 from capgame.views.debrief.view import debrief_view
@@ -132,7 +128,7 @@ class RealDebriefScreen(WidgetScreen):
         session, until_us = self._run.session, self._run.stopped_us
         assert session is not None
         assert until_us is not None
-        result = await self.game.analysis.run_cached(object(), simulate, session.simulated_config, moves, until_us)
+        result = await self.jobs.run(job(simulate, session.simulated_config, moves, until_us))
         return result and mark_if_unfinished(result, until_us, session.duration)
 
     async def _compare(self, moves: TimedMoves) -> None:

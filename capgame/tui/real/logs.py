@@ -11,8 +11,8 @@ from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.screen import draw_page
 from capgame.render.text import hard_wrap
+from capgame.tui.engine.server_run import ServerRun
 from capgame.tui.preferences.keys import BACK_KEY
-from capgame.tui.real.run import ServerRun
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import format_clock
 

@@ -23,6 +23,7 @@ from capgame.playground.step_edits import NewStep, insert_step
 from capgame.real import BACKENDS
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
+from capgame.tui.engine.server_run import ServerRun
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.fault_form import fault_form
 from capgame.tui.playground.fault_script import timeline_faults
@@ -34,7 +35,6 @@ from capgame.tui.playground.request_keys import REQUEST_BINDINGS
 from capgame.tui.playground.request_panel import RequestPanel, RequestSelection
 from capgame.tui.real.forms import FIRST_MANUAL_VALUE, ClusterForm, EventForm, time_for_now
 from capgame.tui.real.logs import LOG_KEY
-from capgame.tui.real.run import ServerRun
 from capgame.tui.real.shift import RealShiftScreen
 from capgame.tui.real.starting import ScreenFactory, StartingScreen
 from capgame.tui.shift.footer_keys import TRAILING_KEYS

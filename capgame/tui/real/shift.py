@@ -13,9 +13,9 @@ from capgame.game.config import RunConfig
 from capgame.i18n import join_sentences, tr, tr_lazy
 from capgame.render.actions import HINT, INSPECT
 from capgame.tui.engine.autopause import AutoPause
+from capgame.tui.engine.server_run import ServerRun, WallClock
 from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.logs import LOG_KEY, LogScreen
-from capgame.tui.real.run import ServerRun, WallClock
 from capgame.tui.real.starting import ScreenFactory, StartingScreen
 from capgame.tui.shift.footer_keys import TRAILING_KEYS
 from capgame.tui.shift.input_state import InputMode

@@ -10,8 +10,8 @@ from textual.screen import Screen
 
 from capgame.game.config import RunConfig
 from capgame.i18n import tr, tr_lazy, tr_prose
+from capgame.tui.engine.server_run import ServerRun
 from capgame.tui.real.debrief import RealDebriefScreen
-from capgame.tui.real.run import ServerRun
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 

@@ -4,26 +4,27 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from capgame.errors import BadInput, CapgameError, Undecided, sanitize
+from capgame.errors import CapgameError, Undecided, sanitize
 from capgame.game.headless import RunChoices
 from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.catalogue import load_all_editions
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
-from capgame.records.best_run import SavedRun
+from capgame.playback.best_run import replay_best_run
+from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
 from capgame.render.actions import GO_ON, WATCH
+from capgame.reruns.jobs import job
 from capgame.submissions.extraction import read_first_recording
+from capgame.tui.engine.in_process import run_in_thread
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import OpenLevel, ResumeRun
 from capgame.tui.preferences.options import PlayerOptions
@@ -35,14 +36,7 @@ from capgame.tui.widgets.clipboard import CopyResult, copy
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import format_clock
 from capgame.views.race import Opponent
-from capgame.views.share_code import (
-    CodeState,
-    CodeView,
-    code_verdict_view,
-    own_code_view,
-    pending_code_view,
-    verify_pasted_code,
-)
+from capgame.views.share_code import CodeState, CodeView, code_verdict_view, own_code_view, pending_code_view
 
 PASTED_SCREEN_NAME = "pasted code"
 VERDICT_NOTIFICATION_S = 10  # how long the verdict is shown over the replay
@@ -64,8 +58,8 @@ def share_screen(level: Level, result: RunResult, went_back: bool | None = None)
 async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
     """Play the run again with all its final reads, which a code's digest covers."""
     sessions: list[Session] = []
-    replay = partial(RunChoices.of_result(result, level).run, level, begun=sessions.append)
-    task = asyncio.ensure_future(asyncio.to_thread(replay))
+    replay = job(RunChoices.of_result(result, level).run, level, begun=sessions.append)
+    task = asyncio.ensure_future(run_in_thread(replay))
     while not (await asyncio.wait([task], timeout=PROGRESS_INTERVAL_S))[0]:
         progress = tr("game.replayed-to", time=format_clock(sessions[0].now if sessions else 0, tenths=False))
         screen.show_view(CodeView(tr("shared.title"), CodeState.PLAYING, (tr("game.making-code"), progress)))
@@ -100,22 +94,6 @@ def _copy_message(result: CopyResult, platform: Platform) -> str:
     return result.message
 
 
-def replay_best_run(best: SavedRun, level: Level) -> tuple[Level, RunResult | None]:
-    """Replay a saved run and return the level edition used and the result.
-
-    Saves name no edition, so this looks for one that reproduces the score. Failing that, it returns the current level
-    and its result, which is None if the run cannot be played on it.
-    """
-    today: RunResult | None = None
-    for edition in load_all_editions(level):
-        with suppress(BadInput):
-            result = best.choices.run(edition).result
-            if result.score == best.score:
-                return edition, result
-            today = result if edition is level else today
-    return level, today
-
-
 def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
     """Share the selected level's best run. It is replayed first, because saves hold no full result."""
     level, best = campaign.level, campaign.best_run
@@ -129,7 +107,7 @@ def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
 
     async def replay_and_share(page: ShareScreen) -> None:
         # Use a thread: the analysis worker may be busy for long, and this page has no frames to delay.
-        edition, result = await asyncio.to_thread(replay_best_run, best, level)
+        edition, result = await run_in_thread(job(replay_best_run, best, level))
         if result is not None and result.score == best.score:
             await _copy_code(page, edition, result, campaign.results.best_went_back(campaign.key))
             return

@@ -15,7 +15,7 @@ from capgame.render.canvas import ClickTarget
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView
-from capgame.tui.engine.outlooks import OutlookRunner
+from capgame.tui.engine.outlooks import OutlookRequests
 from capgame.tui.shift.command_line import MoveCommandLine
 from capgame.tui.shift.draft_time import DraftTime, as_script_line, earliest_time, typed_time
 from capgame.tui.shift.input_state import InputMode, InputState, NodeFlags, node_flags
@@ -47,7 +47,7 @@ class MoveInput:
         self,
         attempt: ShiftAttempt,
         live_view: LiveView,
-        runner: OutlookRunner,
+        outlooks: OutlookRequests,
         *,
         holds_clock: Callable[[], bool],
         focused_node: Callable[[], str],
@@ -63,7 +63,7 @@ class MoveInput:
         self._unconfirmed: Move | None = None  # awaiting confirmation when the command line was opened
         legal_moves = attempt.live.session.legal_moves
         self.state = InputState(attempt.live.session.operator.config, legal_moves, self._preview)
-        self.outlooks = ShiftOutlooks(attempt, live_view, self.state, runner)
+        self.outlooks = ShiftOutlooks(attempt, live_view, self.state, outlooks)
         self.line = MoveCommandLine(
             legal_moves,
             parse=lambda text: self.state.parse(self._fill_in(text)),

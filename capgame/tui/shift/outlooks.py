@@ -9,7 +9,7 @@ from capgame.moves import Move
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView
-from capgame.tui.engine.outlooks import OutlookRunner
+from capgame.tui.engine.outlooks import OutlookRequests
 from capgame.tui.shift.input_state import InputState
 from capgame.views.preview.dispatch import wants_outlook
 from capgame.views.preview.known import KnownState
@@ -18,23 +18,23 @@ from capgame.views.shift.outlook import OutlookView, outlook_view
 
 class ShiftOutlooks:
     def __init__(
-        self, attempt: ShiftAttempt, live_view: LiveView, input_state: InputState, runner: OutlookRunner
+        self, attempt: ShiftAttempt, live_view: LiveView, input_state: InputState, requests: OutlookRequests
     ) -> None:
         self._attempt = attempt
         self._live_view = live_view
         self._input_state = input_state
-        self._runner = runner
+        self._requests = requests
 
     def poll(self) -> bool:
         """Request the outlooks that the screen lacks. Return whether one may have arrived."""
-        return self._runner.poll(self._query())
+        return self._requests.poll(self._query())
 
     def stop(self) -> None:
-        self._runner.stop()
+        self._requests.stop()
 
     def result(self, move: Move) -> Outlook | None:
         """Return the outlook with this move, if it has been selected at this moment and has arrived."""
-        return self._runner.result(OutlookQuery.of(self._attempt.live.session, move, self._attempt.seen_us))
+        return self._requests.result(OutlookQuery.of(self._attempt.live.session, move, self._attempt.seen_us))
 
     def view(self) -> OutlookView | None:
         """Return the meters' rows, or None if they should show only what is spent and at risk."""
@@ -46,11 +46,11 @@ class ShiftOutlooks:
     def _view_of(self, query: OutlookQuery) -> OutlookView | None:
         """Return the meters' rows from the outlooks that have arrived; None if the one without a move has failed."""
         idle_query = replace(query, move=None)
-        if self._runner.has_failed(idle_query):
+        if self._requests.has_failed(idle_query):
             return None
-        move = None if self._runner.has_failed(query) else query.move
-        idle = self._runner.result(idle_query)
-        tried = self._runner.result(query) if move else None
+        move = None if self._requests.has_failed(query) else query.move
+        idle = self._requests.result(idle_query)
+        tried = self._requests.result(query) if move else None
         has_plan = bool(self._attempt.plan.waiting or self._input_state.timed_move)
         view = outlook_view(self._attempt.live.session, idle, move, tried, has_plan=has_plan)
         if self._live_view.view.is_playground:  # it assumes nothing, and needs the row for its model

@@ -49,7 +49,7 @@ from capgame.tui.engine.attempt import ResumePoint, ShiftAttempt
 from capgame.tui.engine.frame_clock import use_idle_time
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import LiveView
-from capgame.tui.engine.outlooks import OutlookRunner
+from capgame.tui.engine.outlooks import OutlookRequests
 from capgame.tui.engine.projector import Projector
 from capgame.tui.engine.rewind_history import current_moment
 from capgame.tui.lookback.played_run import PlayedRun
@@ -242,7 +242,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         new_moves = () if self._manual_clock else self.game.campaign.new_moves
         projector = self.game.projector
         if RunAbility.PROJECT not in self.live.abilities or not self._projects:
-            projector = Projector(self.game.keeper)  # the game's own is shared, and must not be stopped
+            projector = Projector(self.jobs)  # the game's own is shared, and must not be stopped
             projector.stop()
         live_view = LiveView(projector, self.live.session, watched=self._watch, new=new_moves)
         live_view.race = self._race
@@ -266,7 +266,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.move_input = MoveInput(
             self.attempt,
             self._live_view,
-            OutlookRunner(self.game.keeper),
+            OutlookRequests(self.jobs),
             holds_clock=lambda: options.stop_while_typing,
             focused_node=lambda: self._state.focused_node,
             on_change=self.repaint,
@@ -311,7 +311,6 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.move_input.outlooks.stop()
 
     def on_unmount(self) -> None:
-        self.move_input.outlooks.stop()
         self.attempt.close()
         asyncio.get_running_loop().call_later(COLLECT_DELAY_S, free_closed_screens, context=Context())
 

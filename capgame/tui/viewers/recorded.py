@@ -12,6 +12,7 @@ from capgame.game.results.schema import RunResult
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.playback.pasted_code import replayed_code_view
 from capgame.records.progress import Progress
 from capgame.records.replay_file import Replay
 from capgame.runtime.files import saves_folder
@@ -22,12 +23,11 @@ from capgame.tui.progress.campaign import FIRST_LEVEL_ID
 from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.screens import offer_run, open_replay
 from capgame.tui.viewers.history_screen import HistoryScreen
-from capgame.views import share_code
 
 
 def replay_screen(replay: Replay, result: RunResult, *, verified: bool = True) -> CodeScreen:
     """Return a replay's result page, which opens the run at once. One made under older rules may be unverified."""
-    view = share_code.replayed_code_view(replay, result, verified=verified)
+    view = replayed_code_view(replay, result, verified=verified)
 
     async def open_at_once(screen: CodeScreen) -> None:
         offer_run(screen, replay, view)

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from capgame import week as weeks
+from capgame.analyses.correctness import ANY_KIND
 from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
 from capgame.i18n import tr
@@ -28,7 +29,6 @@ from capgame.views.shift.builder import advance_frame
 from capgame.views.shift.quiet import QUIET_AFTER_MOVE_US
 from capgame.views.shift.view import BudgetView, Headline, ShiftView
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.views.wording.correctness import ANY_KIND
 from capgame.week import Week, day_name
 
 

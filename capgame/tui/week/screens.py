@@ -29,7 +29,9 @@ from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.text import pad
 from capgame.render.week.night_chart import draw_night_chart
 from capgame.render.week.top_bar import draw_night_top_bar
+from capgame.reruns.jobs import job
 from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.engine.in_process import run_at_once
 from capgame.tui.engine.projector import Projector
 from capgame.tui.messages import FollowLink
 from capgame.tui.preferences.keys import bind
@@ -90,7 +92,7 @@ class WeekAttempt:
 
     @classmethod
     def resume(cls, progress: Progress, record: WeekRecord) -> WeekAttempt:
-        week, replayed = weeks.resume_week(record, watched=True)
+        week, replayed = run_at_once(job(weeks.resume_week, record, watched=True))
         return cls(progress, week, replayed, {None, record}, (_describe_changes(record, replayed),))
 
     def save(self) -> None:
@@ -363,19 +365,16 @@ class DayScreen(WidgetScreen):
     async def _analyse_nights(self) -> None:
         week = self.week_attempt.week
         past = week.seed, tuple(week.results)
-        self._runbook_costs = await self.game.analysis.run_cached(past, weeks.runbook_costs, *past) or []
+        self._runbook_costs = await self.jobs.run(job(weeks.runbook_costs, *past)) or []
         if self._shows_dawn:
             self.repaint()
         if self._details is not None and self._details.is_attached:
             self._details.repaint()
         for name in SHIPPED_POLICIES if week.over else ():
-            self._policies.append(
-                await self.game.analysis.run_cached((week.seed, name), policy_standing, week.seed, name)
-            )
+            self._policies.append(await self.jobs.run(job(policy_standing, week.seed, name)))
             self.repaint()
         for night in (night for night in week.results if night.pick and week.over):  # one by one: each takes a second
-            key = week.seed, tuple(week.results), night
-            effect = await self.game.analysis.run_cached(key, weeks.measure_improvement, *key)
+            effect = await self.jobs.run(job(weeks.measure_improvement, *past, night))
             self._improvement_effects.append(effect)
             self.repaint()
 
@@ -501,7 +500,7 @@ class DayScreen(WidgetScreen):
 
         async def find_causes(page: TextPageScreen) -> None:
             nonlocal causes
-            measured = await self.game.analysis.run_cached(past, measure_night, *past)
+            measured = await page.jobs.run(job(measure_night, *past))
             causes = [tr("week.account.failed")]
             if measured is not None:
                 with contain_errors(Extra.ANALYSIS):
@@ -584,7 +583,7 @@ class NightScreen(ShiftScreen):
     def compose(self) -> ComposeResult:
         game, options = self.game, self.game.options
         self.attempt = NightAttempt(game.runs, options, self.week_attempt.week, self.week_attempt.save)
-        self._live_view = live_view = NightView(Projector(game.keeper), self.week_attempt.week)
+        self._live_view = live_view = NightView(Projector(game.jobs), self.week_attempt.week)
         self.playback = NightPlayback(self.attempt, live_view, self._state, game.progress, is_new_run=True)
         picture = NightPicture(
             draw_top=lambda canvas, view, render_state: draw_night_top_bar(canvas, view, render_state, live_view.top)

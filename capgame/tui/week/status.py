@@ -5,6 +5,7 @@ from __future__ import annotations
 from textual.app import ComposeResult
 
 from capgame import week as weeks
+from capgame.analyses.correctness import displayed_budget
 from capgame.game.scoring.budgets import ErrorBudget
 from capgame.i18n import tr
 from capgame.render.canvas import Span
@@ -12,7 +13,7 @@ from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
 from capgame.render.meter_pair import Meter, draw_meter_pair
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text
-from capgame.views.wording.correctness import displayed_budget, format_total
+from capgame.views.wording.correctness import format_total
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 from capgame.week import Week, WeekRecord, day_name
 

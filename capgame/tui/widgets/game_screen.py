@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Awaitable, Mapping
+from functools import cached_property
 from typing import TYPE_CHECKING, ClassVar, Protocol, cast
 
 from textual import events, on
@@ -25,7 +26,7 @@ from capgame.render.state import RenderState
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
 from capgame.tui.engine.run_host import RunHost
-from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
+from capgame.tui.engine.scheduler import JobClient, Priority, Scheduler
 from capgame.tui.preferences.keys import KeyHints, key_for_label, key_label
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import Campaign
@@ -51,8 +52,8 @@ class GameContext(Protocol):
     platform: Platform
     clock: FrameClock
     runs: RunHost
-    keeper: KeeperProcess  # the process that answers queries about other moments of a run
-    analysis: AnalysisWorker
+    scheduler: Scheduler
+    jobs: JobClient  # for the keeper's jobs, which several screens share
     pointer: Pointer
 
     @property
@@ -65,6 +66,9 @@ class GameContext(Protocol):
     def appearance(self) -> Appearance: ...
 
     def apply_language(self) -> None: ...
+
+    def warm_up_worker(self) -> None:
+        """Start the analysis worker and let it import its modules, so that its first job is answered quickly."""
 
     def ignore_late_keys(self) -> None:
         """Ignore keys for a moment, because the screen has changed without the player's doing."""
@@ -181,6 +185,18 @@ class GameScreen(Screen[None], inherit_bindings=False):
         """Return what the functions in `capgame.render` need to draw for this player."""
         appearance = self.game.appearance
         return RenderState(appearance.palette, appearance.ink, appearance.key_labels, keys=keys)
+
+    @cached_property
+    def jobs(self) -> JobClient:
+        """Runs this screen's background jobs. They go first while it is in sight, and are cancelled when it closes."""
+        return JobClient(self.game.scheduler, lambda: Priority.IN_SIGHT if self.is_in_sight else Priority.COVERED)
+
+    @property
+    def is_in_sight(self) -> bool:
+        return self.is_active
+
+    def on_unmount(self) -> None:
+        self.jobs.cancel_all()
 
     def run_before_input(self, work: Awaitable[None]) -> None:
         """Run work that may change the screen. Painting goes on meanwhile, and input waits."""

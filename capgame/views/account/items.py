@@ -11,6 +11,7 @@ from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.failures import SWITCHES
 from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.analyses.account.reasons import Blocked, Refusal
+from capgame.analyses.correctness import ANY_KIND
 from capgame.game.config import build_topology
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr
@@ -20,7 +21,7 @@ from capgame.values.units import format_clock
 from capgame.views.account.causes import describe_causes, summarize_causes
 from capgame.views.account.reasons import describe_explanation, describe_failover
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.views.wording.correctness import ANY_KIND, format_cost
+from capgame.views.wording.correctness import format_cost
 
 MAX_REGIONS_NAMED = 3
 MAX_LEADING_ITEMS = 3

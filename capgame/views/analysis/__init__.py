@@ -1,6 +1,5 @@
 """Measured statements about a finished run, apart from its account.
 
-- `rerun`: runs the night again.
 - `claims`: what the sentences assert, as data.
 - `luck`: how an unexpected win goes on other nights.
 """

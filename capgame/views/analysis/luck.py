@@ -1,68 +1,18 @@
-"""Tells a lucky win from an earned one, by making the same choices on other nights."""
+"""Words for a lucky win."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Mapping
 
 from capgame.game.headless import RunChoices
-from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
-from capgame.levels.level import Level
-from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, seeds_with_cause
-from capgame.levels.paging import page_times
-from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play, winning_plays
-from capgame.levels.sections.plays import Play, moves_for_cause
-from capgame.moves.parser import parse_timed_move
-from capgame.reruns.runner import Runner
-from capgame.values.page_instants import format_page_instant, resolve_page_instant
 from capgame.views.analysis.claims import LostOnOtherNights, Statement
 
-MAX_NIGHTS = 5
 
-
-def describe_luck(level: Level, result: RunResult) -> str:
-    """Return how an unexpected win goes on other nights, if it loses most of them; otherwise "".
-
-    In a level with a frontier no win is unexpected, because it invites plays of the player's own.
-    """
-    if not result.won or level.debrief.frontier or not _is_unexpected(level, result):
+def describe_luck(won_by_night: Mapping[RunChoices, bool]) -> str:
+    """Say how a win's choices go on other nights, if they lose most of them; otherwise return ""."""
+    lost = sum(not won for won in won_by_night.values())
+    if 2 * lost <= len(won_by_night):
         return ""
-    night = draw_night(level, result.seed)
-    pages = page_times(night)
-    moves = tuple(f"{format_page_instant(move.at_us, pages)} {move.text}" for move in result.moves_done)
-    seeds = list(seeds_with_cause(level, night.cause) if level.causes else NIGHT_SEEDS)
-    won: dict[RunChoices, bool] = {}
-    for seed in [seed for seed in seeds if seed != result.seed][:MAX_NIGHTS]:
-        choices = replace(RunChoices.of_result(result, level), seed=seed, moves=moves)
-        if other := Runner(level).rerun(choices):
-            won[choices] = other.won
-    lost = len(won) - sum(won.values())
-    if 2 * lost <= len(won):
-        return ""
-    return Statement(tr("lesson.lucky", lost=lost, count=len(won)), LostOnOtherNights(tuple(won), lost))
-
-
-def _is_unexpected(level: Level, result: RunResult) -> bool:
-    """Return whether the level has winning plays, and the run is like none of them."""
-    made = {played.move.verb for played in result.moves_done}  # membership tests only
-    night = draw_night(level, result.seed)
-    needed = [_lesson_verbs(night, play) for play in _winning_plays_tonight(night, result.offer)]
-    return bool(winning_plays(level)) and not any(not verbs or any(verb in made for verb in verbs) for verbs in needed)
-
-
-def _winning_plays_tonight(night: Level, offer: str) -> Iterator[Play]:
-    """Yield the plays that win with this offer under the night's cause."""
-    for play in winning_plays(night):
-        fits_any_cause = not night.causes or play.name == REFERENCE_PLAY
-        if offer_of_play(night, play) == offer and (
-            fits_any_cause or cause_for_seed(night, play.seed).name == night.cause
-        ):
-            yield play
-
-
-def _lesson_verbs(night: Level, play: Play) -> list[str]:
-    """Return the verbs of the play's moves; only those of `lesson.without` if the level has that key."""
-    lines = moves_for_cause(play.written or play.moves, night.cause)
-    verbs = [parse_timed_move(resolve_page_instant(line, None)).verb for line in lines]
-    return [verb for verb in verbs if verb in night.lesson.without or not night.lesson.without]
+    text = tr("lesson.lucky", lost=lost, count=len(won_by_night))
+    return Statement(text, LostOnOtherNights(tuple(won_by_night), lost))

@@ -1,4 +1,4 @@
-"""Views for the pages before a shift. They are computed without simulating.
+"""Views for the pages before a shift.
 
 - `chooser`: the first page, with the story, the promises and a card per offer.
 - `cards`: the text of each strategy card.

@@ -6,17 +6,18 @@ real systems. A strategy without an entry in `DESCRIBERS` is described by its ow
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from hashlib import sha256
 from typing import Any
 
+from capgame.analyses.cap_labels import offer_label
 from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.i18n import as_sentence, join_sentences, tr
 from capgame.levels.level import Level
+from capgame.levels.offer_names import offer_names_by_product
 from capgame.levels.sections.offers import Offer
 from capgame.sim.geography import Geography
-from capgame.strategies.cap import CapLabel, cap_label
+from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US, format_duration
 from capgame.views.wording.knobs import knob_in_words
 from capgame.workloads.base import Workload
@@ -59,22 +60,6 @@ def strategy_card(config: RunConfig) -> StrategyCard:
     describe = DESCRIBERS.get(config.strategy.id, _describe_from_declaration)
     description = describe(_OfferContext(config, geography, build_workload(config.level), label))
     return StrategyCard(str(config.strategy.title), label, description)
-
-
-def offer_label(config: RunConfig) -> CapLabel:
-    """Return the label of one product's configuration, at its knob values."""
-    level = config.level
-    return cap_label(config.strategy, build_geography(level), config.knobs, build_workload(level).sequential)
-
-
-def display_order(offers: Iterable[Offer]) -> list[Offer]:
-    """Order offers by a hash of their names: a level's file usually lists the winning one first."""
-    return sorted(offers, key=lambda offer: sha256(offer.name.encode()).digest())
-
-
-def offer_names_by_product(offer: Offer) -> dict[str, str]:
-    """Map each product to its part of a level's offer. In a level with a single product the key is ""."""
-    return {product: part.name for product, part in offer.parts} or {"": offer.name}
 
 
 def find_matching_offer(level: Level, picks: Mapping[str, str]) -> Offer:

@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import ROUND_HALF_UP, Context, Decimal
 
+from capgame.analyses.correctness import ANY_KIND, MINOR_KINDS, expected_prices, harm_unit, main_prices
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.game.config import RunConfig, build_geography, build_workload, configure_run, product_level
@@ -14,6 +15,7 @@ from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr,
 from capgame.levels.forecast import BEFORE_SHIFT, as_announced
 from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
+from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
 from capgame.moves import VERBS, MoveKind
@@ -21,28 +23,15 @@ from capgame.nemesis.faults import start_ranges
 from capgame.nemesis.variation import TimeRange
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US, WHOLE_PPM
-from capgame.views.briefing.cards import (
-    StrategyCard,
-    display_order,
-    find_matching_offer,
-    offer_names_by_product,
-    strategy_card,
-)
+from capgame.views.briefing.cards import StrategyCard, find_matching_offer, strategy_card
 from capgame.views.briefing.fault_scenes import FaultScene, fault_scenes
-from capgame.views.briefing.limits import LimitsView, limits_view
+from capgame.views.briefing.limits import LimitsView
 from capgame.views.briefing.plan import PlanKnob, knob_label, plan_knobs, slider_knobs
-from capgame.views.briefing.start import StartView, start_view
+from capgame.views.briefing.start import StartView
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.forecast.view import ForecastView, format_times
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.views.wording.correctness import (
-    ANY_KIND,
-    MINOR_KINDS,
-    expected_prices,
-    format_cost,
-    harm_unit,
-    main_prices,
-)
+from capgame.views.wording.correctness import format_cost
 from capgame.views.wording.knobs import knob_in_words
 
 SLOW_MOVE_US = SECOND_US  # from here on, a player who times a move to the second has to allow for it
@@ -113,25 +102,27 @@ class LevelExperience:
     knobs: Mapping[str, Mapping[str, str]] = field(default_factory=dict)  # planned knob values, by offer
 
 
-def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperience, night: str = "") -> ChooserView:
-    """Build the chooser. `picks` maps each product that has a selection to the name of its offer."""
+def build_chooser_view(
+    level: Level,
+    picks: Mapping[str, str],
+    experience: LevelExperience,
+    night: str,
+    openings: Sequence[tuple[LimitsView, StartView | None]],
+) -> ChooserView:
+    """Build the chooser. `picks` maps each product that has a selection to the name of its offer.
+
+    `openings` has each product's limits and, unless the player places the machines, its cluster.
+    """
     tonight = night_before_placement(level, night)
-    written, level = level, as_announced(level, night)
+    level = as_announced(level, night)
     picked = find_matching_offer(level, picks)
     visible = [
         offer for offer in level.offers
         if experience.unlocked is None or offer.name in experience.unlocked or (picks == offer_names_by_product(offer))
     ]  # fmt: skip
-    knob_values = experience.knobs.get(picked.name) or {}
     products = tuple(
-        _product_choice(
-            level,
-            name,
-            _offer_cards(level, name, visible, picks, experience),
-            limits_view(written, night, index),
-            None if level.placement else start_view(written, picked.name, knob_values, index, is_picked=name in picks),
-        )
-        for index, name in enumerate(offer_names_by_product(picked))
+        _product_choice(level, name, _offer_cards(level, name, visible, picks, experience), limits, start)
+        for name, (limits, start) in zip(offer_names_by_product(picked), openings, strict=True)
     )
     is_complete = len(picks) == len(products)
     config = configure_run(level, offer=picked.name)

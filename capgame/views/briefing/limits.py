@@ -3,28 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from contextlib import closing
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from decimal import ROUND_CEILING, ROUND_FLOOR, Context, Decimal
 
+from capgame.analyses.correctness import ANY_KIND, expected_prices, measure_correctness
 from capgame.game.config import configure_run
-from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
-from capgame.levels.forecast import as_announced
 from capgame.levels.level import Level
-from capgame.levels.nights import with_all_causes
-from capgame.runtime.identity_cache import cached_by_identity
 from capgame.values.units import WHOLE_PPM
-from capgame.views.briefing.stand_in import with_stand_in
 from capgame.views.shift.budget_usage import uptime_units, weighted_operations
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.views.wording.correctness import (
-    ANY_KIND,
-    expected_prices,
-    format_cost,
-    format_limit,
-    measure_correctness,
-)
+from capgame.views.wording.correctness import format_cost, format_limit
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 NEGLIGIBLE_PRICE_SHARE = Decimal("0.01")  # of the level's highest price
@@ -41,10 +30,9 @@ class LimitsView:
     weights: str  # empty if every failed request counts as one
 
 
-def limits_view(level: Level, night: str, product: int) -> LimitsView:
-    """Return the limits. One that depends on a hidden cause is a range over all the possible causes."""
+def limits_view(level: Level, product: int, budgets: Sequence[tuple[Decimal, Decimal]]) -> LimitsView:
+    """Return a product's limits. One that differs among its possible `budgets` is a range."""
     part = configure_run(level).parts[product]
-    budgets = [by_product[product] for by_product in _possible_budgets(level, night)]
     usages = [measure_correctness(part.level, (), correctness) for _, correctness in budgets]
     limit = _describe_limit([usage.allowed for usage in usages])
     wordings: tuple[str, ...] = (limit,)
@@ -70,23 +58,6 @@ def _describe_limit(possible: Sequence[Decimal]) -> str:
     low = Context(prec=2, rounding=ROUND_FLOOR).plus(min(possible))
     high = Context(prec=2, rounding=ROUND_CEILING).plus(max(possible))
     return tr("chooser.max", limit=f"{format_cost(low)}–{format_cost(high)}")
-
-
-@cached_by_identity
-def _possible_budgets(level: Level, night: str) -> list[list[tuple[Decimal, Decimal]]]:
-    """Return the night's budgets for each crowd that the forecast leaves possible."""
-    known = as_announced(level, night)
-    cause_by_crowd = {cause.clients: cause for cause in known.causes}
-    if len(cause_by_crowd) <= 1:
-        return [_budgets(level, night)]
-    return [_budgets(replace(with_all_causes(level), causes=(cause,)), night) for cause in cause_by_crowd.values()]
-
-
-def _budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:
-    """Return each product's budgets. They depend on the night's requests, and not on the strategy."""
-    with closing(Session(with_stand_in(configure_run(level, seed=night)), traced=False)) as session:
-        tallies = (service.judge.meters.tally for service in session.services)
-        return [(tally.uptime.size, tally.truth.size) for tally in tallies]
 
 
 def _list_weights(level: Level) -> str:

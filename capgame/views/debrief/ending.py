@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.analyses.correctness import CorrectnessUsage, result_correctness
 from capgame.game.config import product_level
 from capgame.game.results.schema import (
     RunResult,
@@ -22,7 +23,11 @@ from capgame.values.units import format_amount, format_seconds
 from capgame.views.analysis.claims import ChargedTotal, Statement, UnservedTotal, join_statements
 from capgame.views.shift.budget_usage import request_weights
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.views.wording.correctness import CorrectnessUsage, format_total, result_correctness
+from capgame.views.wording.correctness import (
+    describe_usage,
+    format_total,
+    name_unit,
+)
 
 NEAR_PERFECT_POINTS = 990  # a budget with this many points lost next to nothing
 
@@ -57,7 +62,7 @@ def describe_broken_limits(level: Level, result: RunResult) -> str:
         exceeded.append(tr("account.over-limit", used=_count_failures(result), limit=limit))
     if result.truth.overspent and not broken:  # "max 5" would seem to contradict "forbids"
         usage = correctness_usage(level, result)
-        unit = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else usage.unit_name
+        unit = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else name_unit(usage)
         used = tr("account.amount", amount=format_total(usage.used), unit=unit)
         exceeded.append(tr("account.over-limit", used=used, limit=format_total(usage.allowed)))
     if exceeded:
@@ -153,7 +158,7 @@ def correctness_usage(level: Level, result: RunResult) -> CorrectnessUsage:
 
 def _describe_correctness_spent(level: Level, result: RunResult) -> str:
     claim = ChargedTotal(weakest_product(result), (), len(standing_anomalies(result)), result.truth.spent)
-    return Statement(tr("causes.cost", usage=correctness_usage(level, result).text), claim)
+    return Statement(tr("causes.cost", usage=describe_usage(correctness_usage(level, result))), claim)
 
 
 def _describe_broken_contract(result: RunResult) -> str:

@@ -5,13 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from decimal import Decimal
 
+from capgame.analyses.correctness import displayed_budget
 from capgame.game.results.schema import RunResult
 from capgame.i18n import in_level_words
 from capgame.levels.level import Level
 from capgame.views.debrief.ending import correctness_usage, weakest_product_level
 from capgame.views.debrief.rows import Reading
 from capgame.views.shift.budget_usage import uptime_units
-from capgame.views.wording.correctness import displayed_budget, format_limit, format_total
+from capgame.views.wording.correctness import format_limit, format_total
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
 

@@ -1,151 +1,17 @@
-"""The decision of a run that had most to gain, found by playing the night again with one decision changed.
-
-1. The changes are stops of the what-if's dials, so the what-if can show the one that was found.
-2. Those that a known play suggests are tried first. The others follow only if these fall short of that play's stars.
-3. Another strategy comes with its own moves, so it gains only what it adds to the best play of the player's strategy.
-"""
+"""Words for the decision of a run that had most to gain."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
-from itertools import chain, zip_longest
-
+from capgame.analyses.changes import Change, Mistake, added_moves
+from capgame.analyses.plays import PlayPoint, timed_moves
+from capgame.analyses.what_if import DecisionKind
 from capgame.game.decisions import describe_knob
-from capgame.game.headless import RunChoices, plan_knob_values
+from capgame.game.headless import plan_knob_values
 from capgame.game.results.schema import RunResult
 from capgame.i18n import join_sentences, tr
 from capgame.levels.level import Level
-from capgame.moves import Move
 from capgame.values.units import format_clock
 from capgame.views.analysis.claims import RivalScore, Statement
-from capgame.views.debrief.hindsight import changed_moves, follows_known_play
-from capgame.views.debrief.plays import CLOSE_POINTS, Measurements, PlayPoint, best_known_play, timed_moves
-from capgame.views.debrief.what_if import Decision, DecisionKind, WhatIf
-
-EVENT_BUDGET = 450_000  # simulator events; about three seconds of computing
-MIN_RUNS, MAX_RUNS = 12, 24
-MAX_HINDSIGHT_CHECKS = 3
-_ORDERED_DIALS = (DecisionKind.SETTING, DecisionKind.TIME, DecisionKind.AMOUNT)
-
-
-@dataclass(frozen=True, slots=True)
-class Change:
-    """A play that differs from the player's in the decision at `row` of the what-if."""
-
-    row: int
-    decision: Decision
-    choices: RunChoices
-    is_suggested: bool
-    is_foreseeable: bool = True  # otherwise `hindsight.needs_hindsight` must clear it
-
-
-@dataclass(frozen=True, slots=True)
-class Mistake:
-    """Without `better`, no single change helps, and `change` is where the run first parts from a better one."""
-
-    change: Change
-    better: PlayPoint | None
-
-
-def list_changes(
-    level: Level, own: RunChoices, offers: tuple[str, ...], product: str, known: tuple[PlayPoint, ...]
-) -> tuple[Change, ...]:
-    """Return the changes in the order in which to try them. Decisions take turns, so that a budget reaches them all."""
-    what_if = WhatIf(level, own, offers, product, {point.choices: point for point in known})
-    winners = [point.choices for point in known if point.stars and point.choices != own]
-    models = [*winners, best_known_play(level, own.seed, product, own.offer)]
-
-    def is_foreseeable(change: Change) -> bool:
-        return change.is_suggested and follows_known_play(level, own, change.choices, models)
-
-    suggested, others = [], []
-    for row, decision in enumerate(what_if.decisions):
-        what_if.select(row)
-        stops = [stop for stop in what_if.stops if stop.play != what_if.play]
-        changes = [Change(row, decision, what_if.choices(stop.play), stop.is_suggested) for stop in stops]
-        if not decision.kind.is_before_shift:
-            changes = [replace(change, is_foreseeable=is_foreseeable(change)) for change in changes]
-        suggested.append([change for change in changes if change.is_suggested])
-        rest = [change for change in changes if not change.is_suggested]
-        others.append(_coarse_to_fine(rest) if decision.kind in _ORDERED_DIALS else rest)
-    suggested.sort(key=lambda dial: any(change.decision.kind is DecisionKind.TIME for change in dial))
-    return tuple(filter(None, chain(*zip_longest(*suggested), *zip_longest(*others))))
-
-
-def clean_ups(changes: Sequence[Change], own: PlayPoint) -> list[Change]:
-    """Return the suggested changes that only add a recovery or an undo. They are the cure for an oversight."""
-    added = (change for change in changes if change.is_suggested and change.decision.kind is DecisionKind.NEW_MOVE)
-    return [change for change in added if all(move.row.recovers or not move.cost for move in _added_moves(change, own))]
-
-
-def plays_to_try(
-    changes: Sequence[Change], own: PlayPoint, measured: Measurements, events_per_run: int
-) -> Iterator[RunChoices]:
-    """Yield the plays that are still worth running. The caller adds each to `measured` before asking for the next."""
-    runs_left = min(MAX_RUNS, max(MIN_RUNS, EVENT_BUDGET // max(1, events_per_run)))
-    for change in changes:
-        if not runs_left or (not change.is_suggested and _is_explained(changes, own, measured)):
-            return
-        if change.choices not in measured:
-            runs_left -= 1
-            yield change.choices
-
-
-def find_mistake(changes: Sequence[Change], own: PlayPoint, measured: Measurements) -> Mistake | None:
-    """Return the change with most to gain or, if none helps alone, the first departure from a better play.
-
-    Return None if nothing that was measured is clearly better than the player's run.
-    """
-    same_offer = (point for point in measured.values() if point and point.choices.offer == own.choices.offer)
-    own_best = max([own, *same_offer], key=lambda point: point.merit)
-    # The best known play of the player's own strategy differs in any number of decisions.
-    single = [change for change in changes if change.decision.kind is not DecisionKind.STRATEGY]
-    strategies = [change for change in changes if change.choices.offer != own.choices.offer]
-    if mistake := _largest_gain([*single, *strategies], own, own_best, measured):
-        return mistake
-    departures = [change for change in single if change.is_suggested]
-    if not departures or not _is_better(own_best, own):
-        return None
-    first = min(departures, key=lambda change: (change.decision.kind is DecisionKind.TIME, change.row))
-    return Mistake(first, None)
-
-
-def _largest_gain(
-    changes: Sequence[Change], own: PlayPoint, own_best: PlayPoint, measured: Measurements
-) -> Mistake | None:
-    """Return the measured change that gains most over the player's run, or None if none is clearly better.
-
-    Another strategy is compared with `own_best` instead, the best play of the player's strategy.
-    """
-
-    def baseline(point: PlayPoint) -> PlayPoint:
-        return own if point.choices.offer == own.choices.offer else own_best
-
-    def rank(entry: tuple[Change, PlayPoint]) -> tuple[bool, float]:
-        change, point = entry
-        # A move that only makes up for a wrong one gains as much as correcting that.
-        handicap = CLOSE_POINTS if change.decision.kind is DecisionKind.NEW_MOVE else 0
-        return point.stars > 0 or own_best.stars > 0, point.merit - baseline(point).merit - handicap
-
-    gains = []
-    for change in changes:
-        point = measured.get(change.choices)
-        if point is None:
-            continue
-        # A near miss in a direction that no winning play takes may be a dead end.
-        is_promising = point.stars or change.is_suggested or not own_best.stars
-        if is_promising and _is_better(point, baseline(point)):
-            gains.append((change, point))
-    return Mistake(*max(gains, key=rank)) if gains else None
-
-
-def decision_time(own: RunChoices, change: Change) -> int | None:
-    """Return the first time at which a change alters the moves; None for one that is made before the shift."""
-    if change.decision.kind.is_before_shift:
-        return None
-    return min((move.at or 0 for move in chain(*changed_moves(own, change.choices))), default=None)
 
 
 def describe_mistake(level: Level, result: RunResult, own: PlayPoint, mistake: Mistake) -> str:
@@ -177,29 +43,8 @@ def _name_decision(level: Level, result: RunResult, own: PlayPoint, change: Chan
             value = plan_knob_values(result, level).get(decision.name) or tr("whatif.unset")
             return tr("whatif.name-setting", setting=describe_knob(level, decision.name, value))
         case DecisionKind.NEW_MOVE:
-            added = _added_moves(change, own)
+            added = added_moves(change, own)
             at = format_clock(min(move.at or 0 for move in added), tenths=False)
             return tr("whatif.name-new-move", count=added.total(), at=at)
     move = timed_moves(own.choices)[decision.slot]
     return tr(f"whatif.name-{decision.kind.value}", move=move.text, at=format_clock(move.at or 0, tenths=False))
-
-
-def _added_moves(change: Change, own: PlayPoint) -> Counter[Move]:
-    return changed_moves(own.choices, change.choices)[0]
-
-
-def _is_better(point: PlayPoint, other: PlayPoint) -> bool:
-    return point.stars > other.stars or point.merit >= other.merit + CLOSE_POINTS
-
-
-def _is_explained(changes: Sequence[Change], own: PlayPoint, measured: Measurements) -> bool:
-    """Return whether a suggested change earns as many stars as any play that was measured."""
-    mistake = find_mistake(changes, own, measured)
-    if mistake is None or mistake.better is None or not (mistake.change.is_suggested and mistake.change.is_foreseeable):
-        return False
-    return mistake.better.stars >= max(1, *(point.stars for point in measured.values() if point))
-
-
-def _coarse_to_fine(changes: Sequence[Change]) -> list[Change]:
-    """Order a dial so that any first part of it is spread over its range: 0, 4, 2, 6, 1, 5, 3, 7."""
-    return [changes[index] for index in sorted(range(len(changes)), key=lambda index: f"{index:016b}"[::-1])]

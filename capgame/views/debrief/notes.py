@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from capgame.analyses.account.items import Account, Item
 from capgame.analyses.account.reasons import DirtyReads
+from capgame.analyses.correctness import ANY_KIND
 from capgame.game.results.schema import RunResult, standing_anomalies
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
@@ -12,7 +13,7 @@ from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.views.account.items import ItemView, item_views
 from capgame.views.debrief.ending import correctness_usage, describe_weights, weakest_product_level
 from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_incident
-from capgame.views.wording.correctness import ANY_KIND, describe_free_harm
+from capgame.views.wording.correctness import describe_free_harm
 from capgame.views.wording.dirty_reads import explain_wrong_answer, summarize_dirty_read
 from capgame.workloads import WORKLOADS
 

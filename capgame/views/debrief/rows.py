@@ -7,17 +7,18 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from math import floor
 
+from capgame.analyses.correctness import displayed_budget
+from capgame.analyses.plays import PlayPoint
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, tr, tr_term
 from capgame.levels.level import Level
 from capgame.levels.placement import PLACE
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import WHOLE_PPM
-from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss
 from capgame.views.debrief.view import OfferView
 from capgame.views.shift.budget_usage import uptime_units
-from capgame.views.wording.correctness import displayed_budget, format_limit, format_total
+from capgame.views.wording.correctness import format_limit, format_total
 from capgame.views.wording.designs import design_label, name_with_design
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 

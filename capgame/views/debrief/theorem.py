@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from capgame.analyses.plays import PlayPoint
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.online import replay_anomalies
@@ -12,7 +13,6 @@ from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.values.sequential import CAS, READ_OPERATIONS
 from capgame.views.account.items import ItemView, describe_theorem
-from capgame.views.debrief.plays import PlayPoint
 from capgame.workloads.base import REAL_TIME_MODELS
 
 STRICT_MODEL = "linearizable"

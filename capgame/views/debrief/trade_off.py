@@ -5,20 +5,23 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from capgame.analyses.cap_labels import STRICT_MODELS
+from capgame.analyses.correctness import CorrectnessUsage
+from capgame.analyses.plays import PlayPoint, timed_moves, unbeaten_plays
 from capgame.game.config import RunConfig, build_workload
+from capgame.game.decisions import describe_knob, describe_timed_move
 from capgame.game.headless import RunChoices
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, punctuate, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed
+from capgame.levels.placement import PLACE, format_placement
 from capgame.records.best_known import Distinction
 from capgame.records.save_entries import RecentRun
 from capgame.records.share_text import format_outcome
 from capgame.views.analysis.claims import RivalScore, Statement
-from capgame.views.debrief.cap_labels import STRICT_MODELS
 from capgame.views.debrief.lanes import Lane, lane_marks
-from capgame.views.debrief.plays import PlayPoint, describe_play, unbeaten_plays
-from capgame.views.wording.correctness import CorrectnessUsage
+from capgame.views.wording.correctness import name_unit
 
 MAX_LISTED = 8
 
@@ -176,7 +179,7 @@ def chart_axes(config: RunConfig, points: Sequence[PlayPoint]) -> ChartAxes:
 def harm_scale(usages: Sequence[CorrectnessUsage]) -> HarmScale:
     """Return the level's unit, or penalty points if some run did other harm too."""
     usage = next((usage for usage in usages if usage.unit is None), usages[0])
-    return HarmScale(usage.unit_name, float(usage.unit.price) if usage.unit else 1, float(usage.allowed))
+    return HarmScale(name_unit(usage), float(usage.unit.price) if usage.unit else 1, float(usage.allowed))
 
 
 def describe_hidden_loss(point: PlayPoint) -> str:
@@ -184,3 +187,11 @@ def describe_hidden_loss(point: PlayPoint) -> str:
     reasons = [tr(f"briefing.never.{name}") for name in point.broken]
     reasons += [tr("whatif.product-lost", product=name) for name in point.other_losers]
     return f"✕ {join_names(reasons, '')}" if reasons else ""
+
+
+def describe_play(level: Level, choices: RunChoices) -> list[str]:
+    """Return a play's placement, its changed settings and its moves."""
+    start = {PLACE: format_placement(level.placement.start)} if level.placement else {}
+    settings = [describe_knob(level, name, value) for name, value in (start | dict(choices.knobs)).items()]
+    moves = [describe_timed_move(move.text, move.at or 0) for move in timed_moves(choices)]
+    return [*settings, *moves] or [tr("screens.no-moves")]

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from enum import Enum
 
+from capgame.analyses.plays import PlayPoint
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr
 from capgame.levels.placement import PLACE
 from capgame.levels.reference_plays import winning_plays
 from capgame.views.analysis.claims import RivalScore, Statement
-from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.shift.plan import describe_timed_move
 

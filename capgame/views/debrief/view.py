@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from capgame.analyses.account.items import Account
+from capgame.analyses.correctness import CorrectnessUsage
 from capgame.game.config import build_topology, find_offer
 from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult, standing_counts
 from capgame.game.scoring.bounds import AvailabilityBound
@@ -20,6 +21,7 @@ from capgame.levels.campaign import position_label
 from capgame.levels.layouts import as_placed
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night, varies_by_night
+from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.sections.offers import Offer
 from capgame.moves import MoveKind
 from capgame.nemesis.descriptions import fault_tag
@@ -27,7 +29,7 @@ from capgame.nemesis.faults import Fault
 from capgame.nemesis.partitions.parser import parse_machines
 from capgame.values.units import WHOLE_PPM
 from capgame.views.account.items import ItemView
-from capgame.views.briefing.cards import display_order, find_matching_offer, offer_names_by_product
+from capgame.views.briefing.cards import find_matching_offer
 from capgame.views.debrief.ending import (
     correctness_usage,
     describe_broken_limits,
@@ -38,7 +40,6 @@ from capgame.views.debrief.ending import (
 from capgame.views.debrief.lesson import LessonView, lesson_view
 from capgame.views.debrief.notes import count_harms, describe_hidden_costs, illustrate_item, result_items
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
-from capgame.views.wording.correctness import CorrectnessUsage
 from capgame.views.wording.cuts import FaultStart, timeline_labels
 
 

@@ -1,5 +1,5 @@
 """Views for puzzles, in which the player scripts faults to break a system's claim.
 
 - `view`: the puzzle screen and the list of puzzles.
-- `runs`: the extra simulations that the screen runs in a worker.
+- `timeline`: what each machine did during an attack.
 """

@@ -16,12 +16,11 @@ from capgame.nemesis.kinds import FaultKind
 from capgame.nemesis.partitions.topology import HOLDER
 from capgame.nemesis.serialization import format_option
 from capgame.puzzles.attempt import EXTRA_NIGHT_SEEDS, PuzzleAttempt, fault_budget
-from capgame.puzzles.claims import ClaimViolation
-from capgame.puzzles.runner import AttackOutcome
+from capgame.puzzles.claims import AttackOutcome, ClaimViolation
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies import STRATEGIES
 from capgame.values.units import format_clock, format_duration
-from capgame.views.puzzles.runs import LANE_SAMPLE_US, AttackTimeline, LaneState, MachineLane
+from capgame.views.puzzles.timeline import LANE_SAMPLE_US, AttackTimeline, LaneState, MachineLane
 
 CLIENT_ENDPOINT_PATTERN = re.compile(rf"\b{CLIENT_PREFIX}(\S+)")
 

@@ -1,7 +1,6 @@
-"""Sequence diagrams that show how a harm came about. `views/case/diagram.py` makes those of a debrief.
+"""Sequence diagrams that show how a harm came about. `playback/cases/diagram.py` makes those of a debrief.
 
 - `view`: the diagram's view models.
-- `recording`: repeats a run for some requests' messages and the replicas' contents. Cases use it too.
 - `tracing`: follows which replicas hold an operation's update.
 - `layout`: adds the surrounding faults, takeovers and moves, and builds the lifelines.
 - `messages`: finds every message behind a wrong answer, through the clients' `attempts`. `rows` and `fields` make a log

@@ -10,14 +10,11 @@ from string import ascii_uppercase
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.registers.durability import stored_value
-from capgame.game.config import RunConfig
 from capgame.game.request_path import RequestPath, names_key
 from capgame.game.session import Session
 from capgame.history.operation import Operation
-from capgame.moves import Move
-from capgame.reruns.rerun import Rerun
 from capgame.sim.auditor import AUDITOR_ENDPOINT
-from capgame.sim.causality import SentMessage, trace_messages
+from capgame.sim.causality import SentMessage
 from capgame.sim.requests import Write
 from capgame.sim.stream import StreamAck
 from capgame.values.sequential import CAS, READ_OPERATIONS, WRITE
@@ -37,35 +34,6 @@ def proof_operations(operations: Sequence[Operation], anomaly: Anomaly) -> list[
     writes = (op for op in operations if op.key == anomaly.key and op.f in (WRITE, CAS) and op.at <= anomaly.at)
     by_id = {op.id: op for op in (*named, *(op for op in writes if stored_value(op) in seen))}
     return [by_id[number] for number in sorted(by_id)]
-
-
-def record_messages(
-    config: RunConfig,
-    script: Sequence[tuple[int, Move]],
-    since_us: int,
-    until_us: int,
-    *,
-    product: int = 0,
-    stopped_us: int | None = None,
-    for_player: bool = False,
-) -> MessageRecording:
-    """Repeat a run and record one product's messages. It is settled if `until_us` is after its end or `stopped_us`.
-
-    With `for_player`, the logs use plain words, and leave out what fog and undiscovered faults hide.
-    """
-    messages: list[SentMessage] = []
-    with Rerun.start(config, script) as rerun:
-        session = rerun.session
-        session.full_rounds = None  # the final reads may be part of the proof
-        session.services[product].requests.traces_paths = False
-        end_us = session.duration if stopped_us is None else stopped_us
-        if since_us > 0:
-            rerun.advance(min(since_us, end_us) - 1)
-        trace_messages(session.services[product].cluster, messages.append)
-        rerun.advance(min(until_us, end_us))
-        if until_us > end_us:
-            rerun.settle()
-    return MessageRecording(session, product, messages, for_player=for_player)
 
 
 class MessageRecording:

@@ -1,4 +1,4 @@
-"""Records what happens to chosen operations during a rerun: the messages about them, and who holds their writes.
+"""What happened to chosen operations during a rerun: the messages about them, and who holds their writes.
 
 Replicas are sampled every `SAMPLE_INTERVAL_US`, which limits the precision of a loss's time. They are also sampled
 whenever a traced operation is invoked or completes, so that the order of events is exact.
@@ -7,16 +7,13 @@ whenever a traced operation is invoked or completes, so that the order of events
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from capgame.game.headless import HeadlessRun
 from capgame.game.request_path import RequestHop
-from capgame.game.service import Service
-from capgame.game.update_holders import Holding, find_holdings
+from capgame.game.update_holders import Holding
 from capgame.history.operation import Operation
 from capgame.values.units import SECOND_US
-from capgame.views.sequence.recording import sample_service, trace_requests
 
 SAMPLE_INTERVAL_US = SECOND_US // 10
 REPLICATION_GRACE_US = SECOND_US // 2  # replication messages may follow the answer by this long
@@ -68,34 +65,3 @@ class OperationTrail:
                 later = self.changes[index:]
                 return Loss(next(at for at, own in later if all(own[name] is Holding.MISSING for name in nodes)), nodes)
         return None
-
-
-def trace_operations(
-    run: HeadlessRun, product: int, operations: Sequence[Operation], follow_until: Mapping[int, int]
-) -> dict[int, OperationTrail]:
-    """Return the trails of one product's operations, by id.
-
-    Holders are recorded only for the updates in `follow_until`, up to their times. `NEVER` includes the settled
-    replicas.
-    """
-    settled = run.judged.services[product]
-    reader = settled.workload.reader
-    paths = trace_requests(run, product, operations) if operations else {}
-    trails = {op.id: OperationTrail(op, paths[op.id], bool(reader.updates([op]))) for op in operations}
-    followed = [trail for trail in trails.values() if trail.is_update and trail.operation.id in follow_until]
-    if not followed:
-        return trails
-    end_us = run.result.stopped_us or run.judged.duration
-
-    def record_holders(service: Service) -> None:
-        now = service.timeline.now
-        for trail in followed:
-            if trail.operation.at - 1 <= now <= follow_until[trail.operation.id]:
-                trail.record(now, find_holdings(service, trail.operation))
-
-    last_us = min(end_us, max(follow_until[trail.operation.id] for trail in followed))
-    times = [*range(0, last_us + 1, SAMPLE_INTERVAL_US)]
-    times += [at for op in operations for at in (max(0, op.at - 1), op.at, op.ended or op.at)]
-    sample_service(run, product, (at for at in times if at <= last_us), record_holders)
-    record_holders(settled)
-    return trails

@@ -8,6 +8,7 @@ from functools import partial
 from heapq import merge
 from math import ceil
 
+from capgame.analyses.correctness import CorrectnessUsage, HarmUnit, displayed_budget, measure_correctness
 from capgame.game.scoring.budgets import ErrorBudget, Tally, parse_amounts
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -17,14 +18,13 @@ from capgame.values.units import WHOLE_PPM, format_share
 from capgame.views.shift.view import BudgetUsage, MeterLabel
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
-    CorrectnessUsage,
-    HarmUnit,
     describe_prices,
-    displayed_budget,
+    describe_sum,
     format_cost,
     format_limit,
     format_total,
-    measure_correctness,
+    name_unit,
+    unit_names,
     usage_wordings,
 )
 from capgame.workloads import WORKLOADS
@@ -90,7 +90,7 @@ def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> 
     limit = format_limit(usage.allowed)
     status = _correctness_status(tally, projected, limit, at_risk)
     singular = anomaly_name(unit.kind, 1) if unit else tr("outlook.one-point")
-    units = (anomaly_name(unit.kind, 2),) if unit else usage.unit_names
+    units = (anomaly_name(unit.kind, 2),) if unit else unit_names(usage)
     limits = (tr("outlook.limit-and-promise", limit=limit), limit) if tally.contracts else (limit,)
     return MeterLabel(format_total(usage.used), units, singular, limits, status)
 
@@ -130,20 +130,20 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     """
     service, budget = session.service, tally.truth
     usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
-    name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else usage.unit_name
+    name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else name_unit(usage)
     harm = tr("harm.count", used=format_total(usage.used), unit=name) if usage.is_priced else ""
     described = partial(BudgetUsage, harm=harm, label=correctness_label(tally, projected, usage.unit))
     contracts = {tr_term(name.replace("-", " ")): kept for name, kept in tally.contracts.items()}
     if broken := [name for name, kept in contracts.items() if not kept]:
         texts = (tr("display.contract-broken", contracts=join_names(broken)), tr("display.broken"))
         return described(texts, "", broken=True)
-    unit, name = usage.unit, usage.unit_name
+    unit, name = usage.unit, name_unit(usage)
     at_stake = projected.truth.spent - budget.spent
     count = ceil(at_stake / unit.price) if unit else format_total(at_stake)
     if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
         texts = tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")
         return described(tuple(punctuate("{} ({})", text, count) for text in texts) if at_stake > 0 else texts, "")
-    counts = usage_wordings(usage.used, usage.allowed, *usage.unit_names)
+    counts = usage_wordings(usage.used, usage.allowed, *unit_names(usage))
     working = _describe_working(service, budget, usage) if itemized else ""
     if at_stake > 0:
         more = tr("display.more-at-risk", count=count)
@@ -169,9 +169,7 @@ def _charges_up_to(session: Session, spent: Decimal) -> Iterator[tuple[str, Deci
 
 def _describe_working(service: Service, budget: ErrorBudget, usage: CorrectnessUsage) -> str:
     if usage.unit is None:
-        return (
-            f"{' + '.join(usage.terms)} = {format_cost(usage.used)}" if usage.terms else describe_prices(service.level)
-        )
+        return f"{describe_sum(usage)} = {format_cost(usage.used)}" if usage.terms else describe_prices(service.level)
     if declines := len(service.judge.free_declines):
         return tr("display.free-declines", count=declines)
     return _describe_allowance(service, budget) if usage.unit.price == 1 else ""

@@ -1,4 +1,4 @@
-"""Words what is visibly wrong on the path of a group's requests. `account/obstacles.py` finds it.
+"""Words what is visibly wrong on the path of a group's requests. `analyses/account/obstacles.py` finds it.
 
 If the path looks clear there is no cause: the headline then states only the symptom.
 """

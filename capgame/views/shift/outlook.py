@@ -1,4 +1,4 @@
-"""Turns outlooks (`game/outlook`) into the rows that the meters show.
+"""Turns outlooks (`analyses/outlook`) into the rows that the meters show.
 
 The first row is the *idle* outlook, in which the player makes no move now. While a move is selected, a second row has
 the outlook in which it is *tried*. Each row has a cell for each meter. Schematically:
@@ -22,6 +22,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import groupby
 
+from capgame.analyses.correctness import measure_correctness
 from capgame.analyses.outlook.answer import Outlook, ProductOutlook
 from capgame.analyses.outlook.clean_up import undoing_moves
 from capgame.game.scoring.budgets import ONE, ErrorBudget
@@ -35,7 +36,7 @@ from capgame.moves.plan import TimedMove
 from capgame.values.units import WHOLE_PPM, format_clock
 from capgame.views.shift.budget_usage import correctness_label, uptime_label
 from capgame.views.shift.view import MeterLabel
-from capgame.views.wording.correctness import format_total, measure_correctness
+from capgame.views.wording.correctness import format_total
 
 Wordings = tuple[str, ...]  # longest first
 

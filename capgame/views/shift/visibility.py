@@ -11,30 +11,22 @@ count as symptoms, because they name no fault and would otherwise be invisible.
 With `show.far-side` off, the console sees nothing of the nodes that it can't reach, nor of their regions'
 customers. The budgets still count every request, but losses that only the far side could reveal are not projected.
 
-The third star's threshold would reveal the night's cause, so the highest threshold among the possible causes is used. A
-cause is ruled out only by a page that has rung or a fault on the timeline, including its approximate start if that is
-fixed. The absence of an event and the duration of a fault rule out nothing.
+The third star's threshold would reveal the night's cause, so the highest threshold among the possible causes is used.
 """
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import lru_cache
 
+from capgame.game.clues import is_on_timeline, possible_causes
 from capgame.game.fog import PROBE_VISIBILITY_US
 from capgame.game.scoring.budgets import Tally
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.game.session import Session
 from capgame.i18n import ReasonCode, as_reason, tr
-from capgame.levels.forecast import forecast_at
 from capgame.moves import MoveKind
-from capgame.nemesis.descriptions import fault_label, fault_labels
-from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.partitions.parser import NAME_PATTERN
-from capgame.nemesis.partitions.topology import RESERVED_NAMES
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import CONSOLE_ENDPOINT
 from capgame.sim.monitor import REPORT_TTL_US, PingResult, SiteMonitor, console_monitor
@@ -42,8 +34,6 @@ from capgame.sim.node import Node
 from capgame.strategies.strategy import NodeStatus
 from capgame.views.shift.view import DiskState, FlightView, GroupView, NodeState, NodeView, PagerLine, WorkloadPanel
 from capgame.views.shift.workload_state import describe_share, monitored_shares_panel, workload_panel
-
-SAME_START_TOLERANCE_US = 5_000_000  # faults that begin closer together than this look alike on the timeline
 
 
 class VisibilityFilter:
@@ -85,11 +75,7 @@ class VisibilityFilter:
         return not self.hides_reasons or self._is_reason_known(why)
 
     def shows_fault(self, fault: ActiveFault) -> bool:
-        return (
-            not self.fog
-            and self._session.should_report(fault)
-            and all(fault is not hidden for hidden in self.unseen_faults)
-        )
+        return is_on_timeline(self._session, fault, self.unseen_faults)
 
     def shows_flight(self, flight: FlightView) -> bool:
         if flight.source in self.out_of_sight:
@@ -196,7 +182,7 @@ class VisibilityFilter:
         levels = [service.level for service in session.services]
         if session.over or stars < 2 or all(len(level.stars_on_any_night) == 2 for level in levels):
             return stars, None
-        causes = self.possible_causes()
+        causes = possible_causes(self._session)
         thirds = [level.third_stars(causes) for level in levels]
         bars = [(tally.score, third[0], third[-1]) for tally, third in zip(tallies, thirds, strict=True)]
         score, lowest, highest = min(bars, key=lambda bar: (bar[0] >= bar[1], bar[0] - bar[2]))
@@ -206,44 +192,6 @@ class VisibilityFilter:
         """Return the stars under the most lenient cause that is still possible."""
         stars, third = self.certain_stars(tallies)
         return 3 if third and min(tally.score for tally in tallies) >= third[0] else stars
-
-    def possible_causes(self) -> set[str]:
-        """Return the causes that are consistent with the forecast, and every page and fault shown so far."""
-        session = self._session
-        possible = {cause.name for cause in session.level.causes}
-        written = session.level.written
-        if written is None:
-            return possible
-        possible &= set(forecast_at(session.level, session.now).causes)
-        page_lines = [(entry.say, entry.causes) for entry in written.pages] + [
-            (entry.say, entry.causes) for entry in written.faults
-        ]
-        read = (line for page in session.pages_between(-1, session.now) for line in page.says)
-        clues = [[causes for text, causes in page_lines if text == line] for line in read]
-        clues += [
-            [entry.causes for entry in written.faults if _could_look_like(entry, active.fault, active.target)]
-            for active in self._identifying_faults()
-        ]
-        for sources in clues:
-            if sources and all(sources):  # an entry that names no cause occurs under all of them
-                possible &= {name for causes in sources for name in causes}
-        return possible
-
-    def _identifying_faults(self) -> list[ActiveFault]:
-        """Return the discovered, cause-specific faults that the timeline shows under their own label."""
-        session = self._session
-        shown = [active for active in session.nemesis.begun if self.shows_fault(active)]
-        names = fault_labels([(active.fault, active.target) for active in shown], session.nemesis.topology)
-        labelled = (
-            active
-            for active, name in zip(shown, names, strict=True)
-            if name == fault_label(active.fault, active.target)
-        )
-        return [
-            active
-            for active in labelled
-            if active.fault.causes and session.discovery.was_found(active, session.now + 1)
-        ]
 
     def _lost_sight_at(self) -> int:
         """Return when the earliest of the present cuts of the console's links began."""
@@ -312,16 +260,6 @@ def _nodes_out_of_sight(session: Session) -> list[str]:
     if not _hides_far_side(session):
         return []
     return [name for name in session.cluster.machines if not session.cluster.console_reaches(name)]
-
-
-@lru_cache(maxsize=1024)  # called for every pair of faults, several times a second
-def _could_look_like(fault: Fault, seen: Fault, target: str) -> bool:
-    """Return whether a scripted fault could look like `seen` on `target`. One with an open target always could."""
-    is_timed = not any(candidate.chance and candidate.chance.at for candidate in (fault, seen))
-    if fault.word != seen.word or (is_timed and abs(fault.at - seen.at) > SAME_START_TOLERANCE_US):
-        return False
-    is_open = (fault.chance and fault.chance.targets) or {*re.findall(NAME_PATTERN, fault.target)} & {*RESERVED_NAMES}
-    return bool(is_open) or fault_label(fault) in (fault_label(seen), fault_label(seen, target))
 
 
 def _blank_node(node: NodeView) -> NodeView:

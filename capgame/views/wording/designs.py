@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from capgame.game.placement import Design
 from capgame.i18n import join_sentences, region_name, tr
 from capgame.levels.placement import Placement, format_counts, relocated_nodes
@@ -25,3 +27,9 @@ def describe_relocation(move: Move, before: Placement, after: Placement) -> str:
     for node, (old, new) in relocated_nodes(move.args, before, after).items():
         sentences.append(tr("placement.relocated", node=node, old=region_name(old), new=region_name(new)))
     return join_sentences(*sentences)
+
+
+def describe_relocations(placed_moves: Iterable[tuple[Move, Placement, Placement]]) -> list[str]:
+    """Return each distinct sentence of `describe_relocation` for some moves."""
+    notes = (describe_relocation(*placed) for placed in placed_moves)
+    return list(dict.fromkeys(filter(None, notes)))

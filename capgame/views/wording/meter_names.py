@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from capgame.analyses.correctness import ANY_KIND, CorrectnessUsage
 from capgame.i18n import tr
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.views.wording.correctness import ANY_KIND, CorrectnessUsage
+from capgame.views.wording.correctness import name_unit
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,5 +29,5 @@ def correctness_name(usage: CorrectnessUsage | None = None) -> MeterName:
     elif usage.unit:
         harm = anomaly_name(usage.unit.kind, 2)
     else:
-        harm = usage.unit_name
+        harm = name_unit(usage)
     return MeterName(harm.upper(), tr("common.of-correctness"))

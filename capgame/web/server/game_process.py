@@ -24,6 +24,7 @@ from capgame.errors import sanitize
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
+from capgame.reruns.jobs import Worker
 from capgame.runtime.pools.base import Pool, WorkerLost, pack_task, run_packed_task, unpack_result
 from capgame.runtime.user_files import LOADED_FILES, UserFile, match_loaded_files
 from capgame.tui.app.application import CapgameApp
@@ -66,8 +67,8 @@ def run_game(connection: socket, request: GameRequest, keeper: Connection, worke
         options=SERVED_OPTIONS, overrides={"map_fps": tr("web.the-server")},
         platform=Platform(desktop=False, download=lambda name, text: send_download(app, name, text)),
     )  # fmt: skip
-    app.keeper.adopt(ForkedWorker(keeper))
-    app.analysis.adopt(ForkedWorker(worker))
+    app.scheduler.adopt(Worker.KEEPER, ForkedWorker(keeper))
+    app.scheduler.adopt(Worker.ANALYSIS, ForkedWorker(worker))
     app.driver_class = socket_driver_factory(connection, request.size)  # type: ignore[assignment]
     try:
         asyncio.run(_run_app(app))

@@ -1,0 +1,146 @@
+"""Compares a run with the plays that its level knows, and with variations of the best of those."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from capgame.analyses.anchors import with_prompt_recovery
+from capgame.analyses.known_plays import known_plays, plays_on_night
+from capgame.analyses.measuring import PlayTable
+from capgame.analyses.plays import Measurements, PlayPoint, best_of, canonical_choices, timed_moves
+from capgame.analyses.space import Candidate, PlaySpace
+from capgame.game.headless import RunChoices
+from capgame.levels.level import Level
+from capgame.levels.placement import PLACE
+from capgame.levels.reference_plays import (
+    winning_plays,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    known: tuple[RunChoices, ...]  # the plays that the run is compared with, which may include its own
+    without_moves: PlayPoint | None  # None if the run made no move, or was stopped
+
+
+async def compare_run(table: PlayTable, yours: PlayPoint, offers: Sequence[str]) -> Comparison:
+    """Measure the plays that a run is compared with, of the `offers` that its player may see."""
+    result = yours.result
+    is_whole = result.stopped_us is None
+    if is_whole:
+        table.points[yours.choices] = yours
+    idle = [replace(yours.choices, moves=())] if is_whole and result.moves_done else []
+    known = await measure_known_plays(table, yours.choices, offers, result.score if result.won else 0, idle)
+    return Comparison(known, table.points[idle[0]] if idle else None)
+
+
+async def find_matched_score(table: PlayTable, yours: PlayPoint, known: Sequence[RunChoices]) -> int | None:
+    """Return the best score of the `known` plays if the run has won with at least as much, or else None.
+
+    The run's settings or moves must also have gained something.
+    """
+    best = best_of(known, table.points)
+    is_comparable = yours.won and bool(winning_plays(table.level)) and all(table.points[play] for play in known)
+    if best is None or not is_comparable or best.score > yours.score:
+        return None
+    presets = RunChoices(yours.result.offer, yours.result.seed)
+    await table.measure([presets])
+    untouched = table.points[presets]
+    return best.score if untouched and untouched.score < yours.score else None
+
+
+async def measure_known_plays(
+    table: PlayTable, own: RunChoices, offers: Sequence[str], winning_score: int = 0, extra: Sequence[RunChoices] = ()
+) -> tuple[RunChoices, ...]:
+    """Measure the plays that the player's `own` is compared with, and return them. `extra` ones are only measured.
+
+    The winning plays of other `offers` are worth the wait only if the player's `winning_score` is still unbeaten, or
+    if no play has three stars yet. With several products, each of them belongs to some row.
+    """
+    level = table.level
+    winners = list(plays_on_night(level, winning_plays(level), own.seed))
+    plays = known_plays(level, own.seed, table.product, offers)
+    plays += [play for play in winners if table.product or play.offer in offers]
+    borrowers = _offers_without_design(level, offers, winners)
+    plays += _on_own_placement(level, own, borrowers)
+    await table.measure([*extra, *plays])
+    known = list(plays)
+    best = best_of(plays, table.points)
+    if best is None:
+        return tuple(dict.fromkeys(known))
+
+    if best.score <= winning_score or best.stars < 3:
+        await table.measure(winners)
+        known += winners
+        best = best_of(known, table.points) or best
+    prompt = with_prompt_recovery(level, best.choices)
+    await table.measure([prompt])
+    best = best_of([best.choices, prompt], table.points) or best
+
+    crashed = {play.offer for play in plays if table.points[play] is None}
+    borrowed = list(_borrowed_plays(level, best.choices, [offer for offer in borrowers if offer not in crashed]))
+    await table.measure(borrowed)
+    known += [prompt, *borrowed]
+    if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either
+        refunding = list(_best_refunding_plays([best.choices, *plays, *borrowed], table.points))
+        known += await _measure_exact_refunds(table, refunding)
+    return tuple(dict.fromkeys(known))
+
+
+async def _measure_exact_refunds(table: PlayTable, plays: Sequence[RunChoices]) -> list[RunChoices]:
+    """Measure each play without its closing refund, and with one for just the tickets that this left unhonoured.
+
+    A written play has one amount for all nights, whereas a player sees tonight's.
+    """
+    without_refund = {play: replace(play, moves=play.moves[:-1]) for play in plays}
+    await table.measure(without_refund.values())
+    variations = []
+    for play, without in without_refund.items():
+        variations.append(without)
+        point = table.points[without]
+        if point and point.refundable:
+            written = timed_moves(play)[-1]
+            refund = replace(written, args=(*written.args[:-1], str(point.refundable)))
+            variations.append(replace(play, moves=(*without.moves, refund.line)))
+    await table.measure(variations)
+    return variations
+
+
+def _offers_without_design(level: Level, offers: Sequence[str], winners: Sequence[RunChoices]) -> list[str]:
+    """Return the offers that may borrow another's play. With placement, their own winning design suits them better."""
+    if level.placement is None:
+        return list(offers)
+    return [offer for offer in offers if all(play.offer != offer for play in winners)]
+
+
+def _on_own_placement(level: Level, own: RunChoices, offers: Sequence[str]) -> list[RunChoices]:
+    """Return each offer with the player's placement and no moves; nothing if the level has no placement."""
+    if level.placement is None:
+        return []
+    placement = tuple((name, text) for name, text in own.knobs if name == PLACE)
+    return [canonical_choices(level, RunChoices(offer, own.seed, placement)) for offer in offers]
+
+
+def _best_refunding_plays(plays: Sequence[RunChoices], measured: Measurements) -> Iterator[RunChoices]:
+    """Yield each offer's best play among those that end with a refund."""
+    refunding = [play for play in plays if play.moves and timed_moves(play)[-1].row.compensates]
+    for offer in dict.fromkeys(play.offer for play in refunding):
+        if best := best_of((play for play in refunding if play.offer == offer), measured):
+            yield best.choices
+
+
+def _borrowed_plays(level: Level, play: RunChoices, offers: Sequence[str]) -> Iterator[RunChoices]:
+    """Yield each other offer with the play's placement and the moves that it has, then also with its settings."""
+    space = PlaySpace(level, play.seed)
+    model = Candidate(play.offer, play.knobs, timed_moves(play))
+    for offer in offers:
+        if offer == play.offer:
+            continue
+        candidate = space.with_offer(model, offer)
+        borrowed = RunChoices(offer, play.seed, candidate.knobs, tuple(move.line for move in candidate.moves))
+        yield canonical_choices(level, borrowed)
+        settable = space.planned_values(candidate)
+        knobs = tuple((name, value) for name, value in play.knobs if name in settable)
+        if knobs and space.is_legal(Candidate(offer, knobs, candidate.moves)):
+            yield canonical_choices(level, replace(borrowed, knobs=knobs))

@@ -1,0 +1,68 @@
+"""Measures plays by playing the night again."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import partial
+
+from capgame.analyses.plays import Measurements, PlayPoint, play_point
+from capgame.game.config import RunConfig
+from capgame.game.headless import RunChoices, finish_run
+from capgame.game.past import Moment, RewindableRun
+from capgame.game.results.schema import RunResult
+from capgame.game.script import TimedMoves
+from capgame.game.session import Session
+from capgame.levels.level import Level
+from capgame.reruns.crashes import reporting_crash
+from capgame.reruns.jobs import Job, JobRunner, Worker, job
+from capgame.reruns.keeper import KeeperRequest, keeper_job
+from capgame.reruns.rerun import Rerun
+from capgame.reruns.steps import Steps
+
+
+class PlayTable:
+    """The plays that one analysis has measured so far, with the figures of one product."""
+
+    def __init__(self, runner: JobRunner, level: Level, product: str, points: Measurements | None = None) -> None:
+        self.runner = runner
+        self.level = level
+        self.product = product
+        self.points: dict[RunChoices, PlayPoint | None] = dict(points or {})
+
+    async def measure(self, plays: Iterable[RunChoices]) -> None:
+        """Add the plays that are still missing. They may be played at the same time."""
+        missing = [play for play in dict.fromkeys(plays) if play not in self.points]
+        points = await self.runner.run_all(play_job(self.level, play, self.product) for play in missing)
+        self.points.update(zip(missing, points, strict=True))
+
+
+def play_to_end(level: Level, choices: RunChoices) -> Steps[RunResult]:
+    """Return a play's result, without a digest. Raises BadInput or RerunCrashed."""
+    with reporting_crash(level, choices), Rerun.of_play(level, choices) as rerun:
+        return (yield from rerun.result_steps(rerun.session.duration))
+
+
+def measure_play(level: Level, choices: RunChoices, product: str) -> Steps[PlayPoint]:
+    result = yield from play_to_end(level, choices)
+    return play_point(level, result, product)
+
+
+def play_job(level: Level, choices: RunChoices, product: str) -> Job[PlayPoint]:
+    return job(measure_play, level, choices, product).on(Worker.EITHER)
+
+
+def branch_job(run: RewindableRun, branch: Moment, product: str, *, is_past: bool) -> Job[PlayPoint]:
+    """Return a job that measures a play from the keeper's snapshot at `branch`. `is_past` is as in its request."""
+    query = partial(_measure_rest, moves=run.moves, product=product)
+    return keeper_job(run.config, KeeperRequest(run.moves[: branch.move_count], branch.at, query, is_past=is_past))
+
+
+async def _measure_rest(session: Session, moves: TimedMoves, product: str) -> PlayPoint:
+    Rerun.resume(session, moves).advance(session.duration)
+    return play_point(session.config.level, await finish_run(session), product)
+
+
+def simulate(config: RunConfig, moves: TimedMoves, until_us: int) -> Steps[RunResult]:
+    """Simulate the moves up to `until_us` and settle there, as a run on real servers did."""
+    with Rerun.start(config, moves) as rerun:
+        return (yield from rerun.result_steps(until_us))

@@ -1,0 +1,69 @@
+"""A worker's side of the scheduler: it runs a job for one short turn, and keeps it until the next."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from capgame.game.crashes import RunCrash
+from capgame.i18n import Wording, current_wording, set_language, set_level_words
+from capgame.reruns.crashes import RerunCrashed
+from capgame.reruns.jobs import Job
+from capgame.reruns.steps import Steps
+from capgame.runtime import gc
+
+TURN_S = 0.1  # a turn ends with the first step that goes beyond this
+
+
+@dataclass(frozen=True, slots=True)
+class Finished:
+    result: Any
+
+
+@dataclass(frozen=True, slots=True)
+class Unfinished:
+    progress: object = None  # a preliminary result, if the last step yielded one
+
+
+_unfinished: dict[int, Steps[Any]] = {}  # by the job's number
+
+
+def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[int]) -> Finished | Unfinished | RunCrash:
+    """Continue the job with this number, or start it if this process doesn't have it.
+
+    The jobs whose numbers are `dropped` will get no further turn. `wording` is that of the job's request.
+    """
+    steps = _unfinished.pop(number, None) or job.steps()
+    for other in dropped:
+        if other in _unfinished:
+            _unfinished.pop(other).close()
+    present_wording = current_wording()
+    _set_wording(wording)
+    try:
+        progress = _take_steps(steps)
+    except StopIteration as end:
+        return Finished(end.value)
+    except RerunCrashed as error:
+        return error.crash
+    finally:
+        _set_wording(present_wording)
+    _unfinished[number] = steps
+    return Unfinished(progress)
+
+
+@gc.gc_paused()
+def _take_steps(steps: Steps[Any]) -> object:
+    """Take steps until the turn is over or one yields a preliminary result, and return what the last one yielded."""
+    deadline = time.perf_counter() + TURN_S
+    progress = next(steps)
+    while progress is None and time.perf_counter() < deadline:
+        progress = next(steps)
+    return progress
+
+
+def _set_wording(wording: Wording) -> None:
+    language, words = wording
+    set_language(language)
+    set_level_words(words)
