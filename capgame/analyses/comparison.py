@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 
 from capgame.analyses.anchors import with_prompt_recovery
 from capgame.analyses.known_plays import known_plays, plays_on_night
-from capgame.analyses.measuring import PlayTable
-from capgame.analyses.plays import Measurements, PlayPoint, best_of, canonical_choices, timed_moves
+from capgame.analyses.measuring import PlayTable, compared_play_job
+from capgame.analyses.plays import Measurements, PlayPoint, best_of, canonical_choices, ends_with_refund, timed_moves
 from capgame.analyses.space import Candidate, PlaySpace
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
@@ -64,23 +64,23 @@ async def measure_known_plays(
     plays += [play for play in winners if table.product or play.offer in offers]
     borrowers = _offers_without_design(level, offers, winners)
     plays += _on_own_placement(level, own, borrowers)
-    await table.measure([*extra, *plays])
+    await table.measure([*extra, *plays], compared_play_job)
     known = list(plays)
     best = best_of(plays, table.points)
     if best is None:
         return tuple(dict.fromkeys(known))
 
     if best.score <= winning_score or best.stars < 3:
-        await table.measure(winners)
+        await table.measure(winners, compared_play_job)
         known += winners
         best = best_of(known, table.points) or best
     prompt = with_prompt_recovery(level, best.choices)
-    await table.measure([prompt])
+    await table.measure([prompt], compared_play_job)
     best = best_of([best.choices, prompt], table.points) or best
 
     crashed = {play.offer for play in plays if table.points[play] is None}
     borrowed = list(_borrowed_plays(level, best.choices, [offer for offer in borrowers if offer not in crashed]))
-    await table.measure(borrowed)
+    await table.measure(borrowed, compared_play_job)
     known += [prompt, *borrowed]
     if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either
         refunding = list(_best_refunding_plays([best.choices, *plays, *borrowed], table.points))
@@ -94,6 +94,10 @@ async def _measure_exact_refunds(table: PlayTable, plays: Sequence[RunChoices]) 
     A written play has one amount for all nights, whereas a player sees tonight's.
     """
     without_refund = {play: replace(play, moves=play.moves[:-1]) for play in plays}
+    for play, without in without_refund.items():
+        point = table.points[play]
+        if point and point.without_refund:
+            table.points.setdefault(without, point.without_refund)
     await table.measure(without_refund.values())
     variations = []
     for play, without in without_refund.items():
@@ -124,7 +128,7 @@ def _on_own_placement(level: Level, own: RunChoices, offers: Sequence[str]) -> l
 
 def _best_refunding_plays(plays: Sequence[RunChoices], measured: Measurements) -> Iterator[RunChoices]:
     """Yield each offer's best play among those that end with a refund."""
-    refunding = [play for play in plays if play.moves and timed_moves(play)[-1].row.compensates]
+    refunding = [play for play in plays if ends_with_refund(play)]
     for offer in dict.fromkeys(play.offer for play in refunding):
         if best := best_of((play for play in refunding if play.offer == offer), measured):
             yield best.choices

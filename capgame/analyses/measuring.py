@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from dataclasses import replace
 from functools import partial
 
-from capgame.analyses.plays import Measurements, PlayPoint, play_point
+from capgame.analyses.plays import Measurements, PlayPoint, ends_with_refund, play_point
 from capgame.game.config import RunConfig
-from capgame.game.headless import RunChoices, finish_run
+from capgame.game.headless import RunChoices, build_move_script, finish_run
 from capgame.game.past import Moment, RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.game.script import TimedMoves
@@ -17,23 +18,7 @@ from capgame.reruns.crashes import reporting_crash
 from capgame.reruns.jobs import Job, JobRunner, Worker, job
 from capgame.reruns.keeper import KeeperRequest, keeper_job
 from capgame.reruns.rerun import Rerun
-from capgame.reruns.steps import Steps
-
-
-class PlayTable:
-    """The plays that one analysis has measured so far, with the figures of one product."""
-
-    def __init__(self, runner: JobRunner, level: Level, product: str, points: Measurements | None = None) -> None:
-        self.runner = runner
-        self.level = level
-        self.product = product
-        self.points: dict[RunChoices, PlayPoint | None] = dict(points or {})
-
-    async def measure(self, plays: Iterable[RunChoices]) -> None:
-        """Add the plays that are still missing. They may be played at the same time."""
-        missing = [play for play in dict.fromkeys(plays) if play not in self.points]
-        points = await self.runner.run_all(play_job(self.level, play, self.product) for play in missing)
-        self.points.update(zip(missing, points, strict=True))
+from capgame.reruns.steps import Steps, finish
 
 
 def play_to_end(level: Level, choices: RunChoices) -> Steps[RunResult]:
@@ -47,14 +32,52 @@ def measure_play(level: Level, choices: RunChoices, product: str) -> Steps[PlayP
     return play_point(level, result, product)
 
 
+def measure_refunding_play(level: Level, choices: RunChoices, product: str) -> Steps[PlayPoint]:
+    """Measure a play that ends with a refund, and fill in its `without_refund` if a branch makes that cheap."""
+    with reporting_crash(level, choices), Rerun.of_play(level, choices) as rerun:
+        *earlier_moves, (refund_us, _) = build_move_script(rerun.session.config, choices.moves)
+        yield from rerun.advance_steps(max(0, refund_us - 1))
+        without_refund = rerun.branch(earlier_moves, partial(_measure_branch, level, product))
+        result = yield from rerun.result_steps(rerun.session.duration)
+    return replace(play_point(level, result, product), without_refund=without_refund)
+
+
 def play_job(level: Level, choices: RunChoices, product: str) -> Job[PlayPoint]:
     return job(measure_play, level, choices, product).on(Worker.EITHER)
+
+
+def compared_play_job(level: Level, choices: RunChoices, product: str) -> Job[PlayPoint]:
+    """Like `play_job`, for the comparison, which may also want a play without its closing refund."""
+    measure = measure_refunding_play if ends_with_refund(choices) else measure_play
+    return job(measure, level, choices, product).on(Worker.EITHER)
 
 
 def branch_job(run: RewindableRun, branch: Moment, product: str, *, is_past: bool) -> Job[PlayPoint]:
     """Return a job that measures a play from the keeper's snapshot at `branch`. `is_past` is as in its request."""
     query = partial(_measure_rest, moves=run.moves, product=product)
     return keeper_job(run.config, KeeperRequest(run.moves[: branch.move_count], branch.at, query, is_past=is_past))
+
+
+class PlayTable:
+    """The plays that one analysis has measured so far, with the figures of one product."""
+
+    def __init__(self, runner: JobRunner, level: Level, product: str, points: Measurements | None = None) -> None:
+        self.runner = runner
+        self.level = level
+        self.product = product
+        self.points: dict[RunChoices, PlayPoint | None] = dict(points or {})
+
+    async def measure(
+        self, plays: Iterable[RunChoices], make_job: Callable[[Level, RunChoices, str], Job[PlayPoint]] = play_job
+    ) -> None:
+        """Add the plays that are still missing. They may be played at the same time."""
+        missing = [play for play in dict.fromkeys(plays) if play not in self.points]
+        points = await self.runner.run_all(make_job(self.level, play, self.product) for play in missing)
+        self.points.update(zip(missing, points, strict=True))
+
+
+def _measure_branch(level: Level, product: str, rerun: Rerun) -> PlayPoint:
+    return play_point(level, finish(rerun.result_steps(rerun.session.duration)), product)
 
 
 async def _measure_rest(session: Session, moves: TimedMoves, product: str) -> PlayPoint:

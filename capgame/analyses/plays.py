@@ -6,7 +6,7 @@ With several products, a point has the figures of one `product`, and the score o
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from capgame.analyses.cap_labels import offer_label, run_label
 from capgame.analyses.correctness import CorrectnessUsage, result_correctness
@@ -42,6 +42,8 @@ class PlayPoint(TrialOutcome):
     other_losers: tuple[str, ...]  # the other products that lost
     product: str = ""
     design: Design | None = None
+    # The same play without its closing refund, if that was measured on the way. It only saves a run.
+    without_refund: PlayPoint | None = field(default=None, compare=False, repr=False)
 
     @property
     def judged(self) -> RunResult | ProductResult:
@@ -110,3 +112,7 @@ def best_of(plays: Iterable[RunChoices], measured: Measurements) -> PlayPoint | 
 
 def timed_moves(choices: RunChoices) -> tuple[Move, ...]:
     return tuple(map(parse_timed_move, choices.moves))
+
+
+def ends_with_refund(choices: RunChoices) -> bool:
+    return bool(choices.moves) and timed_moves(choices)[-1].row.compensates

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Self
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import partial
+from typing import Self, TypeVar
 
 from capgame.game.config import RunConfig
 from capgame.game.headless import RunChoices, build_move_script
@@ -13,6 +15,7 @@ from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.moves.plan import TimedMove
+from capgame.reruns.forking import can_fork, run_in_fork
 from capgame.reruns.steps import Steps
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
@@ -20,6 +23,7 @@ from capgame.values.units import SECOND_US
 
 STEP_US = SECOND_US  # simulated time between two chances to interrupt a rerun
 
+T = TypeVar("T")
 TimedHooks = Sequence[tuple[int, SessionHook]]
 
 
@@ -76,6 +80,18 @@ class Rerun:
             if at > until:
                 return
             yield None
+
+    def branch(self, moves: Sequence[TimedMove], task: Callable[[Rerun], T]) -> T | None:
+        """Return the task's result on a copy that goes on with other `moves`, as in `resume`.
+
+        This is a short cut for a run that could also be played from 0:00. It returns None if no copy can be made, or
+        if the task fails.
+        """
+        if not can_fork():
+            return None
+        with suppress(Exception):  # whoever needs that run plays it in full, and then meets the error
+            return run_in_fork(partial(task, Rerun.resume(self.session, moves)))
+        return None
 
     def result_steps(self, until: int) -> Steps[RunResult]:
         """Advance to `until`, settle there, and return the result."""

@@ -5,15 +5,12 @@ from __future__ import annotations
 from collections.abc import Generator
 from typing import TypeAlias, TypeVar
 
-from capgame.runtime import gc
-
 T = TypeVar("T")
 
 # A step yields None, or a preliminary result that is worth showing.
 Steps: TypeAlias = Generator[object, None, T]
 
 
-@gc.gc_paused()
 def finish(steps: Steps[T]) -> T:
     """Take all the remaining steps, and return the result."""
     while True:

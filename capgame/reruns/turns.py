@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+import gc
 import time
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from capgame.game.crashes import RunCrash
 from capgame.i18n import Wording, current_wording, set_language, set_level_words
 from capgame.reruns.crashes import RerunCrashed
-from capgame.reruns.jobs import Job
+from capgame.reruns.jobs import Job, Worker
 from capgame.reruns.steps import Steps
-from capgame.runtime import gc
 
 TURN_S = 0.1  # a turn ends with the first step that goes beyond this
 
@@ -35,6 +36,7 @@ def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[in
 
     The jobs whose numbers are `dropped` will get no further turn. `wording` is that of the job's request.
     """
+    _freeze_imported_code()
     steps = _unfinished.pop(number, None) or job.steps()
     for other in dropped:
         if other in _unfinished:
@@ -44,6 +46,8 @@ def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[in
     try:
         progress = _take_steps(steps)
     except StopIteration as end:
+        if job.worker is not Worker.KEEPER:
+            gc.collect()  # the job's sessions are old cycles by now, which would outlive the next few jobs
         return Finished(end.value)
     except RerunCrashed as error:
         return error.crash
@@ -53,7 +57,6 @@ def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[in
     return Unfinished(progress)
 
 
-@gc.gc_paused()
 def _take_steps(steps: Steps[Any]) -> object:
     """Take steps until the turn is over or one yields a preliminary result, and return what the last one yielded."""
     deadline = time.perf_counter() + TURN_S
@@ -61,6 +64,12 @@ def _take_steps(steps: Steps[Any]) -> object:
     while progress is None and time.perf_counter() < deadline:
         progress = next(steps)
     return progress
+
+
+@cache
+def _freeze_imported_code() -> None:
+    """Exempt what exists before the first job from collection, which would copy the pages shared with snapshots."""
+    gc.freeze()
 
 
 def _set_wording(wording: Wording) -> None:

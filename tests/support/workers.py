@@ -5,6 +5,7 @@ import io
 import pickle
 from concurrent.futures import Future
 from functools import partial
+from unittest.mock import patch
 
 from capgame.analyses import measuring
 from capgame.reruns import turns
@@ -96,6 +97,7 @@ class FakeWorker(Pool):
     def __init__(self):
         self.turn = None
         self.is_closed = False
+        self._unfinished = {}  # as if it were another process
 
     @property
     def current(self):
@@ -113,7 +115,8 @@ class FakeWorker(Pool):
             task, future = self.turn
             self.turn = None
             try:
-                future.set_result(task())
+                with patch.object(turns, "_unfinished", self._unfinished):
+                    future.set_result(task())
             except Exception as error:
                 future.set_exception(error)
         await settle()

@@ -1,6 +1,7 @@
 """The scheduler's rules, with workers that take a turn only when the test says so."""
 
 import asyncio
+import gc
 from dataclasses import replace
 
 import pytest
@@ -69,7 +70,7 @@ class Game:
 def game(monkeypatch):
     """Each turn is one step."""
     monkeypatch.setattr(turns, "TURN_S", 0)
-    monkeypatch.setattr(turns, "_unfinished", {})
+    gc.collect()  # an earlier test's unfinished jobs write to the log as they go
     log.clear()
     return Game()
 
@@ -188,10 +189,25 @@ async def test_a_job_stays_with_the_worker_that_has_its_progress(game):
     game.ahead.submit(job(count_to, "play", 3).on(Worker.EITHER))
     await settle()
     game.screen.submit(job(count_to, "play", 3).on(Worker.EITHER))
-    game.screen.submit(job(count_to, "account"))
-    await game.analysis.work(4)
-    assert log == ["play", "play", "play", "account"]
+    await game.analysis.work(3)
+    assert log == ["play"] * 3
     assert game.keeper.current is None
+
+
+async def test_a_job_that_had_to_give_way_starts_again_on_the_keeper_once_that_has_nothing_else(game):
+    await game.start_keeper()
+    interrupted = game.screen.submit(job(count_to, "interrupted", 2).on(Worker.EITHER))
+    await settle()
+    game.screen.submit(job(count_to, "account", 2))
+    for name in ("second", "third"):
+        game.screen.submit(job(count_to, name).on(Worker.EITHER))
+    await game.analysis.work()
+    assert game.analysis.current == "account"
+    await game.keeper.work(2)
+    assert log == ["interrupted", "second", "third"]
+    assert game.keeper.current == "interrupted"
+    await game.keeper.work(2)
+    assert interrupted.result() == "INTERRUPTED"
 
 
 async def test_cancelled_jobs_get_no_further_turn(game):

@@ -49,7 +49,7 @@ def analyse(level, offer, *moves, **knobs):
 
     class RecordingRunner(InlineRunner):
         async def run(self, job):
-            if job.function is measuring.measure_play:
+            if job.function in (measuring.measure_play, measuring.measure_refunding_play):
                 played.append(job.args[1])
             return await super().run(job)
 

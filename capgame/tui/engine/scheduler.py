@@ -4,8 +4,8 @@ They are processes because trio occupies the main thread, and simulating in anot
 
 Cache.        An answer is kept under its job, which compares all arguments, and under the wording and the registered
               strategies. The keeper's own jobs are not cached, because its snapshots serve that purpose.
-Priority.     A free worker takes a turn of the job with the best `Priority`, and of several the oldest. The keeper
-              serves its own jobs first, and otherwise helps only with jobs that are in sight.
+Priority.     A free worker takes a turn of a job with the best `Priority`: first of those that only it can run, and
+              of several the oldest. The keeper helps the other worker only with jobs that are in sight.
 Cancelling.   A job that nobody waits for gets no further turn.
 Late answers. An answer goes to the cache and to those who still wait for that very job, and nowhere else.
 Crashes.      A job that fails answers None and is not cached. The failure is reported unless it was only `AHEAD`.
@@ -154,7 +154,7 @@ class Scheduler:
         for process in (self._analysis, self._keeper):
             candidates = [task for task in self._tasks if self._may_run(task, process)]
             if candidates and not process.is_busy:
-                self._start_turn(min(candidates, key=_urgency), process)
+                self._start_turn(min(candidates, key=partial(_urgency, process)), process)
 
     def _drop_cancelled_tasks(self) -> None:
         cancelled = [task for task in self._tasks if not (task.waiting or task.is_in_turn)]
@@ -169,17 +169,19 @@ class Scheduler:
     def _may_run(self, task: _Task, process: _Process) -> bool:
         if task.is_in_turn or not task.waiting:
             return False
-        if task.process is not None:
-            return task.process is process
+        if task.process is process:
+            return True
         allowed = task.key.job.worker
         if allowed is Worker.EITHER and process is self._keeper:
             # Starting it only to help would cost memory, and during a shift it must leave a processor to the frames.
             return process.status is _Status.RUNNING and task.priority is Priority.IN_SIGHT
-        return process.kind in allowed
+        return task.process is None and process.kind in allowed
 
     def _start_turn(self, task: _Task, process: _Process) -> None:
         from capgame.reruns.turns import take_turn  # imported late: the first screen needs no simulator
 
+        if task.process is not None and task.process is not process:  # it starts again instead of waiting
+            task.process.dropped.append(task.number)
         task.process = process
         task.is_in_turn = True
         process.is_busy = True
@@ -288,8 +290,8 @@ class JobClient:
             future.cancel()
 
 
-def _urgency(task: _Task) -> tuple[Priority, bool, bool]:
-    """Return a key that is lowest for the task to take next. Of equals, `min` takes the oldest."""
-    worker = task.key.job.worker
-    could_run_elsewhere = worker is Worker.EITHER and task.process is None
-    return task.priority, worker is not Worker.KEEPER, could_run_elsewhere
+def _urgency(process: _Process, task: _Task) -> tuple[Priority, bool, bool]:
+    """Return a key that is lowest for the task that a process should take next. Of equals, `min` takes the oldest."""
+    could_run_elsewhere = task.key.job.worker is Worker.EITHER
+    would_lose_progress = task.process not in (None, process)
+    return task.priority, could_run_elsewhere, would_lose_progress
