@@ -15,7 +15,7 @@ capgame: 1
 id: two-doors
 cluster: {regions: {a: {nodes: n1, clients: 6/s}, b: {nodes: n2, clients: 9/s}}}
 strategies: {crdt: {}}
-workload: {kind: tickets, seats: 30, keys: 1, reserve: 100%}
+workload: {kind: tickets, seats: 30, events: 1, reserve: 100%}
 duration: 12s
 faults: [{at: 1s, cut: a | b, for: 6s}]
 moves: {budget: 3, allow: [shed, refund]}
