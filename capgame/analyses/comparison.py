@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from capgame.analyses.anchors import with_prompt_recovery
 from capgame.analyses.known_plays import known_plays, plays_on_night
-from capgame.analyses.measuring import PlayTable, compared_play_job
+from capgame.analyses.measuring import PlayTable
 from capgame.analyses.plays import Measurements, PlayPoint, best_of, canonical_choices, ends_with_refund, timed_moves
 from capgame.analyses.space import Candidate, PlaySpace
 from capgame.game.headless import RunChoices
@@ -64,28 +65,37 @@ async def measure_known_plays(
     plays += [play for play in winners if table.product or play.offer in offers]
     borrowers = _offers_without_design(level, offers, winners)
     plays += _on_own_placement(level, own, borrowers)
-    await table.measure([*extra, *plays], compared_play_job)
+    await table.measure([*extra, *plays], _only_refunding_plays(level, plays))
     known = list(plays)
     best = best_of(plays, table.points)
     if best is None:
         return tuple(dict.fromkeys(known))
 
     if best.score <= winning_score or best.stars < 3:
-        await table.measure(winners, compared_play_job)
+        await table.measure(winners)
         known += winners
         best = best_of(known, table.points) or best
     prompt = with_prompt_recovery(level, best.choices)
-    await table.measure([prompt], compared_play_job)
+    await table.measure([prompt])
     best = best_of([best.choices, prompt], table.points) or best
 
     crashed = {play.offer for play in plays if table.points[play] is None}
     borrowed = list(_borrowed_plays(level, best.choices, [offer for offer in borrowers if offer not in crashed]))
-    await table.measure(borrowed, compared_play_job)
+    await table.measure(borrowed, _only_refunding_plays(level, [*plays, *borrowed]))
     known += [prompt, *borrowed]
     if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either
         refunding = list(_best_refunding_plays([best.choices, *plays, *borrowed], table.points))
         known += await _measure_exact_refunds(table, refunding)
     return tuple(dict.fromkeys(known))
+
+
+def _only_refunding_plays(level: Level, plays: Sequence[RunChoices]) -> list[RunChoices]:
+    """Return the plays that are their offer's only one to end with a refund, and so will be tried without it too."""
+    if level.moves.refund_window:
+        return []
+    refunding = [play for play in dict.fromkeys(plays) if ends_with_refund(play)]
+    counts = Counter(play.offer for play in refunding)
+    return [play for play in refunding if counts[play.offer] == 1]
 
 
 async def _measure_exact_refunds(table: PlayTable, plays: Sequence[RunChoices]) -> list[RunChoices]:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Container, Iterable
 from dataclasses import replace
 from functools import partial
 
-from capgame.analyses.plays import Measurements, PlayPoint, ends_with_refund, play_point
+from capgame.analyses.plays import Measurements, PlayPoint, play_point
 from capgame.game.config import RunConfig
 from capgame.game.headless import RunChoices, build_move_script, finish_run
 from capgame.game.past import Moment, RewindableRun
@@ -46,12 +46,6 @@ def play_job(level: Level, choices: RunChoices, product: str) -> Job[PlayPoint]:
     return job(measure_play, level, choices, product).on(Worker.EITHER)
 
 
-def compared_play_job(level: Level, choices: RunChoices, product: str) -> Job[PlayPoint]:
-    """Like `play_job`, for the comparison, which may also want a play without its closing refund."""
-    measure = measure_refunding_play if ends_with_refund(choices) else measure_play
-    return job(measure, level, choices, product).on(Worker.EITHER)
-
-
 def branch_job(run: RewindableRun, branch: Moment, product: str, *, is_past: bool) -> Job[PlayPoint]:
     """Return a job that measures a play from the keeper's snapshot at `branch`. `is_past` is as in its request."""
     query = partial(_measure_rest, moves=run.moves, product=product)
@@ -67,12 +61,17 @@ class PlayTable:
         self.product = product
         self.points: dict[RunChoices, PlayPoint | None] = dict(points or {})
 
-    async def measure(
-        self, plays: Iterable[RunChoices], make_job: Callable[[Level, RunChoices, str], Job[PlayPoint]] = play_job
-    ) -> None:
-        """Add the plays that are still missing. They may be played at the same time."""
+    async def measure(self, plays: Iterable[RunChoices], branching: Container[RunChoices] = ()) -> None:
+        """Add the plays that are still missing. They may be played at the same time.
+
+        Those in `branching` end with a refund, and are measured with `measure_refunding_play`.
+        """
         missing = [play for play in dict.fromkeys(plays) if play not in self.points]
-        points = await self.runner.run_all(make_job(self.level, play, self.product) for play in missing)
+        jobs = []
+        for play in missing:
+            measure = measure_refunding_play if play in branching else measure_play
+            jobs.append(job(measure, self.level, play, self.product).on(Worker.EITHER))
+        points = await self.runner.run_all(jobs)
         self.points.update(zip(missing, points, strict=True))
 
 

@@ -31,7 +31,9 @@ class OutlookRequests:
 
     def has_failed(self, query: OutlookQuery) -> bool:
         request = self._find(JobKey.of(outlook_job(query)))
-        return request is not None and request.answer.done() and request.answer.result() is None
+        if request is None or not request.answer.done():
+            return False
+        return request.answer.cancelled() or request.answer.result() is None
 
     def poll(self, query: OutlookQuery | None) -> bool:
         """Ask for the outlooks of `query`, and cancel all others. Return whether one has ended since the last call."""
