@@ -19,6 +19,9 @@ from capgame.reruns.jobs import Job, JobRunner, Worker, job
 from capgame.reruns.keeper import KeeperRequest, keeper_job
 from capgame.reruns.rerun import Rerun
 from capgame.reruns.steps import Steps, finish
+from capgame.values.units import SECOND_US
+
+MAX_BRANCH_US = 10 * SECOND_US  # a branch plays the rest of the night in one step, which a rewind may have to wait for
 
 
 def play_to_end(level: Level, choices: RunChoices) -> Steps[RunResult]:
@@ -36,8 +39,10 @@ def measure_refunding_play(level: Level, choices: RunChoices, product: str) -> S
     """Measure a play that ends with a refund, and fill in its `without_refund` if a branch makes that cheap."""
     with reporting_crash(level, choices), Rerun.of_play(level, choices) as rerun:
         *earlier_moves, (refund_us, _) = build_move_script(rerun.session.config, choices.moves)
-        yield from rerun.advance_steps(max(0, refund_us - 1))
-        without_refund = rerun.branch(earlier_moves, partial(_measure_branch, level, product))
+        without_refund = None
+        if refund_us > max(0, rerun.session.duration - MAX_BRANCH_US):
+            yield from rerun.advance_steps(refund_us - 1)
+            without_refund = rerun.branch(earlier_moves, partial(_measure_branch, level, product))
         result = yield from rerun.result_steps(rerun.session.duration)
     return replace(play_point(level, result, product), without_refund=without_refund)
 

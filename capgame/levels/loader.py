@@ -49,7 +49,7 @@ def load_text(text: str, name: str = "level") -> Level:
 
 
 def call_with_level(job: Callable[..., T], source: str, name: str, *args: object) -> T:
-    """Load a level and call `job` with it. Used to pass a level to a worker as `level.source` and `level.path`."""
+    """Load a level from its `source` and `path`, and call `job` with it."""
     return job(load_text(source, name), *args)
 
 

@@ -25,7 +25,8 @@ class Finished:
 
 @dataclass(frozen=True, slots=True)
 class Unfinished:
-    progress: object = None  # a preliminary result, if the last step yielded one
+    progress: object  # a preliminary result if the last step yielded one, or None
+    is_first_turn: bool  # in this process; a worker that replaces a dead one starts each job again
 
 
 _unfinished: dict[int, Steps[Any]] = {}  # by the job's number
@@ -37,6 +38,7 @@ def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[in
     The jobs whose numbers are `dropped` will get no further turn. `wording` is that of the job's request.
     """
     _freeze_imported_code()
+    is_first_turn = number not in _unfinished
     steps = _unfinished.pop(number, None) or job.steps()
     for other in dropped:
         if other in _unfinished:
@@ -54,7 +56,7 @@ def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[in
     finally:
         _set_wording(present_wording)
     _unfinished[number] = steps
-    return Unfinished(progress)
+    return Unfinished(progress, is_first_turn)
 
 
 def _take_steps(steps: Steps[Any]) -> object:

@@ -41,3 +41,12 @@ def test_both_points_have_the_figures_of_whole_runs(monkeypatch, first_move, can
         assert (branch.result.history_digest, branch.score) == (without_refund.history_digest, without_refund.score)
     else:
         assert point.without_refund is None
+
+
+@pytest.mark.parametrize(("refund", "duration_s"), [("0s refund 5", 8), ("2s refund 5", 12)])
+def test_a_refund_at_the_start_or_long_before_the_end_gets_no_branch(refund, duration_s):
+    level = load_text(LEVEL.source.replace("duration: 12s", f"duration: {duration_s}s"))
+    play = RunChoices("crdt", "KIWI", (), (refund,))
+    point = finish(measure_refunding_play(level, play, ""))
+    assert point.without_refund is None
+    assert point.result.history_digest == play.run(level).result.history_digest

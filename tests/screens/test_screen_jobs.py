@@ -22,18 +22,16 @@ async def test_leaving_the_result_cancels_its_jobs(tmp_path):
         assert unawaited.cancelled()
 
 
-async def test_the_result_gives_way_to_a_case_but_not_to_its_what_if(tmp_path):
+async def test_the_result_gives_way_to_its_what_if_and_goes_first_again_afterwards(tmp_path):
     async with playing(tmp_path) as player:
         player.app.scheduler.adopt(Worker.ANALYSIS, HeldPool())
         player.app.scheduler.adopt(Worker.KEEPER, HeldPool())
         await player.end_with(idle_result())
         result_screen = player.app.screen
         assert result_screen.jobs.priority() is Priority.IN_SIGHT
-        await player.press("v")
-        assert (result_screen.jobs.priority(), player.app.screen.jobs.priority()) == (
-            Priority.COVERED,
-            Priority.IN_SIGHT,
-        )
-        await player.press("escape", "i", "escape", "i")
+        await player.press("i")
         assert type(player.app.screen).__name__ == "WhatIfScreen"
+        assert result_screen.jobs.priority() is Priority.COVERED
+        assert player.app.screen.jobs.priority() is Priority.IN_SIGHT
+        await player.press("escape")
         assert result_screen.jobs.priority() is Priority.IN_SIGHT

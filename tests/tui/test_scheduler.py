@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import os
 from dataclasses import replace
 
 import pytest
@@ -13,9 +14,10 @@ from capgame.levels.loader import load_text
 from capgame.reruns import turns
 from capgame.reruns.crashes import RerunCrashed
 from capgame.reruns.jobs import Worker, job
+from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.answer_cache import MAX_CACHED_ANSWERS
 from capgame.tui.engine.scheduler import JobClient, Priority, Scheduler
-from tests.support.workers import FakeWorker, settle
+from tests.support.workers import FakeWorker, client_on, settle
 
 CRASH = RunCrash("raft", "KeyError", "capgame run mine")
 log = []  # the steps that were taken, and the jobs that were discarded
@@ -47,6 +49,11 @@ def language_at_each_step():
 def fail(kind):
     log.append(kind)
     raise RerunCrashed(CRASH) if kind == "run" else KeyError(kind)
+
+
+def kill_worker_in_second_turn():
+    yield "alive"
+    os._exit(1)
 
 
 def noun_of(level):
@@ -105,11 +112,11 @@ async def test_a_job_keeps_the_language_in_which_it_was_asked_for(game):
     assert game.screen.cached(job(language_at_each_step)) is None
 
 
-async def test_the_cache_forgets_the_least_recently_used_answer_of_the_same_function(game):
+async def test_the_cache_forgets_the_least_recently_used_answer_of_the_function_with_the_most(game):
     game.screen.submit(job(len, "other function"))
-    for number in range(MAX_CACHED_ANSWERS):
+    for number in range(MAX_CACHED_ANSWERS - 1):
         game.screen.submit(job(abs, -number))
-    await game.analysis.work(MAX_CACHED_ANSWERS + 1)
+    await game.analysis.work(MAX_CACHED_ANSWERS)
     assert game.screen.cached(job(abs, 0)) == 0
     game.screen.submit(job(abs, 99))
     await game.analysis.work()
@@ -284,6 +291,34 @@ async def test_a_lost_worker_fails_its_job_quietly_and_gets_the_next(game):
     await game.analysis.die()
     await game.analysis.work()
     assert (lost.result(), following.result(), game.reports) == (None, "B", [])
+
+
+@pytest.mark.slow
+async def test_a_job_that_kills_its_worker_after_the_first_turn_is_given_up():
+    with ProcessPool(1) as pool:
+        screen = client_on(pool)
+        starts = []
+        assert await screen.submit(job(kill_worker_in_second_turn), starts.append) is None
+        assert starts == ["alive", "alive"]
+        assert await screen.run(job(abs, -3)) == 3
+
+
+async def test_a_worker_that_cannot_be_started_is_no_bug(game, monkeypatch):
+    def submit(_):
+        raise RuntimeError("can't start new thread")
+
+    monkeypatch.setattr(game.analysis, "submit", submit)
+    assert await game.screen.run(job(count_to, "a")) is None
+    assert game.reports == []
+
+
+async def test_an_error_in_a_progress_callback_reaches_only_its_own_request(game):
+    seen = []
+    broken = game.screen.submit(job(with_preview), {}.pop)
+    sound = game.screen.submit(job(with_preview), seen.append)
+    await game.analysis.work(2)
+    assert isinstance(broken.exception(), KeyError)
+    assert (seen, sound.result()) == (["roughly"], "exactly")
 
 
 async def test_a_job_that_a_lost_keeper_was_helping_with_moves_to_the_other_worker(game):

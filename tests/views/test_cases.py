@@ -22,6 +22,7 @@ from capgame.playback.cases.example import example_of_item, list_rivals
 from capgame.playback.cases.story import build_case, build_diagram
 from capgame.render.debrief.case import CasePage, draw_case
 from capgame.render.state import RenderState
+from capgame.reruns.steps import finish
 from capgame.views.case.selection import is_overtaken_list
 from capgame.views.case.wording import wording_for
 from capgame.views.replica_pair import ExchangeOutcome
@@ -73,7 +74,8 @@ def reference_result(name):
 
 
 def rivals_of(level, result):
-    return [option.source for option in list_rivals(level, result, tuple(offer.name for offer in level.offers))]
+    offers = tuple(offer.name for offer in level.offers)
+    return [option.source for option in finish(list_rivals(level, result, offers))]
 
 
 def items_of(level, result):
@@ -159,7 +161,8 @@ def test_loser_sees_only_their_own_run():
 
 def test_locked_offer_is_not_shown():
     level, result = find_level("one-cart-two-phones"), reference_result("one-cart-two-phones")
-    assert [option.title for option in list_rivals(level, result, ("raft", result.offer))] == ["If you had chosen raft"]
+    rivals = finish(list_rivals(level, result, ("raft", result.offer)))
+    assert [option.title for option in rivals] == ["If you had chosen raft"]
 
 
 def test_run_that_cost_nothing_and_has_no_rival_has_no_case():

@@ -21,6 +21,7 @@ from capgame.levels.level import Level
 from capgame.levels.offer_names import offer_names_by_product
 from capgame.levels.placement import PLACE
 from capgame.reruns.crashes import reporting_crash
+from capgame.reruns.steps import Steps
 from capgame.values.sequential import READ_OPERATIONS, REMOVE
 from capgame.views.case.product_run import ProductRun
 from capgame.views.case.selection import (
@@ -79,15 +80,19 @@ def example_of_anomaly(run: HeadlessRun, anomaly: Anomaly) -> Example | None:
     return None
 
 
-def list_rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> tuple[CaseOption, ...]:
+def list_rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> Steps[tuple[CaseOption, ...]]:
     """Return the other choices that would have cost a winner something, the most telling first.
 
     `unlocked` names the level's offers that the player may see.
     """
     if not result.won:
         return ()
+    harmed = []
     with reporting_crash(level):
-        harmed = [(rival, item) for rival in _rivals(level, result, unlocked) if (item := _main_item(rival))]
+        for rival in _rivals(level, result, unlocked):
+            if item := _main_item(rival):
+                harmed.append((rival, item))
+            yield None
     # A wrong answer says more than a refusal, and a near miss more than a disaster.
     harmed.sort(key=lambda pair: (pair[0].result.truth.value, pair[0].result.uptime.value), reverse=True)
     harmed.sort(key=lambda pair: pair[1].meter is Meter.UPTIME)

@@ -2,7 +2,7 @@
 
 1. A worker is normally a new interpreter with this one's module path. That works on every platform and beside other
    threads. A command that `capgame.reruns.forking` allows to fork can ask for forks instead.
-2. A task runs in the worker's main thread, so it may set an alarm or fork.
+2. A task runs in the worker's main thread, so it may set an alarm, and on Linux it may fork.
 3. Workers ignore Ctrl-C. They exit with the parent, even if it is killed, and take their own forks with them.
 
 Pickled tasks arrive on standard input and results leave on standard output. What a task prints goes to standard error.

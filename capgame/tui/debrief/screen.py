@@ -165,11 +165,6 @@ class DebriefScreen(WidgetScreen):
     def _side_levels(self) -> tuple[Level, ...]:
         return self._onward.side_levels if self._result.won else ()
 
-    @property
-    def is_in_sight(self) -> bool:
-        """The what-if shows what this screen's jobs find."""
-        return self.is_active or (self._what_if is not None and self._what_if.is_active)
-
     def on_mount(self) -> None:
         self._load()
 

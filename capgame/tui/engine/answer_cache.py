@@ -10,7 +10,7 @@ from capgame.i18n import Wording, current_wording
 from capgame.reruns.jobs import Job
 from capgame.strategies.registry import STRATEGIES
 
-MAX_CACHED_ANSWERS = 40  # for each function, so that many outlooks don't push out the prepared result
+MAX_CACHED_ANSWERS = 80
 
 
 class JobKey(NamedTuple):
@@ -40,6 +40,7 @@ class AnswerCache:
         return None
 
     def add(self, key: JobKey, answer: object) -> None:
-        entries = self._entries[key.job.function]
-        entries.append((key, answer))
-        del entries[:-MAX_CACHED_ANSWERS]
+        """In a full cache, the function with the most answers loses one. Many outlooks thus leave the result alone."""
+        self._entries[key.job.function].append((key, answer))
+        if sum(map(len, self._entries.values())) > MAX_CACHED_ANSWERS:
+            del max(self._entries.values(), key=len)[0]

@@ -1,21 +1,21 @@
-"""Runs the few jobs that the game's own process runs instead of a worker. Their errors reach the caller."""
+"""Makes the few calls that start a run in the game's own process, and not in a worker. Errors reach the caller."""
 
 from __future__ import annotations
 
 import asyncio
-from typing import TypeVar
-
-from capgame.reruns.jobs import Job
-from capgame.reruns.steps import finish
+from collections.abc import Callable
+from functools import partial
+from typing import ParamSpec, TypeVar
 
 T = TypeVar("T")
+P = ParamSpec("P")
 
 
-def run_at_once(job: Job[T]) -> T:
-    """Run a job without which a screen can't be drawn. No frame is painted meanwhile."""
-    return finish(job.steps())
+def run_at_once(function: Callable[P, T], *args: P.args, **keywords: P.kwargs) -> T:
+    """Make a call without whose result a screen can't be drawn. No frame is painted meanwhile."""
+    return function(*args, **keywords)
 
 
-async def run_in_thread(job: Job[T]) -> T:
-    """Run a job for a page that has no frames to delay, and that must also work without a worker."""
-    return await asyncio.to_thread(run_at_once, job)
+async def run_in_thread(function: Callable[P, T], *args: P.args, **keywords: P.kwargs) -> T:
+    """Make a call for a page that has no frames to delay, and that must also work without a worker."""
+    return await asyncio.to_thread(run_at_once, partial(function, *args, **keywords))

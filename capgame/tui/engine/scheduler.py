@@ -5,10 +5,11 @@ They are processes because trio occupies the main thread, and simulating in anot
 Cache.        An answer is kept under its job, which compares all arguments, and under the wording and the registered
               strategies. The keeper's own jobs are not cached, because its snapshots serve that purpose.
 Priority.     A free worker takes a turn of a job with the best `Priority`: first of those that only it can run, and
-              of several the oldest. The keeper helps the other worker only with jobs that are in sight.
+              of several the oldest. The keeper takes over a job of the other worker only if it is in sight.
 Cancelling.   A job that nobody waits for gets no further turn.
 Late answers. An answer goes to the cache and to those who still wait for that very job, and nowhere else.
 Crashes.      A job that fails answers None and is not cached. The failure is reported unless it was only `AHEAD`.
+              A job whose worker is replaced between two turns starts again, but only once.
 """
 
 from __future__ import annotations
@@ -32,6 +33,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 MAX_PAUSED_JOBS = 1  # a cancelled job keeps its progress, because the next screen may ask for it again
+MAX_RESTARTS = 1  # a job that keeps losing its worker is probably what kills it
 
 _job_numbers = count()  # a worker may outlive a scheduler
 
@@ -63,6 +65,15 @@ class _Request:
     future: asyncio.Future[Any]
     on_progress: Callable[[Any], None] | None
 
+    def report(self, progress: object) -> None:
+        """Pass on a preliminary result. An error in `on_progress` ends this request, and reaches whoever awaits it."""
+        if self.on_progress is None:
+            return
+        try:
+            self.on_progress(progress)
+        except Exception as error:
+            self.future.set_exception(error)
+
 
 @dataclass(eq=False, slots=True)
 class _Task:
@@ -74,6 +85,7 @@ class _Task:
     process: _Process | None = None
     is_in_turn: bool = False
     progress: object = None
+    starts: int = 0  # how often `process` has begun it
 
     @property
     def waiting(self) -> list[_Request]:
@@ -143,9 +155,10 @@ class Scheduler:
         if task is None:
             task = _Task(key)
             self._tasks.append(task)
-        task.requests = [*task.waiting, _Request(client, future, on_progress)]
-        if on_progress is not None and task.progress is not None:
-            on_progress(task.progress)
+        request = _Request(client, future, on_progress)
+        task.requests = [*task.waiting, request]
+        if task.progress is not None:
+            request.report(task.progress)
         loop.call_soon(self._start_turns)  # not at once, so that jobs that are submitted together compete
         return future
 
@@ -182,6 +195,8 @@ class Scheduler:
 
         if task.process is not None and task.process is not process:  # it starts again instead of waiting
             task.process.dropped.append(task.number)
+        if task.process is not process:
+            task.starts = 0
         task.process = process
         task.is_in_turn = True
         process.is_busy = True
@@ -189,9 +204,10 @@ class Scheduler:
         process.dropped = []
         try:
             turn = process.pool.submit(partial(take_turn, task.number, task.key.job, task.key.wording, dropped))
-        except Exception as error:  # no thread can be started, or the job can't be pickled
-            turn = Future()
-            turn.set_exception(error)
+        except RuntimeError:  # no thread can be started
+            turn = _failed_turn(WorkerLost())
+        except Exception as error:  # the job can't be pickled
+            turn = _failed_turn(error)
         asyncio.wrap_future(turn).add_done_callback(partial(self._end_turn, task, process))
 
     def _end_turn(self, task: _Task, process: _Process, turn: asyncio.Future[Any]) -> None:
@@ -205,25 +221,31 @@ class Scheduler:
             if isinstance(error, Exception):
                 self._handle_error(task, process, error)
             else:
-                self._handle_reply(task, turn.result())
+                self._handle_reply(task, process, turn.result())
         finally:
             # Those who were answered go first: their next job may be the most urgent.
             asyncio.get_running_loop().call_soon(self._start_turns)
 
-    def _handle_reply(self, task: _Task, reply: Any) -> None:
+    def _handle_reply(self, task: _Task, process: _Process, reply: Any) -> None:
         from capgame.reruns.turns import Finished, Unfinished
 
         if isinstance(reply, Finished):
             if task.key.job.worker is not Worker.KEEPER:
                 self.cache.add(task.key, reply.result)
             self._finish(task, reply.result)
-        elif not isinstance(reply, Unfinished):
+            return
+        if not isinstance(reply, Unfinished):
             self._fail(task, partial(self._on_crash, reply))
+            return
+        if reply.is_first_turn:
+            task.starts += 1
+        if task.starts > 1 + MAX_RESTARTS:
+            process.dropped.append(task.number)
+            self._finish(task, None)
         elif reply.progress is not None:
             task.progress = reply.progress
             for request in task.waiting:
-                if request.on_progress is not None:
-                    request.on_progress(reply.progress)
+                request.report(reply.progress)
 
     def _handle_error(self, task: _Task, process: _Process, error: Exception) -> None:
         from capgame.game.crashes import is_crash
@@ -288,6 +310,12 @@ class JobClient:
     def cancel_all(self) -> None:
         for future in self._futures:
             future.cancel()
+
+
+def _failed_turn(error: Exception) -> Future[Any]:
+    turn: Future[Any] = Future()
+    turn.set_exception(error)
+    return turn
 
 
 def _urgency(process: _Process, task: _Task) -> tuple[Priority, bool, bool]:

@@ -9,7 +9,6 @@ from capgame.playback.tutorial.steps import Tutorial
 from capgame.render.actions import GO_ON
 from capgame.render.canvas import Canvas
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
-from capgame.reruns.jobs import job
 from capgame.tui.engine.in_process import run_at_once
 from capgame.tui.messages import TutorialOver
 from capgame.tui.preferences.keys import bind
@@ -39,7 +38,7 @@ class TutorialScreen(DrawingScreen, inherit_bindings=False):
         super().__init__()
         self.use_words(NO_WORDS)
         self.animation = AnimationPlayer(self)
-        self.tutorial = run_at_once(job(Tutorial))
+        self.tutorial = run_at_once(Tutorial)
         self._action_label = ""  # of the action that led to this step
         self._marked: int | None = None  # the index of the action that Enter takes, where there is a choice
 

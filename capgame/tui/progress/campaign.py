@@ -25,7 +25,6 @@ from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.levels.placement import Placement
 from capgame.records.progress import Progress
-from capgame.reruns.jobs import job
 from capgame.strategies import STRATEGIES
 from capgame.tui.engine.in_process import run_at_once
 from capgame.tui.progress.courses import check_old_best, read_course, write_course
@@ -421,7 +420,7 @@ class Campaign:
     def chooser(self, picks: Mapping[str, str]) -> ChooserView:
         from capgame.playback.chooser import chooser_view
 
-        return run_at_once(job(chooser_view, self.level, picks, self.experience, self._nights.reserve(self.level)))
+        return run_at_once(chooser_view, self.level, picks, self.experience, self._nights.reserve(self.level))
 
     def briefing(self) -> BriefingView:
         """Return the briefing's view for the current level and plan."""

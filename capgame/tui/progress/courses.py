@@ -7,7 +7,6 @@ from typing import Any
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.records.progress import Progress
-from capgame.reruns.jobs import job
 from capgame.tui.engine.in_process import run_at_once
 
 COURSES_SAVE_KEY = "courses"  # by level key
@@ -48,7 +47,7 @@ def check_old_best(progress: Progress, level: Level) -> None:
     if best is None or best.score != old_score:
         return
     try:
-        replayed = run_at_once(job(best.choices.run, level, traced=False)).result
+        replayed = run_at_once(best.choices.run, level, traced=False).result
     except Exception:  # the level may no longer have its strategy or nodes, and a user's strategy may raise anything
         replayed = None
     progress.assign_old_results(key, replayed)

@@ -22,7 +22,6 @@ from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
 from capgame.render.actions import GO_ON, WATCH
-from capgame.reruns.jobs import job
 from capgame.submissions.extraction import read_first_recording
 from capgame.tui.engine.in_process import run_in_thread
 from capgame.tui.lookback.played_run import PlayedRun
@@ -58,8 +57,8 @@ def share_screen(level: Level, result: RunResult, went_back: bool | None = None)
 async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
     """Play the run again with all its final reads, which a code's digest covers."""
     sessions: list[Session] = []
-    replay = job(RunChoices.of_result(result, level).run, level, begun=sessions.append)
-    task = asyncio.ensure_future(run_in_thread(replay))
+    choices = RunChoices.of_result(result, level)
+    task = asyncio.ensure_future(run_in_thread(choices.run, level, begun=sessions.append))
     while not (await asyncio.wait([task], timeout=PROGRESS_INTERVAL_S))[0]:
         progress = tr("game.replayed-to", time=format_clock(sessions[0].now if sessions else 0, tenths=False))
         screen.show_view(CodeView(tr("shared.title"), CodeState.PLAYING, (tr("game.making-code"), progress)))
@@ -107,7 +106,7 @@ def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
 
     async def replay_and_share(page: ShareScreen) -> None:
         # Use a thread: the analysis worker may be busy for long, and this page has no frames to delay.
-        edition, result = await run_in_thread(job(replay_best_run, best, level))
+        edition, result = await run_in_thread(replay_best_run, best, level)
         if result is not None and result.score == best.score:
             await _copy_code(page, edition, result, campaign.results.best_went_back(campaign.key))
             return

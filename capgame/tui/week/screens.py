@@ -92,7 +92,7 @@ class WeekAttempt:
 
     @classmethod
     def resume(cls, progress: Progress, record: WeekRecord) -> WeekAttempt:
-        week, replayed = run_at_once(job(weeks.resume_week, record, watched=True))
+        week, replayed = run_at_once(weeks.resume_week, record, watched=True)
         return cls(progress, week, replayed, {None, record}, (_describe_changes(record, replayed),))
 
     def save(self) -> None:

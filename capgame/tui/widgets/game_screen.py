@@ -189,11 +189,7 @@ class GameScreen(Screen[None], inherit_bindings=False):
     @cached_property
     def jobs(self) -> JobClient:
         """Runs this screen's background jobs. They go first while it is in sight, and are cancelled when it closes."""
-        return JobClient(self.game.scheduler, lambda: Priority.IN_SIGHT if self.is_in_sight else Priority.COVERED)
-
-    @property
-    def is_in_sight(self) -> bool:
-        return self.is_active
+        return JobClient(self.game.scheduler, lambda: Priority.IN_SIGHT if self.is_active else Priority.COVERED)
 
     def on_unmount(self) -> None:
         self.jobs.cancel_all()
