@@ -13,8 +13,9 @@ from collections.abc import Callable
 from contextlib import redirect_stdout
 from dataclasses import dataclass
 from functools import partial
+from importlib.machinery import ModuleSpec, SourceFileLoader
+from importlib.util import module_from_spec
 from pathlib import Path
-from types import ModuleType
 from typing import Protocol, TypeAlias, TypeVar
 
 from capgame.api.durations import TimeSpan, to_microseconds
@@ -169,8 +170,11 @@ def _reject_returned_moves(returned: object) -> None:
 
 
 def _execute(file: PolicyFile) -> dict[str, Callback]:
-    module = sys.modules["capgame_policy"] = ModuleType("capgame_policy")  # `dataclass` looks the module up
+    name = "capgame_policy"
+    loader = SourceFileLoader(name, file.path)  # from Python 3.15 on, a traceback warns of a module without a loader
+    module = module_from_spec(ModuleSpec(name, loader))
     module.__file__ = file.path
+    sys.modules[name] = module  # `dataclass` looks the module up
     exec(compile(file.source, file.name, "exec", dont_inherit=True), vars(module))
     return vars(module)
 

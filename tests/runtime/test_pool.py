@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import argparse
+import gc
 import os
 import sys
+import warnings
 from functools import partial
 from pathlib import Path
 
@@ -63,3 +65,14 @@ def test_pool_has_no_more_processes_than_runs() -> None:
     """A single run stays in this process."""
     asked = argparse.Namespace(dask=None, jobs="8")
     assert [make_pool(asked, max_jobs=most).jobs for most in (1, 3)] == [0, 3]
+
+
+@pytest.mark.slow
+def test_a_closed_pool_leaves_no_pipe_open():
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always", ResourceWarning)
+        with ProcessPool(1) as pool:
+            assert pool.submit(partial(abs, -3)).result() == 3
+        del pool
+        gc.collect()
+    assert [str(warning.message) for warning in caught] == []

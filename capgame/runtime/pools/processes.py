@@ -39,14 +39,18 @@ class WorkerProcess:
     def __init__(self, process: subprocess.Popen[bytes] | ForkedProcess) -> None:
         self._process = process
         self._kill_lock = threading.Lock()
+        self._pipe_lock = threading.Lock()
 
     def run(self, task: bytes) -> bytes:
         """Return the packed result. Raise EOFError, OSError or UnpicklingError if the worker dies."""
         assert self._process.stdin is not None
         assert self._process.stdout is not None
-        pickle.dump(task, self._process.stdin)
-        self._process.stdin.flush()
-        outcome: bytes = pickle.load(self._process.stdout)  # our own process wrote it
+        with self._pipe_lock:
+            if self._process.stdin.closed:
+                raise EOFError
+            pickle.dump(task, self._process.stdin)
+            self._process.stdin.flush()
+            outcome: bytes = pickle.load(self._process.stdout)  # our own process wrote it
         return outcome
 
     def kill(self) -> None:
@@ -58,6 +62,16 @@ class WorkerProcess:
                         os.killpg(self._process.pid, signal.SIGKILL)
                 self._process.kill()
                 self._process.wait()
+            self._close_pipes()
+
+    def _close_pipes(self) -> None:
+        """Leave them open while a thread is using them. That thread calls `kill` when it finds the worker dead."""
+        if not self._pipe_lock.acquire(blocking=False):
+            return
+        for pipe in filter(None, (self._process.stdin, self._process.stdout)):
+            with suppress(OSError):  # a task may be left in the buffer
+                pipe.close()
+        self._pipe_lock.release()
 
 
 def spawn_worker() -> WorkerProcess:
