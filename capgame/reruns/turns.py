@@ -16,6 +16,7 @@ from capgame.reruns.jobs import Job, Worker
 from capgame.reruns.steps import Steps
 
 TURN_S = 0.1  # a turn ends with the first step that goes beyond this
+LONG_TURN_FACTOR = 4  # a worker is idle between two turns, for as long as the game takes to finish its frame
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +33,9 @@ class Unfinished:
 _unfinished: dict[int, Steps[Any]] = {}  # by the job's number
 
 
-def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[int]) -> Finished | Unfinished | RunCrash:
+def take_turn(
+    number: int, job: Job[Any], wording: Wording, dropped: Iterable[int], *, is_long: bool = False
+) -> Finished | Unfinished | RunCrash:
     """Continue the job with this number, or start it if this process doesn't have it.
 
     The jobs whose numbers are `dropped` will get no further turn. `wording` is that of the job's request.
@@ -46,7 +49,7 @@ def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[in
     present_wording = current_wording()
     _set_wording(wording)
     try:
-        progress = _take_steps(steps)
+        progress = _take_steps(steps, TURN_S * LONG_TURN_FACTOR if is_long else TURN_S)
     except StopIteration as end:
         if job.worker is not Worker.KEEPER:
             gc.collect()  # the job's sessions are old cycles by now, which would outlive the next few jobs
@@ -59,9 +62,9 @@ def take_turn(number: int, job: Job[Any], wording: Wording, dropped: Iterable[in
     return Unfinished(progress, is_first_turn)
 
 
-def _take_steps(steps: Steps[Any]) -> object:
+def _take_steps(steps: Steps[Any], turn_s: float) -> object:
     """Take steps until the turn is over or one yields a preliminary result, and return what the last one yielded."""
-    deadline = time.perf_counter() + TURN_S
+    deadline = time.perf_counter() + turn_s
     progress = next(steps)
     while progress is None and time.perf_counter() < deadline:
         progress = next(steps)

@@ -202,8 +202,10 @@ class Scheduler:
         process.is_busy = True
         dropped = process.dropped
         process.dropped = []
+        is_long = task.priority is Priority.AHEAD  # during a shift, the keeper is free for an outlook
+        call = partial(take_turn, task.number, task.key.job, task.key.wording, dropped, is_long=is_long)
         try:
-            turn = process.pool.submit(partial(take_turn, task.number, task.key.job, task.key.wording, dropped))
+            turn = process.pool.submit(call)
         except RuntimeError:  # no thread can be started
             turn = _failed_turn(WorkerLost())
         except Exception as error:  # the job can't be pickled
