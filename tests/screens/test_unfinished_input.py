@@ -1,5 +1,7 @@
 """Every prefix of valid and invalid values, typed on the real screen while its previews and outlooks run."""
 
+import asyncio
+
 import pytest
 
 from capgame.moves import VERBS
@@ -42,13 +44,12 @@ async def send(player, keys):
 
 async def wait_for_outlooks(player):
     """Run frames until every outlook that the screen asks for has arrived. Return their number."""
-    runner, count = player.shift.move_input.outlooks._runner, 0
+    requests = player.shift.move_input.outlooks._requests
     await player.clock.tick()
-    while runner._task is not None:
-        await runner._task
-        await player.clock.tick()
-        count += 1
-    return count
+    awaited = [request.answer for request in requests._awaited]
+    await asyncio.gather(*awaited)
+    await player.clock.tick()
+    return len(awaited)
 
 
 async def type_with_outlooks(player, text):

@@ -6,15 +6,16 @@ from capgame.game.session import Session
 
 FORBIDDEN = ("capgame.views.", "capgame.render.", "capgame.tui.")
 ENGINE = "capgame.tui.engine."
+POOLS = "capgame.runtime.pools."  # in tests, one may run a worker's task in the caller
 
 offenders = []  # `tests/conftest.py` fails the test that adds one
 
 
 def find_offender(frame):
-    """Return the innermost caller that may not start a run, unless the engine or a test is nearer."""
+    """Return the innermost caller that may not start a run, unless the engine, a pool or a test is nearer."""
     while frame is not None:
         module = frame.f_globals.get("__name__", "")
-        if module.startswith((ENGINE, "tests.")):
+        if module.startswith((ENGINE, POOLS, "tests.")):
             return None
         if module.startswith(FORBIDDEN):
             return f"{module}.{frame.f_code.co_qualname}"

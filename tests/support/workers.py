@@ -143,6 +143,8 @@ class CachingPool(Pool):
         self._is_used = False
 
     def submit(self, task):
+        if task.func is not turns.take_turn:
+            return self._process.submit(task)
         _, job, wording, _ = task.args
         key = _pickle_by_value((job, wording))
         if key in self._finished:

@@ -170,7 +170,9 @@ class Scheduler:
                 self._start_turn(min(candidates, key=partial(_urgency, process)), process)
 
     def _drop_cancelled_tasks(self) -> None:
-        cancelled = [task for task in self._tasks if not (task.waiting or task.is_in_turn)]
+        for task in self._tasks:
+            task.requests = task.waiting  # a paused job must not keep a closed screen alive
+        cancelled = [task for task in self._tasks if not (task.requests or task.is_in_turn)]
         paused = [task for task in cancelled if task.process is not None][-MAX_PAUSED_JOBS:]
         for task in cancelled:
             if task in paused:
