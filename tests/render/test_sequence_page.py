@@ -69,7 +69,7 @@ def report() -> DebriefView:
     return debrief_view(lost_by_truth(), LEVEL, None, account=ACCOUNT)
 
 
-def page(size: tuple[int, int], fetch=lambda _: asyncio.sleep(0, VIEW)):
+def page(size: tuple[int, int], fetch=lambda *_: asyncio.sleep(0, VIEW)):
     analysis = SimpleNamespace(
         report=report(), account=ACCOUNT, wait_for_account=lambda: asyncio.sleep(0), diagram=fetch
     )
@@ -89,7 +89,7 @@ def test_no_sentence_is_cut_on_a_small_screen() -> None:
 
 @pytest.mark.slow
 def test_the_item_is_shown_while_the_replay_is_pending() -> None:
-    text = page((120, 40), lambda _: asyncio.Event().wait())
+    text = page((120, 40), lambda *_: asyncio.Event().wait())
     assert quote("report.sequence-waiting") in text
     assert report().items[0].text in words(text)
 
