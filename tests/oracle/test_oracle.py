@@ -8,6 +8,7 @@ from random import Random
 
 import pytest
 
+from capgame.analyses import measuring
 from capgame.analyses.account import attribution, harms, investigation
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.items import Basis
@@ -17,7 +18,6 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
 from capgame.playback.cases.narration import CaseNarrator
-from capgame.reruns.runner import Runner
 from capgame.strategies import STRATEGIES, mechanisms
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
@@ -290,8 +290,12 @@ def test_a_cp_label_on_a_stale_read_is_caught(monkeypatch):
 
 @pytest.mark.slow
 def test_advice_with_a_score_that_its_play_does_not_get_is_caught(monkeypatch):
-    rerun = Runner.rerun
-    monkeypatch.setattr(Runner, "rerun", lambda *given: replace(rerun(*given), score=999, stars=3))
+    play_point = measuring.play_point
+
+    def with_best_score(level, result, product):
+        return play_point(level, replace(result, score=999, stars=3), product)
+
+    monkeypatch.setattr(measuring, "play_point", with_best_score)
     assert "RivalScore" in check_case("sloppy")
 
 
