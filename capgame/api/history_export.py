@@ -39,7 +39,7 @@ def history_metadata(service: Service) -> HistoryMetadata:
     """Return what a checker needs besides the operations: the workload and parameters such as the number of seats."""
     workload = service.workload
     simple = {name: value for name, value in workload.demand.parameters.items() if isinstance(value, int | str)}
-    return HistoryMetadata(workload.id, simple)
+    return HistoryMetadata(workload.id, simple | workload.checker_parameters(service.judge.model))
 
 
 def history_writer(path: str, argument: str) -> HistoryWriter:

@@ -30,6 +30,7 @@ from capgame.game.replica_reports import ReplicaProbe, losses_at, read_live_ledg
 from capgame.game.requests import RequestSender
 from capgame.game.scoring.budgets import Tally, offered_value, parse_amounts
 from capgame.game.scoring.judge import Charge, Judge
+from capgame.game.scoring.leases import read_lease_rules
 from capgame.game.scoring.meters import GROUP_WINDOW_US, Meters
 from capgame.i18n import punctuate
 from capgame.levels.level import checks_split_brain
@@ -45,11 +46,13 @@ from capgame.sim.node import Node
 from capgame.sim.timeline import Timeline
 from capgame.sim.workers import LockWorkers
 from capgame.strategies.inspector import ReplicaInspector
+from capgame.strategies.locks import TTL
 from capgame.strategies.resource import ProtectedResource
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.sequential import CAS
 from capgame.values.units import WHOLE_PPM
 from capgame.workloads.arrivals import draw_arrivals
+from capgame.workloads.lock import LockWorkload
 
 if TYPE_CHECKING:
     from capgame.game.holdings import HoldingsTracker
@@ -130,6 +133,8 @@ class Service:
         tally = Tally.begin(replace(rules, stars=self.level.stars_at), offered_value(operation_names, weights))
         meters = Meters(self.arrivals, self.level.duration_us, tally, weights)
         model = self.workload.checked_as(rules.model)
+        if isinstance(self.workload, LockWorkload) and TTL.name in self.cluster.knobs:
+            self.workload.lease_rules = partial(read_lease_rules, self.cluster, TTL.of(self.cluster.knobs))
         judge = Judge(self.timeline, self.workload, model, meters, parse_amounts(rules.prices), explain, log)
         if checks_split_brain(self.level):
             judge.split_brain = SplitBrainChecker(self.cluster.reigns, explain)

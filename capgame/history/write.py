@@ -35,7 +35,7 @@ FieldValue = Any  # a number, a string, a tuple of these, or None
 def edn_lines(history: History, about: HistoryMetadata | None = None) -> Iterator[str]:
     """Yield the history as Jepsen EDN, one map per line, without newlines."""
     if about is not None:
-        parameters = _edn_map({name: to_edn(value) for name, value in about.parameters.items()})
+        parameters = _edn_map({name: _edn_parameter(value) for name, value in about.parameters.items()})
         fields = {"process": f":{ABOUT}", "type": ":info", "f": f":{about.workload}", "value": parameters}
         yield _edn_map({**fields, "time": "0", "index": "0"})
     for index, event in enumerate(_exported_events(history), about is not None):
@@ -53,6 +53,12 @@ def json_lines(history: History, about: HistoryMetadata | None = None) -> Iterat
 
 def _exported_events(history: History) -> Iterator[HistoryEvent]:
     return (event for event in history if isinstance(event, NoteEvent) or event.operation.f not in COMPOSITE_OPERATIONS)
+
+
+def _edn_parameter(value: FieldValue) -> str:
+    if isinstance(value, bool):
+        return to_edn(TRUE if value else FALSE)
+    return to_edn(value)
 
 
 def _edn_note(note: NoteEvent, index: int) -> str:

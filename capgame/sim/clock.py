@@ -31,6 +31,7 @@ class MachineClock:
         self._offset_us = 0  # how far jumps have put `wall` ahead of `now`
         self.skew_us = 0  # additional error in `wall` from the time server
         self.corrections = 0  # number of times `set_right` changed the clock
+        self.drift_changes: list[tuple[int, int]] = []  # (true time, ppm)
         self.teller: TimeSource = true  # fast path for `now`: the timeline itself until this clock has drifted
 
     @property
@@ -71,4 +72,5 @@ class MachineClock:
         """Make the clock gain `ppm` parts per million from now on; a negative rate loses time."""
         self._ahead_us, self._drift_since = self.now - self._true_time.now, self._true_time.now
         self._drift_ppm = ppm
+        self.drift_changes.append((self._drift_since, ppm))
         self.teller = self if ppm or self._ahead_us else self._true_time

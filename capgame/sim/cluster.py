@@ -93,6 +93,7 @@ class Cluster:
         self.observer: NodeObserver | None = None
         # A tracer calls it with the node, the sender and the message, just before the node handles that message.
         self.explain_rejection: Callable[[str, str, Any], Rejection | None] = lambda *_: None
+        self.knob_changes: list[tuple[int, str, Any]] = []  # (time, knob, value)
         self.reigns: list[Leadership] = []  # every time that a node began to lead
         self.before_takeover: Callable[[], None] | None = None  # must not affect the run
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
@@ -182,6 +183,7 @@ class Cluster:
     def turn(self, knob: str, value: Any) -> None:
         """Set a knob and notify the running nodes."""
         self.knobs[knob] = value
+        self.knob_changes.append((self.timeline.now, knob, value))
         for node in self.nodes:
             node.turned(knob)
 

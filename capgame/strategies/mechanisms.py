@@ -95,7 +95,11 @@ DEPOSED_READER = Mechanism("deposed-reader", RareState.SUPERSEDED_READ, OLD_ANSW
 LOSSY_FAILOVER = Mechanism("lossy-failover", RareState.PROMOTED_WITHOUT_WRITE, OLD_OR_LOST, Scope.WRITE)
 ASYNC_FALLBACK = Mechanism("async-fallback", RareState.FALLBACK_CHANGED, OLD_OR_LOST, Scope.WRITE)
 NOT_PERSISTED = Mechanism("not-persisted", RareState.RESTARTED_WITHOUT_WRITE, OLD_OR_LOST, Scope.WRITE)
-TWO_LEADERS = Mechanism("two-leaders", RareState.ACKNOWLEDGED_AFTER_TAKEOVER, (*OLD_OR_LOST, AnomalyKind.SPLIT_BRAIN))
+TWO_LEADERS = Mechanism(
+    "two-leaders",
+    RareState.ACKNOWLEDGED_AFTER_TAKEOVER,
+    (*OLD_OR_LOST, AnomalyKind.SPLIT_BRAIN, AnomalyKind.DOUBLE_EXECUTION),
+)
 LOST_DISK = Mechanism("lost-disk", RareState.DISK_LOST, OLD_OR_LOST)
 REPEATED_RETRY = Mechanism("repeated-retry", RareState.UPDATE_RESENT, REPEATS)
 # A write that is applied again brings an old value back. List this late: a stale value may have been resent by chance.

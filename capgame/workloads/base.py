@@ -219,6 +219,10 @@ class Workload:
         """Return an online checker for one of `models`."""
         raise NotImplementedError
 
+    def checker_parameters(self, model: str) -> dict[str, Any]:
+        """Return what `capgame check` needs besides the level's parameters to judge a history as `referee` did."""
+        return {}
+
     def finish(self, ending: FinalState) -> list[Anomaly]:
         """Return the anomalies in the replicas' final state, each once and in a deterministic order."""
         raise NotImplementedError

@@ -6,12 +6,14 @@ Clients request `work`. Lock workers perform it in three steps, each a separate 
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.online import OnlineChecker
+from capgame.checkers.reservations.leases import LeaseRules
 from capgame.history.operation import Operation
 from capgame.i18n import tr_lazy
 from capgame.sim.group import Arrival
@@ -51,6 +53,7 @@ class LockWorkload(Workload):
     def __init__(self, demand: WorkloadConfig) -> None:
         super().__init__(demand)
         self.hold_us = demand.parameters["hold"]
+        self.lease_rules: Callable[[], LeaseRules] | None = None  # the cluster's so far; None if it has no `ttl`
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
         return self.pick(arrival.draw, group), None
@@ -58,7 +61,20 @@ class LockWorkload(Workload):
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         from capgame.checkers.reservations.lock import LockChecker
 
-        return LockStepsChecker(LockChecker(context))
+        return LockStepsChecker(LockChecker(context, job_tokens=True, lease_rules=self._rules_under(model)))
+
+    def checker_parameters(self, model: str) -> dict[str, Any]:
+        from capgame.checkers.reservations.lock import DRIFT_PPM, JOB_TOKENS, TTL_US
+
+        parameters: dict[str, Any] = {JOB_TOKENS: True}
+        if read_rules := self._rules_under(model):
+            rules = read_rules()
+            parameters |= {TTL_US: rules.ttl_us, DRIFT_PPM: rules.drift_ppm}
+        return parameters
+
+    def _rules_under(self, model: str) -> Callable[[], LeaseRules] | None:
+        """Only `linearizable` judges the grants. The `invariant` is about what happens at the resource."""
+        return self.lease_rules if model == "linearizable" else None
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         return []  # every job was checked when it completed

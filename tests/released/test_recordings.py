@@ -55,6 +55,7 @@ REPEATED = "repeated-withdrawals"
 LATE_FENCE = "late-fence-rules-16"
 WAIVED = "waived-reads-rules-17"
 SECOND_PROMOTION = "second-promotion-rules-18"
+TWO_HOLDERS = "two-lock-holders-rules-19"
 REFUNDED = {"volunteers-wanted-reference": (684, 670), "closing-night-rules-15": (783, 759)}  # recorded, and today
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
@@ -65,7 +66,7 @@ MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebo
     "name",
     sorted(
         {*REPLAYS, *CODES}
-        - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, LATE_FENCE, WAIVED, SECOND_PROMOTION}
+        - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, LATE_FENCE, WAIVED, SECOND_PROMOTION, TWO_HOLDERS}
         - {*MENDED, *REFUNDED}
     ),
 )
@@ -350,6 +351,16 @@ def test_a_split_brain_that_rules_18_priced_by_side_shows_both_results(samples, 
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["score"], document["today"]["score"]) == (848, 874)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
+def test_two_holders_of_a_lock_that_rules_19_let_pass_show_both_results(samples, tmp_path, capsys):
+    path = tmp_path / "old"
+    path.write_text(samples[TWO_HOLDERS], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["score"], document["today"]["outcome"]) == (988, "lost")
 
 
 def test_released_distinction_still_loads():

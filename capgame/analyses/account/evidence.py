@@ -29,7 +29,7 @@ from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of
-from capgame.values.sequential import READ_OPERATIONS, TRANSFER
+from capgame.values.sequential import JOB, READ_OPERATIONS, TRANSFER
 
 
 class RunEvidence:
@@ -236,7 +236,7 @@ def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
 def _acknowledged_after_takeover(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     """Find an update in the anomaly's proof that a node acknowledged after a rival had taken over from it."""
     for op in evidence.involved(anomaly):
-        if op.f in READ_OPERATIONS or not took_effect(op):
+        if op.f in (*READ_OPERATIONS, JOB) or not took_effect(op):  # a job is acknowledged by the resource
             continue
         if promotion := superseding_promotion(op, evidence.promotions):
             at_us, rival = promotion

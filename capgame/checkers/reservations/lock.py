@@ -7,9 +7,15 @@ one passes, because the resource has seen no newer token. Wrongly believing in a
 lock service can prevent it (M. Burrows, The Chubby lock service, OSDI 2006, section 2.4; M. Kleppmann, How to do
 distributed locking, 2016).
 
-A history without jobs is checked by mutual exclusion: the intervals from an acquire's return to its release's
-invocation must be disjoint (`seats.py`, with one seat). This is exact if only the holder releases. A release belongs to
-its process's last acquire.
+With the `job-tokens` parameter, a job's value is its fencing token. A job is then also wrong if one with a higher token
+ran while its worker held the lock. Fencing prevents that too, and it needs no order of the grants, which two primaries
+don't have. A low token alone is no anomaly: a service that has lost count can still keep its holders apart.
+
+With the `ttl-us` parameter, a grant is wrong if another holder's lease is still running (`leases.py`).
+
+A history without jobs or `ttl-us` is checked by mutual exclusion: the intervals from an acquire's return to its
+release's invocation must be disjoint (`seats.py`, with one seat). This is exact if only the holder releases. A release
+belongs to its process's last acquire.
 
 With leases, a process that acquires again without releasing has lost the lock, unless that acquire fails. Leases are
 assumed for capgame's own histories and those with jobs or tokens; the `leases` parameter overrides that. Without
@@ -23,12 +29,14 @@ token, and must exceed every token issued before its invocation.
 A second holder, or its job, is a double-execution. A false "held" or a reused token is a stale-read, or a phantom-read
 if the lock was never held.
 
-Complexity: O(log n) per job, otherwise O(1) amortized; see `numeric/ledger.py` for updates that fail.
+Complexity: O(log n) per job, plus with `job-tokens` the jobs during its hold. Otherwise O(1) amortized; see
+`numeric/ledger.py` for updates that fail.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_left
+from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
@@ -38,20 +46,26 @@ from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.messages.phrases import NodeContext, no_context, session_name
 from capgame.checkers.messages.timed_text import disambiguate_times, punctuate, tr
 from capgame.checkers.online import run_online_checker
+from capgame.checkers.reservations.leases import NO_DRIFT, LeaseRules, LeaseTracker, as_schedule, is_schedule
 from capgame.checkers.reservations.mutex import check_mutex
 from capgame.checkers.reservations.seats import SeatTracker
 from capgame.checkers.specs.coverage import CheckedOperations
 from capgame.checkers.specs.model import InitialValueSpec, Model
-from capgame.checkers.specs.object_types import ANY_TYPE, ObjectType
+from capgame.checkers.specs.object_types import ANY_TYPE, BOOLEAN, ObjectType, ValueSpec
 from capgame.checkers.value_types import is_number
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.errors import Undecided
+from capgame.errors import BadInput, Problem, Undecided
+from capgame.history.edn import to_edn
 from capgame.history.operation import Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import ACQUIRE, JOB, RELEASE
 
 LOCK_WORKLOAD = "lock"
+# Parameters that the game's own histories have.
+JOB_TOKENS = "job-tokens"
+TTL_US = "ttl-us"
+DRIFT_PPM = "drift-ppm"
 
 
 class LockGrants:
@@ -97,10 +111,17 @@ class LockChecker:
         budget: CheckBudget | None = None,
         *,
         leases: bool = True,
+        job_tokens: bool = False,
+        lease_rules: Callable[[], LeaseRules] | None = None,
     ) -> None:
         self.unjudged: dict[str, str] = {}
         self._context = context
         self._jobs, self._tokens, self._leases = jobs, tokens, leases
+        self._job_tokens = job_tokens
+        self._lease_rules = lease_rules
+        self._lease_trackers: dict[str, LeaseTracker] = {}  # by lock; none without `lease_rules`
+        self._double_grants: set[int] = set()  # ids of the acquires that those found wrong
+        self._all_jobs: dict[str, list[CompletedJob]] = {}  # by lock, in order of return; only with `job_tokens`
         self._budget = budget or unlimited_budget()
         self._seats: dict[str, SeatTracker] = {}
         self._grants: dict[str, LockGrants] = {}
@@ -124,6 +145,8 @@ class LockChecker:
                     seats.expire(op, holding[op.process])
             holding[op.process] = op.id
         elif op.f == RELEASE:
+            if op.key in self._lease_trackers:
+                self._lease_trackers[op.key].release(op)
             if holding.get(op.process) not in self._acknowledged:
                 self.strays.add(op.id)
             if op.process in holding:
@@ -149,6 +172,8 @@ class LockChecker:
             seats = self._seats[key] = SeatTracker(1, self._budget)
             self._grants[key] = LockGrants()
             self._holding[key] = {}
+            if self._lease_rules is not None:
+                self._lease_trackers[key] = LeaseTracker(self._lease_rules)
         return seats
 
     def _acquire(self, op: Operation, seats: SeatTracker) -> Anomaly | None:
@@ -186,6 +211,11 @@ class LockChecker:
         if self._tokens and not is_number(op.value):
             raise Undecided(tr("checkers.no-token", value=op.value))
         grants.add(op, self._tokens)
+        if op.key in self._lease_trackers and (rival := self._lease_trackers[op.key].grant(op)):
+            self._double_grants.add(op.id)
+            why = tr("judge.lease-running", who=phrases.session_name(rival), when=phrases.by_node(rival))
+            message = punctuate("{}, {}", _describe_acquire(op), why)
+            return self._anomaly(AnomalyKind.DOUBLE_EXECUTION, message, op, rival)
         if highest is not None and op.value <= highest.value:
             why = tr(
                 "judge.token-given",
@@ -237,15 +267,16 @@ class LockChecker:
         )
 
     def _check_job(self, op: Operation) -> Anomaly | None:
-        grant, done = self._grants[op.key].of.get(op.process), self._completed_jobs.setdefault(op.key, [])
+        grant = self._grants[op.key].of.get(op.process)
         if grant is None or grant.returned is None:
             return None
-        before = bisect_left(done, op.called, key=lambda completed: completed.job.returned or 0)
-        if not done or grant.called > done[-1].grant.called:
-            done.append(CompletedJob(op, grant))
-        if not before or done[before - 1].grant.called < grant.returned:
+        completed = CompletedJob(op, grant)
+        by_order = self._find_newer_holder(completed)
+        by_token = self._find_higher_token(completed) if self._job_tokens else None
+        overwritten = by_order or by_token
+        if overwritten is None or grant.id in self._double_grants:  # a hold is blamed only once
             return None
-        job, newer = done[before - 1]
+        job, newer = overwritten
         action = tr(
             "judge.job-done", who=phrases.session_name(op), key=op.key or tr("judge.the-lock"), when=phrases.by_node(op)
         )
@@ -255,6 +286,32 @@ class LockChecker:
             lambda: tr("judge.newer-job-undated", who=session_name(newer), when=timed_text.without_timestamps(granted)),
         )
         return self._anomaly(AnomalyKind.DOUBLE_EXECUTION, punctuate("{}, {}", action, why), op, newer, job, grant)
+
+    def _find_newer_holder(self, completed: CompletedJob) -> CompletedJob | None:
+        """Record a job, and return an earlier one whose lock was requested after this one's was granted."""
+        op, grant = completed
+        done = self._completed_jobs.setdefault(op.key, [])
+        before = bisect_left(done, op.called, key=lambda other: other.job.returned or 0)
+        if not done or grant.called > done[-1].grant.called:
+            done.append(completed)
+        if not before or done[before - 1].grant.called < (grant.returned or 0):
+            return None
+        return done[before - 1]
+
+    def _find_higher_token(self, completed: CompletedJob) -> CompletedJob | None:
+        """Record a job, and return one with a higher token that ran between this one's grant and its invocation."""
+        op, grant = completed
+        if not is_number(op.value):
+            raise Undecided(tr("checkers.no-job-token", value=op.value))
+        jobs = self._all_jobs.setdefault(op.key, [])
+        first = bisect_left(jobs, grant.returned or 0, key=lambda other: other.job.returned or 0)
+        last = bisect_left(jobs, op.called, key=lambda other: other.job.returned or 0)
+        jobs.append(completed)
+        for other in jobs[first:last]:
+            self._budget.step()
+            if other.job.called > (grant.returned or 0) and other.job.value > op.value:
+                return other
+        return None
 
     def _false_held_anomaly(self, op: Operation, refused: Operation | None = None) -> Anomaly:
         ever_held = bool(self._grants[op.key].returns)
@@ -285,8 +342,9 @@ def _describe_acquire(op: Operation) -> str:
 
 
 def checked_lock_operations(recorded: RecordedHistory) -> CheckedOperations:
-    """Select the operations that can be wrong. If there are jobs, holding the lock is not checked."""
-    if _has_jobs(recorded) and not recorded.parameters.get("tokens"):
+    """Select the operations that can be wrong. If there are jobs, a grant is checked only for its token or lease."""
+    checks_grants = recorded.parameters.get("tokens") or TTL_US in recorded.parameters
+    if _has_jobs(recorded) and not checks_grants:
         return CheckedOperations("job", lambda op: op.f == JOB or bool(op.no))
     return CheckedOperations("acquire", lambda op: op.f != JOB)
 
@@ -300,17 +358,49 @@ def check_lock(recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
     jobs = _has_jobs(recorded)
     tokens = bool(recorded.parameters.get("tokens"))
     leases = recorded.parameters.get("leases", recorded.workload == LOCK_WORKLOAD or jobs or tokens)
-    checker = LockChecker(jobs=jobs, tokens=tokens, budget=budget, leases=bool(leases))
+    rules = _lease_rules(recorded)
+    checker = LockChecker(
+        jobs=jobs or rules is not None,  # a lease may end before its release, so mutual exclusion doesn't apply
+        tokens=tokens,
+        budget=budget,
+        leases=bool(leases) or rules is not None,
+        job_tokens=bool(recorded.parameters.get(JOB_TOKENS)),
+        lease_rules=None if rules is None else lambda: rules,
+    )
     result = run_online_checker(checker, recorded, budget)
-    plain = not jobs and not tokens and not leases
+    plain = not jobs and not tokens and not leases and rules is None
     # A stray release may have freed the lock for an acquire that the online checker blamed before the release returned.
     return check_mutex(recorded, budget) if plain and checker.strays and result.verdict is not Verdict.VALID else result
 
 
+def _lease_rules(recorded: RecordedHistory) -> LeaseRules | None:
+    """Return the history's rules for leases, if it has any. Raises BadInput if they can't apply."""
+    parameters = recorded.parameters
+    if parameters.get(TTL_US) is None:
+        if parameters.get(DRIFT_PPM) is not None:
+            raise BadInput(_useless_parameter(recorded, DRIFT_PPM, tr("checkers.needs-ttl", name=TTL_US)))
+        return None
+    if not recorded.timed:
+        raise BadInput(_useless_parameter(recorded, TTL_US, tr("checkers.needs-times")))
+    return LeaseRules(as_schedule(parameters[TTL_US]), as_schedule(parameters.get(DRIFT_PPM) or NO_DRIFT))
+
+
+def _useless_parameter(recorded: RecordedHistory, name: str, expected: str) -> Problem:
+    return Problem(tr("checkers.parameter", name=name), to_edn(recorded.parameters[name]), expected)
+
+
+SCHEDULE = ValueSpec(tr_lazy("models.a-schedule"), is_schedule)
 LOCK_TYPE = ObjectType(
     LOCK_WORKLOAD,
     {"acquire": ANY_TYPE, "release": ANY_TYPE, "job": ANY_TYPE},
-    {"jobs": ANY_TYPE, "tokens": ANY_TYPE, "leases": ANY_TYPE},
+    {
+        "jobs": ANY_TYPE,
+        "tokens": ANY_TYPE,
+        "leases": ANY_TYPE,
+        JOB_TOKENS: BOOLEAN,
+        TTL_US: SCHEDULE,
+        DRIFT_PPM: SCHEDULE,
+    },
 )
 LOCK_MODEL = Model(
     id="lock",

@@ -26,7 +26,7 @@ from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import UNSTORED, wire
 
 RESULT_FORMAT = "capgame-result-1"
-RULES_VERSION = 19  # covers everything that decides a score; older replays cannot be verified after a change
+RULES_VERSION = 20  # covers everything that decides a score; older replays cannot be verified after a change
 
 Number: TypeAlias = int | float  # an int if the value is integral
 
@@ -276,6 +276,11 @@ class RunResult:
     def stopped_us(self) -> int | None:
         """When the run was stopped early, or None if it finished."""
         return round(self.virtual_s * SECOND_US) if self.outcome == RunOutcome.PENDING else None
+
+
+def product_results(result: RunResult) -> dict[str, RunResult | ProductResult]:
+    """Return each product's result by its name. A level with only one has the run's own, under an empty name."""
+    return {product.name: product for product in result.products} or {"": result}
 
 
 def standing_anomalies(result: RunResult | ProductResult) -> list[WrongAnswer]:

@@ -227,9 +227,13 @@ def _metadata_entry(values: MapValues) -> HistoryEntry | None:
     if not isinstance(f, EdnLiteral) or not isinstance(value, tuple):
         return None
     pairs = [pair for pair in value if isinstance(pair, tuple) and len(pair) == 2 and isinstance(pair[0], EdnLiteral)]
-    return HistoryEntry(
-        0, 0, 0, 0, ABOUT, f.keyword, None, {name.keyword: parameter for name, parameter in pairs}, None
-    )
+    parameters = {name.keyword: _as_parameter(parameter) for name, parameter in pairs}
+    return HistoryEntry(0, 0, 0, 0, ABOUT, f.keyword, None, parameters, None)
+
+
+def _as_parameter(value: Any) -> Any:
+    """Return a parameter as the command line or a JSON file would give it."""
+    return value == TRUE if value in (TRUE, FALSE) else value
 
 
 BASIC_KEYS = frozenset({*REQUIRED_FIELDS, "value", "key", "time", "index"})

@@ -1,0 +1,116 @@
+"""Two primaries that grant the same lock give wrong answers, and `check` agrees with the game."""
+
+from functools import cache
+
+import pytest
+
+import capgame
+from capgame.analyses.account.investigation import account_of
+from capgame.game.headless import run_level
+from capgame.history.operation import OK
+from capgame.levels.loader import load_text
+
+TWO_PRIMARIES = """
+capgame: 1
+id: two-lock-holders
+cluster:
+  regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2 n3, clients: 2/s}, r: {nodes: n4}}
+  rtt: {a~b: 10ms, a~r: 10ms, b~r: 10ms}
+  resource: [n4]
+  monitor: {auto: on, detect: 2s}
+strategies: {primary-backup: {primary: n1, fencing: off, ttl: 1s}}
+workload: {kind: lock, locks: 1, work: 100%}
+deadline: 2s
+duration: 40s
+faults:
+  - {at: 4s, for: 30s, cut: a | b}
+score: {uptime: 60%, correctness: 99%}
+"""
+MODELS = ("invariant", "linearizable")
+
+
+def level_under(model, text=TWO_PRIMARIES):
+    return load_text(text.replace("score: {", f"score: {{model: {model}, "))
+
+
+@cache
+def played(model, tokens="off"):
+    return run_level(level_under(model, TWO_PRIMARIES.replace("ttl: 1s", f"ttl: 1s, tokens: {tokens}")), traced=False)
+
+
+def count_holds_that_begin_inside_another(run):
+    """No worker pauses here, so a hold lasts from its grant to its release."""
+    steps = run.service.judge.history.operations
+    releases = {op.part_of: op.at for op in steps if op.f == "release"}
+    grants = [op for op in steps if op.f == "acquire" and op.completion is OK and not op.no]
+    holds = [(op.ended, releases[op.part_of]) for op in grants]
+    return sum(any(begins < own < ends for begins, ends in holds) for own, _ in holds)
+
+
+def test_under_linearizable_each_hold_that_begins_inside_another_is_wrong():
+    run = played("linearizable")
+    assert count_holds_that_begin_inside_another(run) == 29
+    assert run.result.counts == {"double-execution": 29}
+    assert not run.result.won
+
+
+def test_under_the_invariant_fencing_tokens_prevent_every_wrong_job_and_raise_the_score():
+    careless, fenced = played("invariant").result, played("invariant", tokens="on").result
+    assert 0 < careless.counts["double-execution"] < 29
+    assert not careless.won
+    assert fenced.counts == {}
+    assert fenced.score > careless.score
+
+
+def test_the_account_blames_the_cut_and_explains_it_by_two_primaries():
+    item = account_of(played("linearizable")).main_item
+    assert [cause.fault.word for cause in item.causes] == ["cut"]
+    assert item.reason.name == "two-leaders"
+
+
+@pytest.mark.parametrize("suffix", [".edn", ".jsonl"])
+@pytest.mark.parametrize("model", MODELS)
+def test_check_finds_the_same_anomalies_in_the_exported_history(tmp_path, model, suffix):
+    text = TWO_PRIMARIES.replace("faults:\n", "faults:\n  - {at: 9s, for: 5s, clock: n1, drift: 50%}\n")
+    text += "moves: {allow: [tune], knobs: [ttl]}\n"
+    result = capgame.run(level_under(model, text), moves=["20s tune ttl 100ms"])
+    [path] = result.save_history(tmp_path / f"run{suffix}")
+    checked = capgame.check_history(path)
+    assert result.anomalies
+    assert sorted(wrong.at for wrong in checked.anomalies) == sorted(wrong.at_us for wrong in result.anomalies)
+
+
+def test_a_history_from_before_these_parameters_keeps_its_verdict(tmp_path):
+    [path] = capgame.run(level_under("linearizable")).save_history(tmp_path / "run.jsonl")
+    _, *events = path.read_text().splitlines(keepends=True)
+    header = '{"index":0,"process":"about","type":"info","f":"lock","value":{"locks":1,"hold":150000}}\n'
+    path.write_text("".join([header, *events]))
+    assert not capgame.check_history(path).anomalies
+
+
+ONE_SERVICE = """
+capgame: 1
+id: one-service
+cluster:
+  regions: {dc: {nodes: n1 n2 n3 r1, clients: 8/s}}
+  resource: [r1]
+strategies: {it: {is: raft, leader: n1, ttl: 1s, fencing: on}}
+workload: {kind: lock, hold: 100ms, locks: 1}
+deadline: 3s
+duration: 14s
+faults:
+  - {at: 1s, for: 3s, pause: holder}
+  - {at: 5s, for: 3s, clock: n1, drift: 90%}
+  - {at: 5500ms, for: 3s, pause: holder}
+  - {at: 10s, crash: holder}
+  - {at: 10300ms, crash: n1}
+moves: {allow: [tune], knobs: [ttl]}
+score: {uptime: 10%}
+"""
+
+
+@pytest.mark.parametrize("seed", ["KIWI", "OWL", "FIG"])
+def test_naps_a_fast_clock_a_shorter_lease_and_a_new_leader_are_no_double_grant(seed):
+    run = run_level(level_under("linearizable", ONE_SERVICE), seed=seed, moves=["9s tune ttl 300ms"], traced=False)
+    assert run.result.counts == {}
+    assert run.result.uptime.in_time > 40
