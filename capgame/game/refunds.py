@@ -19,6 +19,7 @@ from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.sim.clients import RequestClients
 from capgame.strategies.strategy import Strategy
+from capgame.values.sequential import CANCEL
 from capgame.workloads.copies.reader import Limit
 
 
@@ -26,6 +27,10 @@ class RefundableSale(NamedTuple):
     sale: Operation
     lacks_seat: bool  # it has none, or a replay would find it none
     is_waiting: bool  # for a replay
+
+
+def customers_cancel(service: Service) -> bool:
+    return bool(dict(service.level.workload.shares).get(CANCEL))
 
 
 def refunding_node(service: Service) -> str | None:

@@ -1,14 +1,16 @@
 """The night as the player knows it, as a level that can be run.
 
 1. The past is tonight's. The future has only what `player_knowledge` gives.
-2. A fault without a known end lasts. A range counts as the middle of what is left of it.
-3. A coming fault is left out if it may not happen, or only its kind is known. Of several targets, the first counts.
+2. A present fault without a known end lasts. At the start of a coming one the night stops: what follows would depend
+   more on that guess than on any move. A range counts as the middle of what is left of it.
+3. Any other coming fault is left out if it may not happen, or only its kind is known. Of several targets, the first
+   counts.
 4. A crowd stays as it is until the forecast gives another.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from capgame.levels.forecast import AnnouncedFault
@@ -28,17 +30,24 @@ class KnownNight:
     is_estimate: bool = False  # rule 2, 3 or 4 had to fill a gap
     has_open_end: bool = False  # a fault is under way, and nobody has said when it ends
     assumes_steady_crowds: bool = False  # nothing is forecast of any crowd, so all stay as they are
+    stops_early: bool = False  # the level ends where a fault without a known end begins
 
 
 def known_night(tonight: Level, now: int, seen_us: int = 0) -> KnownNight:
     """Return the night to expect at `now`. An earlier attempt has shown it up to `seen_us`."""
     knowledge = player_knowledge(tonight, now, seen_us)
-    announced = knowledge.faults.at(now)
+    announced: Sequence[AnnouncedFault] = knowledge.faults.at(now)
     faults, has_open_end = _expected_faults(tonight, announced, now)
-    level = replace(with_known_crowds(tonight, now, seen_us), faults=faults)
+    until_us = min(_open_ended_starts(announced, now), default=tonight.duration_us)
+    until_us = min(until_us, tonight.duration_us)
+    stops_early = until_us < tonight.duration_us
+    if stops_early:
+        faults = tuple(fault for fault in faults if fault.at < until_us)
+        announced = [entry for entry in announced if entry.begins.low < until_us]
+    level = replace(with_known_crowds(tonight, now, seen_us), faults=faults, duration_us=until_us)
     knows_faults = all(map(_is_exact, announced)) and not has_open_end
     knows_crowds = all(
-        _is_exact_throughout(knowledge.forecast.crowds.get(region.name, ()), now, tonight.duration_us)
+        _is_exact_throughout(knowledge.forecast.crowds.get(region.name, ()), now, until_us)
         for region in tonight.cluster.regions
         if region.clients
     )
@@ -48,6 +57,7 @@ def known_night(tonight: Level, now: int, seen_us: int = 0) -> KnownNight:
         is_estimate=not (knows_faults and knows_crowds),
         has_open_end=has_open_end,
         assumes_steady_crowds=not (knows_crowds or has_crowd_forecast),
+        stops_early=stops_early,
     )
 
 
@@ -98,9 +108,20 @@ def _expected_faults(tonight: Level, announced: Sequence[AnnouncedFault], now: i
         elif fault.at <= now:
             has_open_end = True
             faults.append(replace(fault, for_us=None))
-    coming = (entry for entry in unmatched if entry.certain and entry.variants[0].target and entry.begins.high > now)
+    coming = (entry for entry in unmatched if _is_sure_to_come(entry, now) and entry.variants[0].target)
     faults += [_expected_fault(entry, now, tonight.duration_us) for entry in coming]
     return tuple(faults), has_open_end
+
+
+def _is_sure_to_come(entry: AnnouncedFault, now: int) -> bool:
+    return entry.certain and entry.begins.high > now
+
+
+def _open_ended_starts(announced: Sequence[AnnouncedFault], now: int) -> Iterator[int]:
+    """Yield the expected start of each coming fault that will last for an unknown time."""
+    for entry in announced:
+        if _is_sure_to_come(entry, now) and entry.ends is None and entry.variants[0].spec.lasts:
+            yield _middle(entry.begins, after=now)
 
 
 def _expected_fault(entry: AnnouncedFault, now: int, duration_us: int) -> Fault:

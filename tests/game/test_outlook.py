@@ -270,3 +270,69 @@ def test_an_outlook_says_if_it_leaves_out_a_change_of_traffic(crowd, forecast, i
     level = hall(faults="", more=forecast, crowd=crowd)
     view = outlook_view(run_level(level, until_us=S).session, outlook(level, 1), None, None)
     assert (tr("outlook.steady-traffic") in view.note[0]) == is_said
+
+
+SECOND_CUT = "{at: 14s, for: %s, cut: door | web, told-start: story}"
+
+
+def test_it_stops_where_a_fault_without_an_announced_end_begins():
+    told = CUT.replace("}", ", told: story}")
+    short, long = (hall(f"{told}, {SECOND_CUT % length}", "") for length in ("1s", "5s"))
+    answer = outlook(short, 3, "promote n2")
+    assert answer == outlook(long, 3, "promote n2")
+    assert (answer.until_us, answer.has_open_end) == (14 * S, False)
+    until_then = load_text(hall(told, "").source.replace("duration: 20s", "duration: 14s"))
+    assert spent(answer) == headless(until_then, ["3s promote n2", *clean_up(answer)])
+    view = outlook_view(run_level(short, until_us=3 * S).session, answer, None, None)
+    assert view.rows[0].labels[-1] == tr("outlook.until", at="0:14")
+
+
+def test_what_is_at_risk_where_it_stops_is_counted():
+    level = hall("{at: 2s, for: 16s, cut: door | web, told: story}, {at: 14s, crash: n3, told-start: story}", "")
+    _, charged = spent(outlook(level, 3, "promote n2"))
+    sales = run_level(level, moves=["3s promote n2"]).service.judge.offered
+    at_risk = sum(op.in_time and op.node == "n1" and 2 * S < op.at < 14 * S for op in sales)
+    assert charged == pytest.approx(4 * at_risk, abs=8)
+
+
+def test_it_assumes_no_clean_up_that_would_still_be_under_way_where_it_stops():
+    faults = "{at: 2s, for: 9s, cut: door | web, told: story}, {at: 12s, crash: n3, told-start: story}"
+    answer = outlook(hall(faults, ""), 3, "promote n2")
+    assert clean_up(answer) == []
+    assert answer.products[0].charges == (("lost-seat", 4),)
+
+
+def test_once_that_fault_has_begun_it_is_assumed_to_last():
+    answer = outlook(hall(SECOND_CUT % "1s", ""), 14.5)
+    assert (answer.until_us, answer.has_open_end) == (None, True)
+
+
+def test_a_move_that_ends_beyond_the_outlook_is_not_said_to_fail():
+    assert outlook(hall(SECOND_CUT % "1s", ""), 13, "promote n2").failure == ""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "offer", "seed", "now_s", "move", "until_s"),
+    [("closing-night", "primary-backup", "NETE5", 5, "promote n2", 28), ("the-last-seat", "escrow", "ABC", 32, "", 37)],
+)
+def test_on_a_shipped_level_it_is_near_the_truth_as_far_as_it_goes(name, offer, seed, now_s, move, until_s):
+    level = find_level(name)
+    answer = outlook(level, now_s, move, offer=offer, seed=seed)
+    moves = [f"{now_s}s {move}"] if move else []
+    real = RunChoices(offer, seed, moves=(*moves, *clean_up(answer))).run(level, until_us=until_s * S).result
+    assert answer.until_us == until_s * S
+    assert spent(answer)[0] == pytest.approx(real.uptime.spent, abs=0.1 * real.uptime.budget)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("now_s", "made", "is_withheld"), [(35, [], True), (35, ["33s freeze n1", "33s refund 5"], False), (10, [], False)]
+)
+def test_the_tickets_that_will_find_no_seat_are_withheld_while_a_refund_is_left_to_estimate(now_s, made, is_withheld):
+    level = find_level("volunteers-wanted")
+    session = run_level(level, strategy="crdt", seed="WINE5", moves=made, until_us=now_s * S).session
+    view = outlook_view(session, outlook(level, now_s, made=made, offer="crdt", seed="WINE5"), None, None)
+    uptime, correctness = view.rows[0].cells
+    assert uptime.figure != "?"
+    assert (correctness.figure == "?") == is_withheld

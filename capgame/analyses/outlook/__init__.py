@@ -12,6 +12,8 @@ Suppose that a partition began at 0:04, and the forecast says that it heals at 0
     0:37.5         `thaw n1`, because anyone would do that after the heal (the *clean-up*)
     the end        settling, and the same judge as in the real run
 
+If a later fault has an announced start but no end, the run ends at that start, and so counts what is at risk there.
+
 The screen shows it below the outlook without a move, so that the player can compare the two.
 
 - `answer`: the question and its answer, as data.

@@ -45,7 +45,8 @@ class Outlook:
     products: tuple[ProductOutlook, ...]  # in the level's order
     clean_up: tuple[TimedMove, ...] = ()  # the moves that it assumes
     is_estimate: bool = False  # the player's knowledge of the faults or the crowds has gaps
-    has_open_end: bool = False  # a fault has no announced end, so it is assumed to last
+    has_open_end: bool = False  # a present fault has no announced end, so it is assumed to last
     assumes_steady_crowds: bool = False  # no crowd is forecast, so all are assumed to stay as they are
+    until_us: int | None = None  # where it stops, if a fault without an announced end begins there
     failure: str = ""  # why the considered move is refused or fails
     splits: bool = False  # just after that move, several nodes act as leaders; see `_has_several_leaders`

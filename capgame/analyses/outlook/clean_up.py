@@ -94,8 +94,13 @@ def _moves_in_force(session: Session, undoing_verb: Verb) -> Iterator[Move]:
                 yield Move(undoing_verb.name, (group, str(clients.shed_ppm // PERCENT_PPM)))
 
 
+def _is_done_in_time(session: Session, verb: Verb, at: int) -> bool:
+    """The console knows only the end of the shift, and an outlook may stop before that."""
+    return at + verb.takes_us < session.duration
+
+
 def _should_replay(session: Session) -> bool:
-    if not can_replay(session):
+    if not can_replay(session) or not _is_done_in_time(session, REPLAY.row, session.now):
         return False
     return any(_is_replay_useful(session, service) for service in session.services)
 
@@ -122,7 +127,7 @@ def _refund_steps(session: Session) -> Iterator[int]:
     refund = VERBS[MoveKind.REFUND]
     times = session.operator.times_for(refund, _after_pending_moves(session))
     at = session.operator.attention.affords_at(refund.cost, times.start)
-    if at is None or at not in times:
+    if at is None or at not in times or not _is_done_in_time(session, refund, at):
         return
     yield at
     if count := max(map(_refunds_needed, session.services)):

@@ -49,7 +49,7 @@ def _play_known_night(query: OutlookQuery) -> Steps[Outlook]:
         session.operator.extend(_console_config(query.config))
         records = session.operator.records
         yield from rerun.advance_steps(query.now)
-        considered = _ConsideredMove(rerun, query.move)
+        considered = _ConsideredMove(rerun, query.move, tonight.duration_us)
         first_clean_up = len(records)  # the records before this index are the player's
 
         if not is_playground:
@@ -64,6 +64,7 @@ def _play_known_night(query: OutlookQuery) -> Steps[Outlook]:
             is_estimate=night.is_estimate,
             has_open_end=night.has_open_end,
             assumes_steady_crowds=night.assumes_steady_crowds,
+            until_us=night.level.duration_us if night.stops_early else None,
             failure=considered.failure,
             splits=considered.splits,
         )
@@ -72,8 +73,9 @@ def _play_known_night(query: OutlookQuery) -> Steps[Outlook]:
 class _ConsideredMove:
     """Submits the considered move, if there is one, and notes whether it fails or leaves several leaders."""
 
-    def __init__(self, rerun: Rerun, move: Move | None) -> None:
+    def __init__(self, rerun: Rerun, move: Move | None, shift_end_us: int) -> None:
         session = rerun.session
+        self._shift_end_us = shift_end_us
         self._rerun = rerun
         self._refusal = ""
         self._record: MoveRecord | None = None
@@ -91,7 +93,10 @@ class _ConsideredMove:
     @property
     def failure(self) -> str:
         """Why the move was refused or has failed; empty if neither."""
-        return self._record.why if self._record else self._refusal
+        if self._record is None:
+            return self._refusal
+        is_beyond_outlook = self._rerun.session.duration < self._record.due <= self._shift_end_us
+        return "" if is_beyond_outlook else self._record.why
 
     def advance(self, until: int) -> Steps[None]:
         """Advance the session to `until`. Stop on the way, shortly after the move, to look for several leaders."""
@@ -114,11 +119,11 @@ def _console_config(config: RunConfig) -> RunConfig:
 
 
 def _on_night(config: RunConfig, night: Level) -> RunConfig:
-    """Return the configuration with `night` as its level, and with that night's faults and crowds in each product."""
+    """Return the configuration with `night` as its level, and with its faults, crowds and length in each product."""
     products = []
     for product in config.products:
         cluster = replace(product.level.cluster, regions=night.cluster.regions)
-        level = replace(product.level, faults=night.faults, cluster=cluster)
+        level = replace(product.level, faults=night.faults, cluster=cluster, duration_us=night.duration_us)
         products.append(replace(product, level=level))
     return replace(config, level=night, products=tuple(products))
 

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.recovery import REPLAY_POLICY
-from capgame.game.refunds import RefundableSale, refundable_tickets, refunding_node
+from capgame.game.refunds import RefundableSale, customers_cancel, refundable_tickets, refunding_node
 from capgame.game.scoring.budgets import lookup_amount
 from capgame.game.service import Service
 from capgame.i18n import join_sentences, tr
 from capgame.moves import MoveKind
 from capgame.moves.verbs import ALL_KEYS
 from capgame.nemesis.kinds import FaultKind
-from capgame.values.sequential import CANCEL
 from capgame.views.claims import AwaitingReplay, SeatsLeft
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
@@ -38,7 +37,7 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
 
 def is_refund_a_guess(known: KnownState) -> bool:
     """Return whether customers cancel. An outlook of each amount would then give away how many of them will."""
-    return any(dict(service.level.workload.shares).get(CANCEL) for service in known.session.services)
+    return any(map(customers_cancel, known.session.services))
 
 
 def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:

@@ -12,7 +12,8 @@ the outlook in which it is *tried*. Each row has a cell for each meter. Schemati
 2. Both rows are measured against tonight's limits, and in the same unit.
 3. A move that brings one meter within its limit and takes the other beyond is shown as a *first step*, if a second
    move could follow.
-4. Text comes in several lengths (`Wordings`), so that the renderer can choose one that fits.
+4. Where the number of tickets to refund is for the player to estimate, the figure that would give it away is withheld.
+5. Text comes in several lengths (`Wordings`), so that the renderer can choose one that fits.
 """
 
 from __future__ import annotations
@@ -25,13 +26,16 @@ from itertools import groupby
 from capgame.analyses.correctness import measure_correctness
 from capgame.analyses.outlook.answer import Outlook, ProductOutlook
 from capgame.analyses.outlook.clean_up import undoing_moves
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.recovery import affordable_recoveries
+from capgame.game.refunds import customers_cancel
 from capgame.game.scoring.budgets import ONE, ErrorBudget
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr
 from capgame.levels.level import Level
 from capgame.levels.nights import with_all_causes
-from capgame.moves import Move
+from capgame.moves import Move, MoveKind
 from capgame.moves.plan import TimedMove
 from capgame.values.units import WHOLE_PPM, format_clock
 from capgame.views.shift.budget_usage import correctness_label, uptime_label
@@ -85,6 +89,7 @@ class _Meter:
     label: MeterLabel
     before: _Reading
     after: _Reading
+    is_withheld: bool = False  # both readings are then what has been spent so far
 
     @property
     def is_solved(self) -> bool:
@@ -104,14 +109,16 @@ def outlook_view(
     An outlook is None until it has been played, and its row then has only labels. `has_plan` means that planned moves
     are waiting, which the outlooks leave out.
     """
-    rows = [OutlookRow(_idle_labels(has_plan=has_plan))]
+    rows = [OutlookRow(_idle_labels(idle, has_plan=has_plan))]
     if move is not None:
         rows.append(OutlookRow((tr("outlook.with-move", move=move.text), tr("outlook.with-this"))))
     if idle is None:
         return OutlookView(tuple(rows))
 
     ends = zip(session.services, idle.products, (tried or idle).products, strict=True)
-    by_product = [_meters(service, before, after) for service, before, after in ends]
+    can_refund = any(MoveKind.REFUND in verbs for verbs in affordable_recoveries(session))
+    is_refund_open = can_refund and not any(assumed.row.compensates for _, assumed in idle.clean_up)
+    by_product = [_meters(service, before, after, is_refund_open=is_refund_open) for service, before, after in ends]
     meters = by_product[session.shown]
     mark = "~" if idle.is_estimate else ""
     rows[0] = replace(rows[0], cells=tuple(_idle_cell(meter, mark) for meter in meters))
@@ -129,7 +136,10 @@ def outlook_view(
     )
 
 
-def _idle_labels(*, has_plan: bool) -> Wordings:
+def _idle_labels(idle: Outlook | None, *, has_plan: bool) -> Wordings:
+    if idle is not None and idle.until_us is not None:
+        at = format_clock(idle.until_us, tenths=False)
+        return tr("outlook.until-next-fault", at=at), tr("outlook.until", at=at)
     if has_plan:
         return (tr("outlook.no-plan-brief"),)
     return tr("outlook.no-move"), tr("outlook.no-move-brief")
@@ -140,7 +150,7 @@ def _describe_idling(session: Session, idle: Outlook, *, has_plan: bool) -> Word
     pending = [record.move.text for record in session.operator.records if record.pending]
     forgotten = [move.text for move in undoing_moves(session) if move.text not in pending]
     if has_plan:
-        condition = tr("outlook.if-no-plan")
+        condition = tr("outlook.if-no-plan" if idle.until_us is None else "outlook.if-no-plan-until")
     elif idle.has_open_end:
         condition = tr("outlook.if-fault-lasts")
     elif forgotten:
@@ -163,10 +173,13 @@ def _has_changing_crowds(level: Level) -> bool:
     return any(len(steps) > 1 for steps in crowds)
 
 
-def _meters(service: Service, before: ProductOutlook, after: ProductOutlook) -> tuple[_Meter, _Meter]:
+def _meters(
+    service: Service, before: ProductOutlook, after: ProductOutlook, *, is_refund_open: bool
+) -> tuple[_Meter, _Meter]:
     """Return a product's uptime and correctness meters, without the move and with it.
 
     They use tonight's limits, which the player sees, and a unit that fits the charges of every row.
+    `is_refund_open` means that the player can still refund, and that the outlook has not done it for them.
     """
     tally = service.judge.meters.tally
     uptime = _Meter(
@@ -177,8 +190,13 @@ def _meters(service: Service, before: ProductOutlook, after: ProductOutlook) -> 
     charges = [(charge.anomaly.kind, charge.price) for charge in service.judge.charges]
     unit = measure_correctness(service.level, [*charges, *before.charges, *after.charges], tally.truth.size).unit
     price = unit.price if unit else ONE
+    label = correctness_label(tally, tally, unit)
+    lacks_seats = any(kind == AnomalyKind.NO_SEAT for kind, _ in before.charges)
+    if is_refund_open and lacks_seats and customers_cancel(service):
+        so_far = _reading(tally.truth, tally.truth.spent, price)
+        return uptime, _Meter(label, so_far, so_far, is_withheld=True)
     correctness = _Meter(
-        correctness_label(tally, tally, unit),
+        label,
         _reading(tally.truth, before.charged, price, before.broken),
         _reading(tally.truth, after.charged, price, after.broken),
     )
@@ -202,6 +220,8 @@ def _broken_remarks() -> Wordings:
 
 def _idle_cell(meter: _Meter, mark: str) -> OutlookCell:
     """Return a meter's cell in the row without a move: its figure, and its limit or status as the remark."""
+    if meter.is_withheld:
+        return _withheld_cell(meter)
     reading = meter.before
     if reading.breaks_contract:
         remarks = _broken_remarks()
@@ -213,10 +233,17 @@ def _idle_cell(meter: _Meter, mark: str) -> OutlookCell:
     return OutlookCell(reading.left_ppm, _figure(reading, mark), remarks)
 
 
+def _withheld_cell(meter: _Meter) -> OutlookCell:
+    return OutlookCell(meter.before.left_ppm, "?", (tr("outlook.depends-on-cancelling"), tr("outlook.your-estimate")))
+
+
 def _move_row(labels: Wordings, meters: Sequence[_Meter], mark: str) -> OutlookRow:
     """Return the selected move's row: where each meter ends, and how the move changes that."""
     cells = []
     for meter in meters:
+        if meter.is_withheld:
+            cells.append(_withheld_cell(meter))
+            continue
         is_gain = meter.after.left_ppm > meter.before.left_ppm
         cells.append(OutlookCell(meter.after.left_ppm, _figure(meter.after, mark), _describe_change(meter), is_gain))
     return OutlookRow(labels, tuple(cells))
