@@ -230,3 +230,11 @@ def test_a_knob_that_starts_a_failover_warns_of_the_loss():
     assert not instant_preview(healthy, "tune failover auto").harmful
     assert instant_preview(broken, "tune failover auto").harmful
     assert change(broken, "tune failover auto")[1] > 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("at_s", "is_said"), [(25, False), (32, True)], ids=["unseen", "on the timeline"])
+def test_a_transfer_over_a_slow_link_says_how_long_it_takes(at_s, is_said):
+    session = run_level(find_level("the-last-seat"), strategy="escrow", seed="ABC", until_us=at_s * 1_000_000).session
+    sentence = instant_preview(session, "rebalance n2 n3 200").sentence
+    assert (tr("preview.transfer-delayed", time="4.5 s") in sentence) == is_said

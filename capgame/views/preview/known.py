@@ -24,6 +24,7 @@ class KnownState:
     def __init__(self, session: Session, nodes: tuple[NodeView, ...], copies: tuple[CopyPicture, ...] = ()) -> None:
         visibility = VisibilityFilter(session)
         self.session = session
+        self._visibility = visibility
         self.strategy = session.service.config.strategy
         self.nodes = {node.name: node for node in nodes}
         self.copies = {copy.node: copy for copy in copies}
@@ -79,6 +80,11 @@ class KnownState:
 
     def hear_each_other(self, name: str, other: str) -> bool:
         return name in self.nodes[other].hears and other in self.nodes[name].hears
+
+    def added_delay_us(self, source: str, target: str) -> int:
+        """Return by how much the faults on the timeline delay a message from one node to another."""
+        shown = filter(self._visibility.shows_fault, self.session.nemesis.active)
+        return sum(active.fault.amount("delay") for active in shown if (source, target) in active.degraded_links)
 
     def side_of(self, name: str) -> tuple[str, ...]:
         """Return the node and the responsive, unfenced members that it is in touch with; for a chain, head first."""

@@ -125,7 +125,7 @@ def _preview_exchange(known: KnownState, name: str, tag: str, *, looks_good: boo
 def preview_rebalance(known: KnownState, args: MoveArgs) -> MovePreview:
     """Preview the giver, the taker or the amount, whichever is the last argument."""
     if len(args) == 3:
-        return _preview_amount(known, args[0], args[1], int(args[2]))
+        return _with_delay(known, args[0], args[1], _preview_amount(known, args[0], args[1], int(args[2])))
     giver, node = known.nodes[args[0]], known.nodes[args[-1]]
     share = _known_share(known, node.name) or 0
     text, sentence = node.holds or tr("preview.tag-nothing"), _describe_share(known, node)
@@ -136,7 +136,16 @@ def preview_rebalance(known: KnownState, args: MoveArgs) -> MovePreview:
     if not known.through_monitor and not known.hear_each_other(giver.name, node.name):
         sentence = tr("preview.apart", giver=giver.name, taker=node.name)
         return MovePreview(tr("preview.tag-unreachable"), False, sentence, unreachable=True)
-    return MovePreview(text, node.region != giver.region, sentence)
+    return _with_delay(known, giver.name, node.name, MovePreview(text, node.region != giver.region, sentence))
+
+
+def _with_delay(known: KnownState, giver: str, taker: str, preview: MovePreview) -> MovePreview:
+    """Put first how long a slow link holds up the transfer. Neither node can use the stock meanwhile."""
+    delay_us = known.added_delay_us(giver, taker)
+    if not delay_us:
+        return preview
+    delay = tr("preview.transfer-delayed", time=format_seconds(delay_us))
+    return preview._replace(sentence=join_sentences(delay, preview.sentence))
 
 
 def _describe_share(known: KnownState, node: NodeView) -> str:
