@@ -83,10 +83,21 @@ async def measure_known_plays(
     borrowed = list(_borrowed_plays(level, best.choices, [offer for offer in borrowers if offer not in crashed]))
     await table.measure(borrowed, _only_refunding_plays(level, [*plays, *borrowed]))
     known += [prompt, *borrowed]
+    idle = list(_losing_offers_without_moves(known, table.points))
+    await table.measure(idle)
+    known += idle
     if not level.moves.refund_window:  # where refunds close early, a player can't know the amount either
         refunding = list(_best_refunding_plays([best.choices, *plays, *borrowed], table.points))
         known += await _measure_exact_refunds(table, refunding)
     return tuple(dict.fromkeys(known))
+
+
+def _losing_offers_without_moves(plays: Sequence[RunChoices], measured: Measurements) -> Iterator[RunChoices]:
+    """Yield each offer's best play without its moves, if that play loses. Its moves were written for another night."""
+    for offer in dict.fromkeys(play.offer for play in plays):
+        best = best_of((play for play in plays if play.offer == offer), measured)
+        if best and best.choices.moves and not best.won:
+            yield replace(best.choices, moves=())
 
 
 def _only_refunding_plays(level: Level, plays: Sequence[RunChoices]) -> list[RunChoices]:

@@ -127,3 +127,14 @@ plays: [{name: reference, strategy: two, knobs: {r: 1, w: 1}, expect: [stars is 
     tuned = run_level(level, strategy="three", knobs={"r": "1", "w": "1"}).result
     assert analysis.trade_off.best_with("three").score == tuned.score
     assert "another strategy" not in third_star(analysis)
+
+
+@pytest.mark.slow
+async def test_a_losing_strategy_is_never_shown_with_less_than_it_scores_without_moves():
+    level = find_level("keep-the-receipt")
+    idle = run_level(level, strategy="async", seed="TONO7").result
+    written = best_known_play(level, "TONO7", "", "async").run(level).result
+    assert written.score < idle.score
+    other_offer = next(offer.name for offer in level.offers if offer.name != "async")
+    analysis = await analyse(level, other_offer, seed="TONO7")
+    assert analysis.trade_off.best_with("async").score == idle.score

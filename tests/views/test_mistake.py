@@ -110,8 +110,8 @@ def test_one_mistake_among_six_moves_takes_few_runs_to_find(last, kind):
     analysis, played = analyse("the-cart-that-came-back", "crdt", *LONG_PLAY, *last)
     decision = opened(analysis).decision
     assert (decision.kind, decision.slot) == (kind, 5)
-    borrowed = len(analysis.level.offers) - 1  # the rows try the best moves under each other offer
-    assert len(played) - borrowed <= 12
+    for_rows = 2 * (len(analysis.level.offers) - 1)  # each other offer is tried with the best moves, and with none
+    assert len(played) - for_rows <= 12
 
 
 def test_moves_that_only_help_together_are_missing_together():
