@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from capgame.compat.members import aliased
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import ProductResult, RunResult, product_results
 from capgame.i18n import catalogue, tr
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
@@ -59,15 +59,27 @@ class RunEvidence:
         return [(at, words) for at, words in self.moves if words[0] in names]
 
     @property
+    def products(self) -> list[RunResult | ProductResult]:
+        return list(product_results(self.result).values())
+
+    @property
     def served(self) -> float:
-        """The share of all requests that were answered in time, each counted once."""
-        uptime = self.result.uptime
-        return uptime.in_time / uptime.offered if uptime.offered else 1.0
+        """The share of all products' requests that were answered in time, each counted once."""
+        offered = sum(product.uptime.offered for product in self.products)
+        return sum(product.uptime.in_time for product in self.products) / offered if offered else 1.0
+
+    @property
+    def has_wrong_answers(self) -> bool:
+        return any(product.anomalies for product in self.products)
+
+    @property
+    def was_charged(self) -> bool:
+        return any(product.truth.charged for product in self.products)
 
     @property
     def left(self) -> float:
-        """The smaller of the two error budgets' unspent shares."""
-        slos = (self.result.uptime, self.result.truth)
+        """The smallest unspent share of any error budget."""
+        slos = [slo for product in self.products for slo in (product.uptime, product.truth)]
         return min((slo.budget - slo.spent) / slo.budget if slo.budget else 0.0 for slo in slos)
 
     @property
@@ -137,7 +149,7 @@ ACHIEVEMENTS: tuple[Achievement, ...] = (
     Achievement("two-ways", lambda run: run.is_won and len(run.won_with) > 1),
     Achievement("by-a-hair", lambda run: run.is_won and run.left < NARROW_BUDGET_SHARE),
     Achievement("everybody", lambda run: run.is_won and bool(run.level.effective_faults) and run.served == 1.0),
-    Achievement("honest", lambda run: run.all_stars and not run.result.anomalies and _chose_risky_strategy(run)),
+    Achievement("honest", lambda run: run.all_stars and not run.has_wrong_answers and _chose_risky_strategy(run)),
     Achievement(
         "same-night",
         lambda run: (
@@ -156,8 +168,8 @@ ACHIEVEMENTS: tuple[Achievement, ...] = (
         "both-products",
         lambda run: bool(run.result.products) and all(product.stars > 2 for product in run.result.products),
     ),
-    Achievement("at-your-service", lambda run: not run.is_won and run.served >= 0.99 and run.result.truth.charged > 0),
-    Achievement("no-comment", lambda run: not run.is_won and run.served < 0.5 and not run.result.anomalies),
+    Achievement("at-your-service", lambda run: not run.is_won and run.served >= 0.99 and run.was_charged),
+    Achievement("no-comment", lambda run: not run.is_won and run.served < 0.5 and not run.has_wrong_answers),
     Achievement("five-acts", lambda run: len(run.all_acts) > 1 and all(any(act) for act in run.all_acts)),
     Achievement("whole-act", lambda run: any(len(act) > 1 and min(act) > 2 for act in run.all_acts)),
     Achievement("every-level", lambda run: len(run.all_acts) > 1 and all(all(act) for act in run.all_acts)),
@@ -171,12 +183,13 @@ def new_achievements(run: RunEvidence, known: Iterable[str] = ()) -> tuple[Achie
 
 
 def _served_minority(run: RunEvidence) -> bool:
-    """Return whether a run with a cut beat the availability bound of majority protocols.
+    """Return whether a product in a run with a cut beat the availability bound of majority protocols.
 
     The cut is required because that bound can also be low just from slowness or distance.
     """
     cut = any(fault.cuts_links for fault in run.level.effective_faults)
-    return cut and run.served > (run.result.uptime.ceilings.majority or 1.0)
+    uptimes = [product.uptime for product in run.products if product.uptime.offered]
+    return cut and any(uptime.in_time / uptime.offered > (uptime.ceilings.majority or 1.0) for uptime in uptimes)
 
 
 def _has_three_star_streak(run: RunEvidence) -> bool:
@@ -185,15 +198,15 @@ def _has_three_star_streak(run: RunEvidence) -> bool:
 
 
 def _chose_risky_strategy(run: RunEvidence) -> bool:
-    """Return whether the strategy can give wrong answers, in a level that another offer can win."""
-    strategy = run.result.strategy
+    """Return whether a strategy of the run can give wrong answers, in a level that another offer can win."""
+    strategies = [STRATEGIES[product.strategy] for product in run.products if product.strategy in STRATEGIES]
     had_alternative = any(offer != run.result.offer for offer in winning_offers(run.level))
-    return had_alternative and strategy in STRATEGIES and STRATEGIES[strategy].sin is FailureMode.WRONG
+    return had_alternative and any(strategy.sin is FailureMode.WRONG for strategy in strategies)
 
 
 def _could_force(run: RunEvidence) -> bool:
     """Return whether the level allows `force` and a strategy of the run supports it."""
-    names = [product.strategy for product in run.result.products] or [run.result.strategy]
+    names = [product.strategy for product in run.products]
     supported = any(name in STRATEGIES and MoveKind.FORCE in STRATEGIES[name].verbs for name in names)
     return supported and MoveKind.FORCE in run.level.moves.allow
 
