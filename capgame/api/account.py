@@ -7,14 +7,16 @@ from dataclasses import dataclass
 from capgame.analyses.account import causes
 from capgame.analyses.account.items import Account
 from capgame.game.results.schema import RunResult
+from capgame.game.results.serialization import as_json
 from capgame.levels.level import Level
 from capgame.views.account.items import ItemView
+from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.notes import result_items
 
 
 @dataclass(frozen=True, slots=True)
 class Cause:
-    """A fault, a move, or a move that was left out after a heal."""
+    """A fault, a move, or a clean-up after a heal that was made late or never."""
 
     kind: str  # "fault", "move" or "omission"
     name: str  # "cut", "promote"
@@ -40,14 +42,27 @@ class AccountItem:
     operations: tuple[int, ...]
     text: str  # as on the screen
     why: str
+    needs_more: bool = False  # the causes alone were not enough, and what else it took was not found
 
     def __repr__(self) -> str:
         return f"<AccountItem {self.text}>"
 
 
-def public_items(level: Level, result: RunResult, account: Account) -> tuple[AccountItem, ...]:
-    """Return the items of a run's account, with their wording, as the API's plain data."""
-    return tuple(map(_public_item, result_items(level, result, account)))
+def public_items(
+    level: Level, result: RunResult, account: Account, product: str | None = None
+) -> tuple[AccountItem, ...]:
+    """Return the items of one product, by default the weakest, with their wording, as the API's plain data."""
+    name = weakest_product(result) if product is None else product
+    return tuple(map(_public_item, result_items(level, result, account.of_product(name))))
+
+
+def account_json(level: Level, result: RunResult, account: Account) -> dict[str, object]:
+    """Return the keys that `--account` adds to a result's JSON."""
+    document: dict[str, object] = {"account": as_json(public_items(level, result, account))}
+    if result.products:
+        names = [product.name for product in result.products]
+        document["account_by_product"] = {name: as_json(public_items(level, result, account, name)) for name in names}
+    return document
 
 
 def _public_item(view: ItemView) -> AccountItem:
@@ -67,6 +82,7 @@ def _public_item(view: ItemView) -> AccountItem:
         operations=item.operations,
         text=view.heading,
         why=view.detail,
+        needs_more=item.needs_more,
     )
 
 

@@ -31,7 +31,7 @@ class RealResult(Result):
         """Raise BadInput: a real run cannot be replayed."""
         raise BadInput(_simulator_only("save_replay", self.backend["name"]))
 
-    def account(self) -> NoReturn:
+    def account(self, product: str | None = None) -> NoReturn:  # noqa: ARG002 (as in `Result`)
         """Raise BadInput: a real run cannot be played again."""
         raise BadInput(_simulator_only("account", self.backend["name"]))
 

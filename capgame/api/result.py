@@ -82,18 +82,20 @@ class Result(RunResult):
             raise BadInput(Problem("kind", kind, tr("authoring.an-anomaly"), suggest_word(kind, ANOMALY_NAMES)))
         return any(kind in part.counts for part in self.products or (self,))
 
-    def account(self) -> tuple[AccountItem, ...]:
-        """Return where the points went and why, the worst item first. Each call plays the night again several times.
+    def account(self, product: str | None = None) -> tuple[AccountItem, ...]:
+        """Return where a product's points went and why, the worst item first. The default is the weakest product.
 
-        Raises Undecided if the run can't be repeated.
+        Each call plays the night again several times. Raises Undecided if the run can't be repeated.
         """
         from capgame.analyses.account.investigation import account_of_result
         from capgame.api.account import public_items
 
+        if product is not None:
+            product_index([entry.product for entry in self._histories], product)  # rejects an unknown name
         account = account_of_result(self._level, self)
         if account is None:
             raise Undecided(tr("transcript.unrepeatable"))
-        return public_items(self._level, self, account)
+        return public_items(self._level, self, account, product)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the document that `capgame run --json` prints, without `wall_s`."""

@@ -16,7 +16,7 @@ from capgame.records.share_text import format_outcome
 from capgame.render.text import hanging_indent, pad, wrap_document
 from capgame.report.result_text import PAGE_WIDTH, contract_name, contract_state, join_paragraphs, wrap_text
 from capgame.values.units import SECOND_US, format_clock, format_tenths
-from capgame.views.account.items import leading_items
+from capgame.views.account.items import describe_omitted, leading_items
 from capgame.views.debrief.diff import DiffSide, RunDiff, diff_results
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.meters import final_meters
@@ -106,8 +106,7 @@ def _item_lines(run: ComparedRun) -> Iterator[str]:
         yield tr("transcript.cost-of", name=run.name)
     for view in shown:
         yield from hanging_indent("- ", view.heading, PAGE_WIDTH)
-    if len(items) > len(shown):
-        yield tr("transcript.more-items", count=len(items) - len(shown))
+    yield from wrap_text(describe_omitted(items, shown))
 
 
 def _moves_texts(sides: Sequence[DiffSide]) -> list[str]:

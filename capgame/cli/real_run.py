@@ -7,7 +7,7 @@ import time
 from typing import Any
 
 from capgame.analyses.account.investigation import observed_account
-from capgame.api.account import public_items
+from capgame.api.account import account_json
 from capgame.api.history_export import product_histories, write_histories
 from capgame.api.real_runs import play_real, reject_simulator_options
 from capgame.cli.output import print_error, print_json
@@ -65,7 +65,7 @@ def _document(run: RealRun, *, with_account: bool) -> dict[str, Any]:
         return {"outcome": "inconclusive"}
     document: dict[str, Any] = as_json(run.result)
     if with_account:
-        document["account"] = as_json(public_items(run.session.level, run.result, observed_account(_as_headless(run))))
+        document |= account_json(run.session.level, run.result, observed_account(_as_headless(run)))
     return document
 
 

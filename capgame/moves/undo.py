@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from capgame.moves.verbs import READ_MODES, Move, MoveArgument
+from capgame.values.move_kind import MoveKind
 
 
-def undoing_move(move: Move, planned_knobs: Mapping[str, str] | None = None) -> Move | None:
+def undoing_move(
+    move: Move, planned_knobs: Mapping[str, str] | None = None, members: Sequence[str] = ()
+) -> Move | None:
     """Return the move, without a time, that restores what this one changes; None if there is none.
 
-    A `tune` is undone by its knob's value in `planned_knobs`.
+    A `tune` is undone by its knob's value in `planned_knobs`, and the removal of a node by putting back the `members`.
     """
     verb = move.row
     if verb.undone_by is not None:
         return Move(verb.undone_by.name, move.args)
+    if verb.sets_members:
+        removed = [name for name in members if name not in move.args]
+        return Move(MoveKind.RECONFIGURE, (*move.args, *removed)) if removed else None
     if not move.args or verb.is_reset(move.args):
         return None
     *target, value = move.args

@@ -10,7 +10,7 @@ from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, force_cause
 from capgame.reruns.crashes import reporting_crash
 from capgame.reruns.steps import Steps
-from capgame.views.account.items import count_harm
+from capgame.views.account.items import count_harm, with_product
 from capgame.views.debrief.other_causes import CauseOutcome
 
 
@@ -28,7 +28,7 @@ def rerun_with_each_cause(level: Level, result: RunResult) -> Steps[tuple[CauseO
         (third_star,) = level.third_stars([cause.name]) if len(level.stars_on_any_night) > 2 else (0,)
         rerun = run.result
         worst = observed_account(run).main_item
-        cost = punctuate("{}.", count_harm(worst)) if worst else ""
+        cost = punctuate("{}.", with_product(worst, count_harm(worst))) if worst else ""
         outcomes.append(
             CauseOutcome(tr_prose(cause.was), cause == tonight, rerun.won, rerun.stars, rerun.score, cost, third_star)
         )

@@ -90,18 +90,21 @@ def _explain_run(run: HeadlessRun, *, traces_built_in: bool) -> list[str]:
     account = account_of(run)
     lines = result_lines(run.config.level, run.result, account)
     is_about_answers = account.main_item is not None and account.main_item.meter is Meter.CORRECTNESS
-    if is_built_in(run.service.config.strategy) and not (traces_built_in and is_about_answers):
+    item = next((item for item in account.items if item.anomalies), None)
+    if item is None:
         return lines
-    anomalies = next((item.anomalies for item in account.items if item.anomalies), ())
-    return [*lines, "", *_explain_anomaly(run, anomalies[0])] if anomalies else lines
+    service = next(service for service in run.judged.services if service.name == item.product)
+    if is_built_in(service.config.strategy) and not (traces_built_in and is_about_answers):
+        return lines
+    return [*lines, "", *_explain_anomaly(run, service, item.anomalies[0])]
 
 
-def _explain_anomaly(run: HeadlessRun, anomaly: Anomaly) -> list[str]:
+def _explain_anomaly(run: HeadlessRun, service: Service, anomaly: Anomaly) -> list[str]:
     """List the messages of the operations that prove an anomaly, under a heading."""
-    proof = proof_operations(run.service.judge.history.operations, anomaly)
-    recording = _record(run, run.judged.services.index(run.service), proof[0].at, anomaly.at)
+    proof = proof_operations(service.judge.history.operations, anomaly)
+    recording = _record(run, run.judged.services.index(service), proof[0].at, anomaly.at)
     heading = tr("transcript.wrong-answer", kind=anomaly.kind)
-    return _listing(heading, recording.explain(_in_words_of_level(run.service, anomaly), proof))
+    return _listing(heading, recording.explain(_in_words_of_level(service, anomaly), proof))
 
 
 def _explain_request(result: Result, candidates: Mapping[int, RequestResult]) -> list[str]:

@@ -16,7 +16,7 @@ from capgame.records.links import ShareLink
 from capgame.records.share_text import format_outcome
 from capgame.report.capture import CapturedRun
 from capgame.values.units import format_clock, format_fraction, format_ms, format_share
-from capgame.views.account.items import leading_items
+from capgame.views.account.items import describe_omitted, leading_items
 from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
 from capgame.views.debrief.ending import correctness_usage, describe_broken_limits
@@ -155,7 +155,7 @@ def _cause(captured: CapturedRun) -> tuple[str, ...]:
     items = leading_items(captured.items)
     broken_limits = describe_broken_limits(captured.level, captured.result)
     theorem = theorem_remark(items, captured.trade_off.compared, captured.summary.allowed_stale_reads)
-    return broken_limits, *(view.text for view in items), theorem
+    return broken_limits, *(view.text for view in items), describe_omitted(captured.items, items), theorem
 
 
 def _outcome(captured: CapturedRun) -> tuple[str, ...]:

@@ -14,7 +14,7 @@ from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.render.text import hanging_indent, pad, text_width, wrap_document
 from capgame.values.units import WHOLE_PPM
-from capgame.views.account.items import describe_theorem
+from capgame.views.account.items import describe_omitted, describe_theorem
 from capgame.views.debrief.ending import describe_broken_limits
 from capgame.views.debrief.meters import FinalMeter, final_meters
 from capgame.views.debrief.notes import describe_first_case, names_sessions, result_items
@@ -80,8 +80,7 @@ def item_lines(level: Level, result: RunResult, account: Account, max_items: int
             detail = join_sentences(detail, describe_first_case(level, result, view.item))
         lines += hanging_indent(f"{view.mark} ", view.heading, PAGE_WIDTH)
         lines += hanging_indent("  ", detail, PAGE_WIDTH)
-    if len(views) > max_items:
-        lines.append(tr("transcript.more-items", count=len(views) - max_items))
+    lines += wrap_text(describe_omitted(views, views[:max_items]))
     return lines + wrap_text(describe_theorem(views))
 
 
@@ -104,7 +103,7 @@ def join_paragraphs(*paragraphs: Sequence[str]) -> str:
 
 
 def _product_lines(result: RunResult) -> list[str]:
-    """Return each product's result, if there are several. The rest of the page covers the worst."""
+    """Return each product's result, if there are several. The meters are those of the worst."""
     if not result.products:
         return []
     outcomes = [f"{product.name} {OUTCOME_LABELS[product.outcome]} {product.score}" for product in result.products]

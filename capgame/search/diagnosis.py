@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -101,5 +102,8 @@ def _are_enough_to_lose(level: Level, items: Sequence[Item]) -> bool:
     """
     if any(item.broken_contracts for item in items):
         return True
-    meters = map(Meter, written_promises(level))
-    return any(sum(item.share for item in items if item.meter is meter) > 1 for meter in meters)
+    shares = defaultdict[tuple[str, Meter], float](float)
+    for item in items:
+        shares[item.product, item.meter] += item.share
+    promised = set(map(Meter, written_promises(level)))
+    return any(share > 1 and meter in promised for (_, meter), share in shares.items())

@@ -24,7 +24,7 @@ from capgame.analyses.account.recording import Recording
 from capgame.checkers.contracts import NO_LOST_WRITES
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
-from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.i18n import join_names, join_sentences, tr
 from capgame.moves import Move
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.runner import ActiveFault, Nemesis
@@ -67,7 +67,6 @@ class _WeekNight:
         if self._night.cost.split:  # even one such order ends the week, so it must rank first and never be pooled
             played.session.tally.contracts[NO_LOST_WRITES] = False
         self.origins = played.tonight.faults.origins
-        recording.services = played.session.services
         recording.faults = _one_fault_per_origin(played.session.nemesis, self.origins)
         return recording
 
@@ -84,7 +83,7 @@ def measure_night(seed: str, results: tuple[NightResult, ...]) -> Steps[NightAcc
 
 
 def night_item_views(measured: NightAccount) -> tuple[ItemView, ...]:
-    """Word the items, each with its product. Times count from dusk."""
+    """Word the items. Times count from dusk."""
     items = tuple(_with_loan_as_move(item, measured.origins) for item in measured.account.items)
     views = item_views(replace(measured.account, items=items), base_level())
     return tuple(_in_terms_of_week(view, measured) for view in views)
@@ -164,9 +163,8 @@ def _with_loan_as_move(item: Item, origins: Origins) -> Item:
 
 
 def _in_terms_of_week(view: ItemView, measured: NightAccount) -> ItemView:
-    """Reword an item for a week: name its product, and mention earlier nights, booting nodes and a called debt."""
+    """Reword an item for a week: mention earlier nights, booting nodes and a called debt."""
     item = view.item
-    view = replace(view, place=punctuate("{}, {}", item.product, view.place))
     if item.basis is Basis.STRATEGY:  # it may as well come from what earlier nights left behind
         view = replace(view, cause=tr("week.account.without-tonight"))
     if nodes := _booting_nodes(item, measured.origins):

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 from decimal import Decimal
 from itertools import product
 from random import Random
+from types import MappingProxyType
 from typing import NamedTuple
 
 import pytest
 
-from capgame.analyses.account.causes import Omission
+from capgame.analyses.account.causes import FaultCause, Omission
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.items import Basis, Meter
 from capgame.game.headless import run_level
@@ -34,7 +36,7 @@ workload: {{kind: {workload}}}
 deadline: 800ms
 duration: 16s
 faults: [{faults}]
-moves: {{budget: 9, allow: [route, freeze, fence, shed, clock]}}
+moves: {{budget: 9, allow: [route, freeze, fence, shed, clock, promote, reconcile, reconfigure{refund}]}}
 score: {{uptime: 90%, correctness: 95%, model: {model}}}
 """
 DEMANDS = {
@@ -89,6 +91,12 @@ PLANTS = {
     "lying-disks-lose-power": Plant(
         ("at: 5s, lose-sync: n1 n2 n3", "at: 15.9s, crash: n1 n2 n3, disk: lose"), workloads=STORES_DATA
     ),
+    "backed-up-loss": Plant(
+        ("at: 2s, cut: n1 | n2 n3, for: 12s", "at: 8s, crash: n1, disk: wipe"),
+        ("10s promote n2",),
+        strategies=("primary-backup",),
+        workloads=("counter", "cart", "tickets"),
+    ),
     "short-timeout": Plant(strategies=("raft",), settings=", election-timeout: 100ms", rtt=300),
     "distant-backups": Plant(strategies=("primary-backup",), settings=", replication: sync", rtt=900),
     "small-quorums": Plant(
@@ -104,6 +112,7 @@ def level_text(plant, strategy, workload, harmless=()):
         workload=f"{workload}, {DEMANDS[workload]}",
         resource=", r1" if is_lock else "",
         resource_key="resource: [r1]" if is_lock else "",
+        refund=", refund" if workload == "tickets" else "",
         rtt=plant.rtt,
         faults=", ".join(f"{{{fault}}}" for fault in (*plant.faults, *harmless)),
         model="linearizable" if is_lock else plant.model,
@@ -166,3 +175,61 @@ def test_account_names_the_planted_cause_and_no_other_and_adds_up(name, strategy
     assert sorted(failed) == [op.id for op in run.service.judge.offered if not op.in_time]
     charged = Counter((wrong.kind, wrong.operations) for item in account.items for wrong in item.anomalies)
     assert charged == Counter((wrong.kind, wrong.operations) for wrong in result.anomalies if not wrong.refunded)
+
+
+class Decision(NamedTuple):
+    """A plant in which a clean-up or a refund is the cause. `expected` has each item's kind and causes."""
+
+    plant: Plant
+    strategy: str
+    expected: tuple[tuple[str | None, str], ...]
+    edits: Mapping[str, str] = MappingProxyType({})
+
+
+DECISIONS = {
+    "refund-beside-a-freeze": Decision(
+        Plant(("at: 2s, cut: a | *, for: 3s",), ("3s freeze n1", "7s refund 5")),
+        "crdt",
+        (("refund", "move refund"), (None, "omitted thaw")),
+    ),
+    "late-replay": Decision(
+        Plant(("at: 1s, cut: a | *, for: 6s",), ("1.1s promote n2", "14.5s reconcile all replay")),
+        "primary-backup",
+        (("lost-seat", "late reconcile"),),
+        {"seats: 3000": "seats: 130"},
+    ),
+    "late-thaw": Decision(
+        Plant(("at: 2s, cut: a | *, for: 3s",), ("3s freeze n1", "14s thaw n1")), "crdt", ((None, "late thaw"),)
+    ),
+    "node-left-out": Decision(
+        Plant(("at: 1s, crash: n2 n3, for: 3s",), ("1.1s reconfigure n1",), settings=", reads: clean"),
+        "chain",
+        ((None, "omitted reconfigure"),),
+        {"cluster:": "cluster:\n  capacity: 11/s\n  queue: 1s", "reserve: 100%": "list: 100%"},
+    ),
+    "two-moves-left-on": Decision(
+        Plant(("at: 2s, cut: a | *, for: 3s",), ("3s freeze n1", "3s shed a 100")),
+        "crdt",
+        ((None, "omitted thaw, omitted shed"),),
+    ),
+}
+
+
+def describe_cause(cause):
+    if isinstance(cause, Omission):
+        return f"{'late' if cause.made_late else 'omitted'} {cause.move.verb}"
+    return f"fault {cause.fault.word}" if isinstance(cause, FaultCause) else f"move {cause.move.verb}"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", DECISIONS)
+def test_account_names_the_planted_decision_among_harmless_faults(name):
+    plant, strategy, expected, edits = DECISIONS[name]
+    harmless = ("at: 250ms, link: n2 <-> n3, delay: 1ms", "at: 9250ms, clock: n2, jump: 1ms")
+    text = level_text(plant, strategy, "tickets", harmless)
+    for old, new in edits.items():
+        text = text.replace(old, new)
+    account = account_of(run_level(load_text(text), moves=plant.moves, traced=False))
+    named = {(item.kind, ", ".join(map(describe_cause, item.causes))) for item in account.items}
+    assert named >= set(expected)
+    assert not any("fault link" in causes or "fault clock" in causes for _, causes in named)

@@ -7,6 +7,7 @@ import pytest
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.items import Basis, Meter
 from capgame.game.headless import run_level
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.report.text import text_report
@@ -56,7 +57,7 @@ def items_of(level, **choices):
 def test_timeout_shorter_than_a_round_trip_is_blamed_instead_of_the_partition():
     items = items_of("anybody-home", strategy="raft", seed="VABE8", knobs={"election-timeout": "100ms"})
     assert [view.item.basis for view in items] == [Basis.STRATEGY]
-    assert "100 ms, was shorter than the 200 ms round trip" in items[0].why
+    assert items[0].why == tr("account.short-timeout", timeout="100 ms", trip="200 ms")
     assert not describe_theorem(items)
 
 
@@ -128,7 +129,7 @@ def test_clock_jump_is_among_the_first_items():
 
 def test_lost_majority_needs_the_pause_and_the_crash():
     [main] = items_of(load_text(TWO_ASLEEP))
-    assert main.cause == "n4 and n5 paused at 0:04 + n1 down at 0:20"
+    assert main.cause == "n4 and n5 paused at 0:04, plus n1 down at 0:20"
     assert main.why == "2 of 5 replicas were running, and a leader needs 3."
 
 
@@ -179,7 +180,7 @@ def test_move_is_not_left_on_after_a_fault_that_it_did_not_answer():
 def test_majority_that_crashes_alone_would_end_is_not_put_down_to_the_partition():
     level = small_level("majority", "{at: 3s, cut: n1 | n2}", "{at: 3s, crash: n2}", "{at: 3s, crash: n3}")
     items = items_of(level)
-    assert items[0].cause == "n3 down at 0:03 + (n1 cut off from n2 at 0:03 or n2 down at 0:03)"
+    assert items[0].cause == "n3 down at 0:03, plus either n1 cut off from n2 at 0:03 or n2 down at 0:03"
     assert not describe_theorem(items)
 
 
@@ -194,7 +195,8 @@ def test_every_choice_of_three_crashes_among_four_is_named_once():
 def test_the_leaders_half_fails_only_because_the_fifth_node_is_lost_too(seed):
     causes = {view.item.regions[0]: view.cause for view in items_of("man-overboard", strategy="raft", seed=seed)[:3]}
     assert causes["port"] == "PORT cut off from DEPOT at 0:18"
-    assert causes["depot"] == "PORT cut off from DEPOT at 0:18 + (n5 cut off at 0:02 or n5 down, wiped at 0:12)"
+    fifth_node = "either n5 cut off at 0:02 or n5 down, wiped at 0:12"
+    assert causes["depot"] == f"PORT cut off from DEPOT at 0:18, plus {fifth_node}"
 
 
 def test_broken_contract_does_not_leave_the_other_meter_unmeasured():

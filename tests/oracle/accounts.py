@@ -24,9 +24,11 @@ from tests.oracle.facts import differs
 from tests.oracle.truth import SERVED, Truth
 
 AMPLE_ATTENTION = 1_000
+NEIGHBOUR_US = 500_000  # an item of one request would otherwise have no neighbours
 
 
 class HarmedRequest(NamedTuple):
+    product: str
     kind: str | None  # None if it failed
     region: str
     sent_us: int
@@ -39,7 +41,7 @@ class ChangedNights:
         self._night = night
         self._level = freeze_night(draw_night(night.level, night.result.seed))
         self._script = [(record.at, record.move) for record in night.run.judged.operator.records if record.accepted]
-        self._harms = {(self._level.faults, tuple(self._script)): list_harms(night.run.judged, night.run.service.name)}
+        self._harms = {(self._level.faults, tuple(self._script)): list_harms(night.run.judged)}
 
     def without(self, causes):
         """Return the harms without these faults and moves, and with the moves that were omitted."""
@@ -52,6 +54,12 @@ class ChangedNights:
                 script.append((max(0, cause.at_us - cause.move.row.takes_us), cause.move))
         return self._play(faults, tuple(script))
 
+    def with_only(self, causes):
+        kept = [cause.fault for cause in causes if isinstance(cause, FaultCause)]
+        made = [(cause.at_us, cause.move.text) for cause in causes if isinstance(cause, MoveCause)]
+        faults = tuple(fault for fault in self._level.faults if any(_is_same(fault, other) for other in kept))
+        return self._play(faults, tuple((at, move) for at, move in self._script if (at, move.text) in made))
+
     def calm(self):
         return self._play((), ())
 
@@ -63,27 +71,34 @@ class ChangedNights:
             with closing(Session(config, traced=False)) as session:
                 run_stepped(ScriptRunner(session, script).advance(self._night.result.stopped_us or session.duration))
                 run_stepped(session.settle())
-                self._harms[faults, script] = list_harms(session, self._night.run.service.name)
+                self._harms[faults, script] = list_harms(session)
         return self._harms[faults, script]
 
 
-def list_harms(session, product):
+def list_harms(session):
     truth = Truth(session)
-    judge = truth.service(product).judge
-    harms = [HarmedRequest(None, op.group, op.at) for op, outcome in truth.outcomes(product) if outcome != SERVED]
-    for charge in judge.charges:
-        op = _request(judge, charge.anomaly.operations[0])
-        harms.append(HarmedRequest(_family(charge.anomaly.kind), op.group, op.at))
+    harms = []
+    for service in session.services:
+        product, judge = service.name, service.judge
+        failed = [op for op, outcome in truth.outcomes(product) if outcome != SERVED]
+        harms += [HarmedRequest(product, None, op.group, op.at) for op in failed]
+        for charge in judge.charges:
+            op = _request(judge, charge.anomaly.operations[0])
+            harms.append(HarmedRequest(product, _family(charge.anomaly.kind), op.group, op.at))
     return Counter(harms)
 
 
 def adds_up(account, night):
-    """Each failed request and each standing charge must be in exactly one item."""
-    service = night.run.service
+    """Each failed request and each standing charge of each product must be in exactly one item."""
+    for service, result in zip(night.run.judged.services, night.result.products or [night.result], strict=True):
+        yield from _product_adds_up(account.of_product(service.name), night, service, result)
+
+
+def _product_adds_up(account, night, service, result):
     failed = [op.id for op, outcome in Truth(night.run.judged).outcomes(service.name) if outcome != SERVED]
     standing = [charge.anomaly for charge in service.judge.charges if not charge.refunded]
     charged = [_request(service.judge, anomaly.operations[0]).id for anomaly in standing]
-    meters = (Meter.UPTIME, failed, night.result.uptime), (Meter.CORRECTNESS, charged, night.result.truth)
+    meters = (Meter.UPTIME, failed, result.uptime), (Meter.CORRECTNESS, charged, result.truth)
     for meter, expected, promise in meters:
         listed = [op_id for item in account.items if item.meter is meter for op_id in item.operations]
         if sorted(listed) != sorted(expected):
@@ -100,10 +115,13 @@ def adds_up(account, night):
 def count_gone(item, night, harms):
     """Return how much of an item is missing from another run's harms: by request, and by the total of its kind."""
     kind = _family(item.kind)
-    requests = [_request(night.run.service.judge, op_id) for op_id in item.operations]
-    own = Counter(HarmedRequest(kind, op.group, op.at) for op in requests)
-    before = _count_kind(night.changed.without(()), kind)
-    return (own - harms).total(), before - _count_kind(harms, kind)
+    judge = Truth(night.run.judged).service(item.product).judge
+    requests = [_request(judge, op_id) for op_id in item.operations]
+    own = Counter(HarmedRequest(item.product, kind, op.group, op.at) for op in requests)
+    by_total = _count_kind(night.changed.without(()), item) - _count_kind(harms, item)
+    if item.kind is AnomalyKind.REFUND:  # one that another node took is still the same refund
+        return by_total, by_total
+    return (own - harms).total(), by_total
 
 
 def each_cause_is_needed(item, night):
@@ -113,6 +131,8 @@ def each_cause_is_needed(item, night):
         gone = max(count_gone(item, night, night.changed.without([cause])))
         if 2 * gone <= item.count:
             yield f"only {gone} of {item.count} are gone without {cause}"
+    if not (item.omission or item.needs_more):
+        yield from _recurs(item, night, night.changed.with_only(item.causes), "with only the named causes")
 
 
 def each_set_is_enough(item, night):
@@ -128,10 +148,13 @@ def happens_on_a_calm_night(item, night):
 def _recurs(item, night, harms, circumstances):
     """Chance may move a harm to a neighbouring request, so those from the same regions and times count too."""
     by_request, by_total = count_gone(item, night, harms)
-    alike = [harm for harm in harms.elements() if harm.kind == _family(item.kind) and harm.region in item.regions]
-    meanwhile = sum(item.first_us <= harm.sent_us <= item.last_us for harm in alike)
-    if item.kind is AnomalyKind.OVERSOLD:  # without a fault the seats run out at another time, on whoever comes last
-        meanwhile = _count_kind(harms, item.kind)
+    alike = [harm for harm in harms.elements() if _is_like(harm, item) and harm.region in item.regions]
+    meanwhile = sum(item.first_us - NEIGHBOUR_US <= harm.sent_us <= item.last_us + NEIGHBOUR_US for harm in alike)
+    if item.kind in (
+        AnomalyKind.OVERSOLD,
+        AnomalyKind.NO_SEAT,
+    ):  # without a fault the seats run out at another time, on whoever comes last
+        meanwhile = _count_kind(harms, item)
     gone = min(by_request, by_total, item.count - meanwhile)
     if 2 * gone > item.count:
         yield f"{gone} of {item.count} are gone {circumstances}"
@@ -151,8 +174,12 @@ def _family(kind):
     return next((kinds[0] for kinds in (LOSSES, OLD_ANSWERS) if kind in kinds), kind)
 
 
-def _count_kind(harms, kind):
-    return sum(count for harm, count in harms.items() if harm.kind == kind)
+def _is_like(harm, item):
+    return (harm.product, harm.kind) == (item.product, _family(item.kind))
+
+
+def _count_kind(harms, item):
+    return sum(count for harm, count in harms.items() if _is_like(harm, item))
 
 
 CAUSE_CHECKS = {

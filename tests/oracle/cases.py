@@ -18,7 +18,7 @@ TENTH_US = 100_000  # a heading's precision
 
 def check_cases(level, run, report):
     product = ProductRun(run, 0)
-    items = observed_account(run, product.service.name).items
+    items = observed_account(run).of_product(product.service.name).items
     candidates = [case for item in items for case in cases_of_item(product, item)]
     flights = _record_flights(level, run)
     for case in candidates[:: len(candidates) // CASES_PER_RUN + 1]:

@@ -1,9 +1,15 @@
 """Which items of an account the result draws, and which picture goes below them."""
 
+from dataclasses import replace
+
 import pytest
 
-from capgame.analyses.account.items import Account
+from capgame.analyses.account.causes import FaultCause
+from capgame.analyses.account.items import Account, Basis
+from capgame.i18n import tr
 from capgame.render.debrief.account import draw_account
+from capgame.render.glyphs import RenderMode
+from capgame.render.timeline.outcomes import draw_outcome_column
 from capgame.views.copy_picture import CopyPicture
 from capgame.views.debrief.outcome import Outcome, RegionOutcome
 from capgame.views.debrief.view import debrief_view
@@ -41,3 +47,38 @@ def test_the_picture_shows_harmed_data_unless_failed_requests_come_first(items, 
     draw_account(canvas, report_with(*items), outcome)
     assert ("57 writes" in canvas.text()) == shows_data
     assert ("ASIA" in canvas.text()) != shows_data
+
+
+@pytest.mark.parametrize(("rows", "marks", "omitted"), [(12, ["A", "B", "C"], 4), (3, ["A", "B"], 12), (2, ["A"], 32)])
+def test_the_result_says_how_much_the_items_hold_that_it_omits(rows, marks, omitted):
+    report = report_with(*(failed_item(count, share=count / 100) for count in (50, 20, 8, 4)))
+    canvas = look().canvas(116, rows)
+    assert [item.mark for item in draw_account(canvas, report, None)] == marks
+    assert tr("account.omitted", count=4 - len(marks), harms=f"{omitted} failed requests") in canvas.text()
+
+
+def test_a_result_that_shows_every_item_says_nothing_of_others():
+    canvas = look().canvas(80, 12)
+    draw_account(canvas, report_with(FAILED), None)
+    assert "more item" not in canvas.text()
+
+
+def fault_at(at_s):
+    fault = replace(LEVEL.faults[0], at=at_s * 1_000_000)
+    return FaultCause(fault.at, fault.at + 1, fault, fault.target)
+
+
+def test_a_formula_of_causes_is_left_to_the_details_even_if_it_fits():
+    first, second, third = (fault_at(at_s) for at_s in (1, 2, 3))
+    report = report_with(replace(FAILED, basis=Basis.ENOUGH, alternatives=((first,), (second, third))))
+    canvas = look().canvas(116, 12)
+    draw_account(canvas, report, None)
+    assert " + " in report.items[0].heading
+    assert "90 failed requests: several faults (see details)" in canvas.text()
+
+
+@pytest.mark.parametrize(("counts", "glyphs"), [((0, 20, 1), "╳╱╱"), ((0, 20, 0), "╱╱╱"), ((40, 19, 1), "╳██")])
+def test_a_wrong_answer_shows_on_the_timeline_among_many_failed_requests(counts, glyphs):
+    canvas = look(RenderMode.LINE).canvas(1, 3)
+    draw_outcome_column(canvas, 0, 2, 3, counts)
+    assert "".join(canvas.char(0, y) for y in range(3)) == glyphs

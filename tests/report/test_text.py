@@ -10,7 +10,6 @@ import pytest
 from capgame.analyses.account.items import Account
 from capgame.game.rerun import rerun_command
 from capgame.game.results.schema import RunResult
-from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.rules import Debrief
 from capgame.report.summary import DebriefSummary
@@ -86,7 +85,7 @@ def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
     shown = " ".join(page.split())
     assert shown.count("It went wrong.") == 15
     assert shown.count("Try it again.") == 16
-    assert tr("transcript.more-items", count=len(items) - 3) in page
+    assert quote("account.omitted", count=len(items) - 3) in QuotableText(page)
 
 
 def test_terminal_escapes_are_removed(level: Level) -> None:

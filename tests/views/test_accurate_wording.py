@@ -200,7 +200,9 @@ def test_stranded_money_is_reported_as_an_upper_bound(fog: str) -> None:
     gone = tr("things.stranded-money", amount=heard_of, nodes="n2", count=1)
     assert gone.startswith(f"Up to ${heard_of}")  # the words are the point
     assert build_shift_view(run_until(bank, 4 * S)).at_risk == ("" if fog == "on" else gone)
-    assert wiped_shares(bank) == {"n2"}
+    assert wiped_shares(bank) == set()  # n2 would have used up its share by then anyway
+    richer = bank.source.replace("opening: 400", "opening: 4000").replace("for: 3s, crash", "for: 500ms, crash")
+    assert wiped_shares(load_text(richer)) == {"n2"}
 
 
 def test_r_and_w_range_up_to_the_number_of_replicas():

@@ -332,7 +332,7 @@ def test_every_kind_of_anomaly_has_a_conclusion_of_its_own():
 def test_an_item_of_any_product_is_shown_with_that_products_requests():
     run = run_level(find_level("opening-night"), strategy="cart=raft,seats=crdt,wallet=raft")
     for product, noun in (("cart", "cart"), ("seats", "seat")):
-        item = observed_account(run, product).main_item
+        item = observed_account(run).of_product(product).main_item
         assert noun in text_of(case_of(run, item))
         assert noun in text_of(diagram_of(run, item).steps)
 

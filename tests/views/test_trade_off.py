@@ -139,10 +139,10 @@ def test_regions_are_written_as_on_the_map():
 
 @pytest.mark.slow
 def test_a_loser_sees_the_broken_contract_but_no_other_moves():
-    page = debrief("keep-the-receipt", "async", "8s promote n2")[1]
+    page = debrief("keep-the-receipt", "async", "8s promote n2", size=(120, 40))[1]
     assert "no lost writes" in page
     assert "✕ 34 lost" in page
-    assert page.count("promote") == 1
+    assert page.count("promote") == page.count("your “promote n2” at 0:08") + page.count("▲promote n2") == 2
 
 
 @pytest.mark.parametrize(("moves", "label"), [([], CapLabel.CP), (["1s reads n3 stale"], CapLabel.UNKNOWN)])

@@ -83,8 +83,8 @@ def test_lost_orders_needed_the_crash_and_the_promotion():
     week = by_runbook("FIG/1", 1)
     view = night_item_views(measure(week))[0]
     assert view.item.count == week.results[-1].lost_orders
-    assert view.cause == "n4 down at 0:06 + your “promote n2” at 0:09"
-    assert view.place.startswith("orders")
+    assert view.cause == "n4 down at 0:06, plus your “promote n2” at 0:09"
+    assert view.text.startswith("orders · ")
 
 
 def test_called_debt_is_named_with_its_time_since_dusk():

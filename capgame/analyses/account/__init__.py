@@ -13,7 +13,7 @@ The account then has one item: 89 lost seats, caused by the partition and the pr
     harm      one failed request (`fail`, `info`, or `ok` after its deadline), or one charge for a wrong answer
     share     a harm's cost as a fraction of its meter's limit, which makes uptime and correctness comparable
     suspect   a fault or a move of the run
-    omission  a clean-up that the player didn't make after a heal, such as a `thaw`
+    omission  a clean-up that the player made late or never after a heal, such as a `thaw`
     rerun     the same night without some suspects, or with an omitted move
     cause     a suspect or an omission that made the difference, as *reruns* showed
     reason    how the harm came about in the protocol, as seen in *the run itself*: "the new primary lacked the write"
@@ -23,9 +23,10 @@ The account then has one item: 89 lost seats, caused by the partition and the pr
 Callers start at `investigation.account_of`. The data is in `items`, `causes` and `reasons`, and the work has 4 stages:
 
 1. Record. `nights` plays the night as it was, into a `recording`, from which `harms` and `suspects` are read.
-2. Find causes. `attribution` decides which reruns to make, with `sufficiency` for causes that are each enough.
-   `budget` limits them, `nights` plays them, and `comparison` says which harms are gone.
-3. Find reasons. `failures` explains failed requests, with `obstacles` and `true_state`. `wrong_answers` explains
-   charges, with `evidence` and `fallbacks`. `failovers` adds what the cluster did by itself.
+2. Find causes. `attribution` decides which reruns to make, with `omissions` for clean-ups, `sufficiency` for causes
+   that are each enough, and `completion` for those that are not. `budget` limits the reruns, `nights` plays them, and
+   `comparison` says which harms are gone. The results are `findings`.
+3. Find reasons. `failures` explains failed requests, with `obstacles`, `true_state` and `agreement`. `wrong_answers`
+   explains charges, with `evidence` and `fallbacks`. `failovers` adds what the cluster did by itself.
 4. Report. `builder` makes items of the findings and their reasons, and ranks them.
 """

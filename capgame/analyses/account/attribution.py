@@ -2,13 +2,12 @@
 
 1. Each suspect (a fault or a move) is left out in turn. The harms that are then gone *needed* it. These reruns are
    called `singles` below.
-2. Where harm followed a heal, the clean-up that the player left out is tried. It is the cause of what it saves, if
-   it adds little other harm. Such harms are blamed on the omission instead of the suspects that they needed.
+2. Where harm followed a heal, each clean-up that the player left out or made late is tried on time (`omissions.py`).
+   What it saves is blamed on the omission, instead of the suspects that those harms needed.
 3. What needed nothing, and recurs without any fault or move, is the strategy's.
 4. The rest has several causes that are each *enough*. If a lone primary is both cut off and down, its requests still
    fail without either fault, so step 1 finds nothing.
-5. Harms that got a cause in step 1 may also have needed any one of several other faults. If n1 of three nodes is down,
-   and n2 is both cut off and down, step 1 finds only n1's crash. This step adds "n2's cut or its crash".
+5. The causes of each finding are played alone. If they are not enough, `completion.py` looks for what else it took.
 
 If the budget doesn't cover everything, it goes to the prime suspects (`suspects.list_prime_suspects`), and then to the
 largest harms and the suspects nearest to them in time. What is left over is reported as unknown.
@@ -18,44 +17,38 @@ largest harms and the suspects nearest to them in time. What is left over is rep
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from statistics import median_high
+from collections import Counter, defaultdict
+from collections.abc import Container, Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from capgame.analyses.account.budget import RerunBudget
 from capgame.analyses.account.causes import Cause, Causes, FaultCause, MoveCause, Omission, in_time_order
 from capgame.analyses.account.comparison import CHANCE_COUNT, NEARLY_ALL, Comparison
-from capgame.analyses.account.harms import AFTER_SETTLING, WHOLE_NIGHT_FAMILIES, Harm, decided_by, total_share
+from capgame.analyses.account.completion import complete_causes
+from capgame.analyses.account.findings import (
+    POOLED_PART,
+    SMALL_PART,
+    Finding,
+    Harms,
+    among,
+    earlier_suspects,
+    is_at_least,
+    is_lasting,
+    is_worth_splitting,
+    unexplained,
+    weight,
+)
+from capgame.analyses.account.harms import WHOLE_NIGHT_FAMILIES, Harm, decided_by
 from capgame.analyses.account.items import Basis
+from capgame.analyses.account.omissions import find_omissions
 from capgame.analyses.account.sufficiency import SufficiencySearch
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.i18n.reasons import reason_code
 from capgame.values.units import SECOND_US
 
 SINGLES_PART = 0.7  # of the budget, for step 1
 NEAR_US = 3 * SECOND_US  # a harm this soon after a suspect's start or end is likely to be related
-SMALL_PART = 0.03  # of a meter's harms; less is not worth steps 2 and 4
-POOLED_PART = 0.05  # less is not worth an item
-LARGE_PART = 0.2  # less is not worth step 5
-# If only some of a finding's harms needed a further cause, they become a separate finding if they reach all three
-# minimums, or include a whole outage. Fewer prove little: any change of timing can make an election a second longer.
-SPLIT_MIN_PART = 0.2
-SPLIT_MIN_COUNT = 8
-SPLIT_MIN_SECONDS = 4
 OUTAGE_GAP_US = 2 * SECOND_US
-
-Harms = Sequence[Harm]
-
-
-@dataclass(frozen=True, slots=True)
-class Finding:
-    """Some harms, and what the reruns showed about their causes. `Item` explains `alternatives`."""
-
-    harms: Harms
-    basis: Basis
-    alternatives: tuple[Causes, ...] = ()
-    is_exhaustive: bool = True  # False if other sets of causes may be enough too
-    calm_errors: frozenset[str] = frozenset()  # those that recur without any fault or move
 
 
 def attribute(
@@ -69,32 +62,49 @@ def attribute(
 
     # Steps 1 and 2: the harms that a single change avoids.
     singles = _leave_each_out(_questions(groups, suspects, prime, budget), budget)
-    findings = list(_find_omissions(harms, omissions, singles, budget))
-    for family in _split_by_family(_unexplained(harms, findings)):
+    findings = find_omissions(harms, omissions, budget)
+    for family in _split_by_family(unexplained(harms, findings)):
         findings += _find_needed(family, _plausible(singles, family[0]))
 
+    # Step 5 comes early for the findings that outweigh all the rest, so that the budget is sure to reach them.
+    rest = unexplained(harms, findings)
+    large = [finding for finding in findings if weight(finding.harms) > weight(rest)]
+    small = [finding for finding in findings if finding not in large]
+    completed = _complete_all(large, harms, suspects, singles, budget)
+
     # Step 3: those that happen anyway.
-    if rest := _unexplained(harms, findings):
-        findings.append(_find_inherent(rest, suspects, budget))
+    if rest:
+        small.append(_find_inherent(rest, suspects, budget))
 
     # Step 4: those with several causes that are each enough.
-    unexplained = set(_unexplained(harms, findings))
-    for near, part in _by_near_suspects(groups, unexplained, suspects):
+    for near, part in _by_near_suspects(groups, set(unexplained(rest, small)), suspects):
         if small_effects := _find_small_effects(part, singles):
-            findings += small_effects
-        elif _is_at_least(SMALL_PART, part, harms):
+            small += small_effects
+        elif is_at_least(SMALL_PART, part, harms):
             circles = _circles(part, near, suspects, singles)
-            findings.append(_find_enough(part, circles, budget))
-    findings.append(Finding(_unexplained(harms, findings), Basis.UNKNOWN))
+            small.append(_find_enough(part, circles, budget))
+    small.append(Finding(unexplained(rest, small), Basis.UNKNOWN))
 
-    # Step 5: the faults that hid each other in step 1.
+    # Step 5: the further causes that hid each other in step 1.
+    completed += _complete_all(small, harms, suspects, singles, budget)
+    return [finding for finding in completed if finding.harms]
+
+
+def _complete_all(
+    findings: Sequence[Finding],
+    harms: Harms,
+    suspects: Causes,
+    singles: Mapping[Cause, Comparison],
+    budget: RerunBudget,
+) -> list[Finding]:
+    """Check that the causes of each finding that is worth an item are enough, the largest first."""
     completed = []
-    for finding in findings:
-        if finding.basis is Basis.NEEDED and _is_at_least(LARGE_PART, finding.harms, harms):
-            completed += _add_redundant_faults(finding, singles, budget)
+    for finding in sorted(findings, key=lambda finding: weight(finding.harms), reverse=True):
+        if finding.alternatives and is_at_least(POOLED_PART, finding.harms, harms):
+            completed += complete_causes(finding, suspects, singles, budget)
         else:
             completed.append(finding)
-    return [finding for finding in completed if finding.harms]
+    return completed
 
 
 def _split_by_family(harms: Harms) -> Iterable[Harms]:
@@ -140,40 +150,13 @@ def _questions(
         during = [group for group in groups if _overlaps(suspect, group)]
         if during:
             until_us = max(map(decided_by, during))
-            harm_per_event[suspect, until_us] = sum(map(_weight, during)) / budget.estimate((suspect,), until_us)
+            harm_per_event[suspect, until_us] = sum(map(weight, during)) / budget.estimate((suspect,), until_us)
     yield from sorted(harm_per_event, key=lambda question: (question[0] not in prime, -harm_per_event[question]))
 
     # Then test each group, the largest first, against every suspect before it, the latest first.
-    for group in sorted(groups, key=_weight, reverse=True):
-        for suspect in reversed(_earlier(suspects, group)):
+    for group in sorted(groups, key=weight, reverse=True):
+        for suspect in reversed(earlier_suspects(suspects, group)):
             yield suspect, decided_by(group)
-
-
-def _find_omissions(
-    harms: Harms, omissions: Sequence[Omission], singles: Mapping[Cause, Comparison], budget: RerunBudget
-) -> Iterator[Finding]:
-    """Try each omitted clean-up in a rerun, and yield the harms that it avoids, if it adds little other harm."""
-    for omission in omissions:
-        candidates = _harms_after(omission, harms, singles)
-        if not _is_at_least(SMALL_PART, candidates, harms):
-            continue
-        comparison = budget.without((omission,), AFTER_SETTLING)
-        if comparison is None or comparison.breaks_contract:
-            continue
-        finding = Finding(_among(candidates, comparison.gone), Basis.NEEDED, ((omission,),))
-        if comparison.gain >= NEARLY_ALL * total_share(finding.harms):
-            yield finding
-            harms = _unexplained(harms, [finding])
-
-
-def _harms_after(omission: Omission, harms: Harms, singles: Mapping[Cause, Comparison]) -> Harms:
-    """Return the harms that a clean-up might have avoided."""
-    if omission.undoes is None:
-        return [harm for harm in harms if harm.anomaly and harm.decided_us > omission.at_us]
-    if omission.undoes not in singles:
-        return []
-    caused = _among(harms, singles[omission.undoes].gone)
-    return [harm for harm in caused if omission.at_us <= harm.key.sent_us < omission.until_us]
 
 
 def _plausible(singles: Mapping[Cause, Comparison], harm: Harm) -> Mapping[Cause, Comparison]:
@@ -190,13 +173,13 @@ def _plausible(singles: Mapping[Cause, Comparison], harm: Harm) -> Mapping[Cause
 def _find_needed(harms: Harms, singles: Mapping[Cause, Comparison]) -> Iterator[Finding]:
     """Yield findings for the harms that are gone without some single suspect, from the suspect that explains most."""
     while True:
-        gone_by_suspect = (_among(harms, single.gone) for single in singles.values())
+        gone_by_suspect = (among(harms, single.gone) for single in singles.values())
         largest = max(gone_by_suspect, key=len, default=[])
         if not largest:
             return
         findings = list(_split_by_causes(largest, singles))
         yield from findings
-        harms = _unexplained(harms, findings)
+        harms = unexplained(harms, findings)
 
 
 def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Iterator[Finding]:
@@ -206,21 +189,16 @@ def _split_by_causes(harms: Harms, singles: Mapping[Cause, Comparison]) -> Itera
     """
     needed = []
     for suspect, single in singles.items():
-        gone = _among(harms, single.gone)
+        gone = among(harms, single.gone)
         is_needed = len(gone) >= NEARLY_ALL * len(harms)
         # A few harms may remain by chance, but a suspect is never blamed for one that was decided before it began.
         if is_needed and all(suspect.at_us <= harm.decided_us for harm in harms if harm not in single.gone):
             needed.append(suspect)
-        elif is_needed or _is_worth_splitting(gone, harms) or _adds_outage(suspect, single.gone, harms):
+        elif is_needed or is_worth_splitting(gone, harms) or _adds_outage(suspect, single.gone, harms):
             yield from _split_by_causes(gone, singles)
             yield from _split_by_causes([harm for harm in harms if harm not in single.gone], singles)
             return
     yield Finding(harms, Basis.NEEDED, (in_time_order(needed),))
-
-
-def _is_worth_splitting(part: Harms, whole: Harms) -> bool:
-    """Return whether a part of some harms is large and lasting enough for a finding of its own."""
-    return len(part) >= max(SPLIT_MIN_COUNT, SPLIT_MIN_PART * len(whole)) and _is_lasting(part)
 
 
 def _adds_outage(suspect: Cause, gone: Container[Harm], harms: Harms) -> bool:
@@ -234,7 +212,7 @@ def _adds_outage(suspect: Cause, gone: Container[Harm], harms: Harms) -> bool:
         if len(outage) <= CHANCE_COUNT or len(outage) < POOLED_PART * len(harms):
             continue
         is_prompt = outage[0].key.sent_us <= suspect.at_us + NEAR_US
-        if all(harm in gone for harm in outage) and (is_prompt or _is_lasting(outage)):
+        if all(harm in gone for harm in outage) and (is_prompt or is_lasting(outage)):
             return True
     return False
 
@@ -252,15 +230,9 @@ def _outages(harms: Harms) -> list[list[Harm]]:
     return outages
 
 
-def _is_lasting(harms: Harms) -> bool:
-    """Return whether the requests were sent in at least `SPLIT_MIN_SECONDS` different seconds."""
-    seconds = {harm.key.sent_us // SECOND_US for harm in harms}
-    return len(seconds) >= SPLIT_MIN_SECONDS
-
-
 def _find_inherent(harms: Harms, suspects: Causes, budget: RerunBudget) -> Finding:
     """Return the finding that blames the strategy: the harms that precede every suspect, or recur without them all."""
-    earlier = _earlier(suspects, harms)
+    earlier = earlier_suspects(suspects, harms)
     if not earlier:
         return Finding(harms, Basis.STRATEGY)
     first_us = min(suspect.at_us for suspect in earlier)
@@ -268,6 +240,7 @@ def _find_inherent(harms: Harms, suspects: Causes, budget: RerunBudget) -> Findi
     if calm is None:
         return Finding([harm for harm in harms if harm.decided_us < first_us], Basis.STRATEGY)
     recurring = _recurring_by_kind(harms, calm)
+    recurring.update(_shifted_failures(harms, recurring, calm))
     inherent = [harm for harm in harms if harm.decided_us < first_us or harm in recurring]
     return Finding(inherent, Basis.STRATEGY, calm_errors=calm.repeated_errors)
 
@@ -285,18 +258,34 @@ def _recurring_by_kind(harms: Harms, comparison: Comparison) -> set[Harm]:
     return recurring
 
 
+def _shifted_failures(harms: Harms, recurring: Container[Harm], calm: Comparison) -> Iterator[Harm]:
+    """Yield the failures that a calm night has at other times, as when elections keep failing by chance.
+
+    The calm night must have at least as many failures in all, and most of those with the same error must recur.
+    """
+    failures = [harm for harm in harms if harm.anomaly is None]
+    counts = Counter(harm.key.product for harm in failures)
+    by_error = defaultdict[tuple[str, Hashable], list[Harm]](list)
+    for harm in failures:
+        by_error[harm.key.product, reason_code(harm.error)].append(harm)
+    for (product, _), alike in by_error.items():
+        absent = [harm for harm in alike if harm not in recurring]
+        if 2 * len(absent) < len(alike) and counts[product] <= calm.failure_counts[product]:
+            yield from absent
+
+
 def _by_near_suspects(groups: Sequence[Harms], wanted: Container[Harm], suspects: Causes) -> list[tuple[Causes, Harms]]:
-    """Regroup the `wanted` harms by family and by the suspects that are near them in time.
+    """Regroup the `wanted` harms by product, by family and by the suspects that are near them in time.
 
     Return pairs of those suspects and their harms, the costliest harms first.
     """
-    parts = defaultdict[tuple[str, Causes], list[Harm]](list)
+    parts = defaultdict[tuple[str, str, Causes], list[Harm]](list)
     for group in groups:
-        if harms := _among(group, wanted):
-            near = tuple(suspect for suspect in _earlier(suspects, harms) if _is_near(suspect, harms))
-            parts[harms[0].key.family, near] += harms
-    ranked = sorted(parts.items(), key=lambda entry: -_weight(entry[1]))
-    return [(near, harms) for (_, near), harms in ranked]
+        if harms := among(group, wanted):
+            near = tuple(suspect for suspect in earlier_suspects(suspects, harms) if _is_near(suspect, harms))
+            parts[harms[0].key.product, harms[0].key.family, near] += harms
+    ranked = sorted(parts.items(), key=lambda entry: -weight(entry[1]))
+    return [(near, harms) for (_, _, near), harms in ranked]
 
 
 def _circles(harms: Harms, near: Causes, suspects: Causes, singles: Mapping[Cause, Comparison]) -> list[Causes]:
@@ -304,7 +293,7 @@ def _circles(harms: Harms, near: Causes, suspects: Causes, singles: Mapping[Caus
 
     A suspect is likely if it is `near` the harms, or has caused others of their family.
     """
-    earlier = _earlier(suspects, harms)
+    earlier = earlier_suspects(suspects, harms)
     likely = []
     for suspect in earlier:
         caused = singles[suspect].gone if suspect in singles else ()
@@ -321,7 +310,7 @@ def _find_small_effects(harms: Harms, singles: Mapping[Cause, Comparison]) -> li
     """
     lenient = {suspect: replace(single, gone=single.spared_outright) for suspect, single in singles.items()}
     findings = list(_find_needed(harms, _plausible(lenient, harms[0])))
-    return [] if _unexplained(harms, findings) else findings
+    return [] if unexplained(harms, findings) else findings
 
 
 def _find_enough(harms: Harms, circles: Sequence[Causes], budget: RerunBudget) -> Finding:
@@ -332,46 +321,6 @@ def _find_enough(harms: Harms, circles: Sequence[Causes], budget: RerunBudget) -
     return Finding(harms, Basis.ENOUGH, enough.sets, enough.is_exhaustive)
 
 
-def _add_redundant_faults(finding: Finding, singles: Mapping[Cause, Comparison], budget: RerunBudget) -> list[Finding]:
-    """Split off the part of a finding that also needed any one of several faults, and add those to its causes.
-
-    Such faults, like a node's isolation and its later crash, hide each other when only one is left out. Return that
-    part and the rest, which may be empty, or else only the unchanged finding.
-    """
-    others = _other_faults_in_force(finding, tuple(singles))
-    if len(others) < 2:
-        return [finding]
-    comparison = budget.without(others, decided_by(finding.harms))
-    part: Harms = _among(finding.harms, comparison.gone) if comparison else []
-    if len(part) >= NEARLY_ALL * len(finding.harms):
-        part = finding.harms
-    elif not _is_worth_splitting(part, finding.harms):
-        return [finding]
-    enough = SufficiencySearch(part, budget).run([others])
-    if len(enough.sets) < 2:
-        return [finding]
-    [needed] = finding.alternatives
-    alternatives = tuple(in_time_order((*needed, *faults)) for faults in enough.sets)
-    completed = Finding(part, Basis.ENOUGH, alternatives, enough.is_exhaustive)
-    return [completed, replace(finding, harms=_unexplained(finding.harms, [completed]))]
-
-
-def _other_faults_in_force(finding: Finding, suspects: Causes) -> Causes:
-    """Return the faults that a finding doesn't name, and that were in force when its median request was sent."""
-    [needed] = finding.alternatives
-    if any(isinstance(cause, Omission) for cause in needed):  # its item names nothing else
-        return ()
-    middle_us = median_high(harm.key.sent_us for harm in finding.harms)
-    faults = [suspect for suspect in suspects if isinstance(suspect, FaultCause) and suspect not in needed]
-    return in_time_order(fault for fault in faults if fault.at_us <= middle_us < fault.until_us)
-
-
-def _earlier(suspects: Causes, harms: Harms) -> Causes:
-    """Return the suspects that began before the harms were decided. A write may be lost long after it was sent."""
-    decided_us = decided_by(harms)
-    return tuple(suspect for suspect in suspects if suspect.at_us <= decided_us)
-
-
 def _overlaps(suspect: Cause, harms: Harms) -> bool:
     """Return whether a suspect was in force between the first harm's request and the time when all were decided."""
     return suspect.at_us <= decided_by(harms) and suspect.until_us >= harms[0].key.sent_us
@@ -380,26 +329,3 @@ def _overlaps(suspect: Cause, harms: Harms) -> bool:
 def _is_near(suspect: Cause, harms: Harms) -> bool:
     """Return whether a suspect lasted until `NEAR_US` before the first harm's request, or longer."""
     return suspect.until_us + NEAR_US >= harms[0].key.sent_us
-
-
-def _weight(harms: Harms) -> float:
-    """Return the harms' share of the limits. A broken contract counts like a whole limit."""
-    return total_share(harms) + any(harm.broken_contracts for harm in harms)
-
-
-def _is_at_least(fraction: float, part: Harms, harms: Harms) -> bool:
-    """Return whether `part` weighs at least `fraction` of those `harms` that are on the same meter."""
-    if not part:
-        return False
-    # The other meter may be so far over its limit that it would dwarf anything on this one.
-    on_meter = [harm for harm in harms if harm.meter is part[0].meter]
-    return _weight(part) >= fraction * _weight(on_meter)
-
-
-def _among(harms: Harms, wanted: Container[Harm]) -> list[Harm]:
-    return [harm for harm in harms if harm in wanted]
-
-
-def _unexplained(harms: Harms, findings: Sequence[Finding]) -> list[Harm]:
-    explained = {harm for finding in findings for harm in finding.harms}
-    return [harm for harm in harms if harm not in explained]

@@ -7,11 +7,11 @@ from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import replace
 
 from capgame.analyses.account import reasons
-from capgame.analyses.account.attribution import POOLED_PART, Finding
 from capgame.analyses.account.causes import Causes, FaultCause, MoveCause
 from capgame.analyses.account.comparison import CHANCE_COUNT
 from capgame.analyses.account.evidence import RunEvidence
 from capgame.analyses.account.failovers import find_failover
+from capgame.analyses.account.findings import POOLED_PART, Finding
 from capgame.analyses.account.harms import AFTER_SETTLING, Harm, total_cost, total_share
 from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.analyses.account.obstacles import ObstacleKind
@@ -32,6 +32,7 @@ class AccountBuilder:
     def __init__(self, recording: Recording, suspects: Causes = ()) -> None:
         self._calm_until_us = min((suspect.at_us for suspect in suspects), default=AFTER_SETTLING)
         self._recording = recording
+        self._suspects = suspects
         self._services = {service.name: service for service in recording.session.services}
         self._evidence: dict[str, RunEvidence] = {}
 
@@ -40,16 +41,17 @@ class AccountBuilder:
         joined = self._join(findings)
         pooled = self._join(list(_pool_small(joined)))  # joining again makes one pool of a meter's small findings
         ranked = sorted(pooled, key=self._rank, reverse=True)
-        items = tuple(map(self._item, self._with_both_limits_first(ranked)))
+        items = tuple(map(self._item, self._with_each_failure_first(ranked)))
         return Account(items, self._recording.shift.start)
 
-    def _with_both_limits_first(self, ranked: Sequence[Finding]) -> Sequence[Finding]:
-        """Move the top finding of the meter that is not in first place to second place, if that meter's limit broke."""
-        for finding in ranked[1:]:
-            is_other_meter = finding.harms[0].meter is not ranked[0].harms[0].meter
-            if is_other_meter and self._is_over_limit(finding) and finding.basis is not Basis.POOLED:
-                return [ranked[0], finding, *(other for other in ranked[1:] if other is not finding)]
-        return ranked
+    def _with_each_failure_first(self, ranked: Sequence[Finding]) -> Sequence[Finding]:
+        """Move up the top finding of each meter that broke a limit or a contract."""
+        leading: dict[tuple[str, Meter], Finding] = {}
+        for finding in ranked:
+            has_failed = self._is_over_limit(finding) or _breaks_contract(finding)
+            if has_failed and finding.basis is not Basis.POOLED:
+                leading.setdefault(finding.harms[0].product_meter, finding)
+        return [*leading.values(), *(finding for finding in ranked if finding not in leading.values())]
 
     def _join(self, findings: Sequence[Finding]) -> list[Finding]:
         """Regroup the harms into one finding for each item of the account, with its harms in the order of sending."""
@@ -68,7 +70,7 @@ class AccountBuilder:
             return None
         if finding.basis is Basis.UNKNOWN and harm.meter is Meter.UPTIME:
             return self._recording.failures.symptom(harm.key.product, harm.operation)
-        return harm.kind, finding.alternatives, finding.is_exhaustive
+        return harm.kind, finding.alternatives, finding.is_exhaustive, finding.needs_more
 
     def _rank(self, finding: Finding) -> tuple[bool, bool, bool, float]:
         """Return a sort key that is greater for a finding that should be listed earlier."""
@@ -102,6 +104,7 @@ class AccountBuilder:
             basis=finding.basis,
             alternatives=finding.alternatives,
             is_exhaustive=finding.is_exhaustive,
+            needs_more=finding.needs_more,
             began_in_calm=first.key.sent_us < self._calm_until_us,
             anomalies=tuple(harm.anomaly for harm in harms if harm.anomaly),
             broken_contracts=tuple(dict.fromkeys(name for harm in harms for name in harm.broken_contracts)),
@@ -118,7 +121,7 @@ class AccountBuilder:
             takeovers = list_takeovers(self._recording.session, service, shift.stop)
             tonight = [change for change in takeovers if change.at_us in shift]
             is_too_far = isinstance(item.reason, reasons.TooFar)
-            item = replace(item, failover=find_failover(harms, tonight, service, is_too_far=is_too_far))
+            item = replace(item, failover=find_failover(harms, item.causes, tonight, service, is_too_far=is_too_far))
         return replace(item, needs_partition=_needs_partition(item, harms))
 
     def _explain(self, item: Item, finding: Finding) -> reasons.Explanation | None:
@@ -126,7 +129,7 @@ class AccountBuilder:
         harms = finding.harms
         if item.meter is Meter.UPTIME:
             operations = [harm.operation for harm in harms]
-            return self._recording.failures.explain(item, operations, self._calm_until_us, finding.calm_errors)
+            return self._recording.failures.explain(item, operations, self._suspects, finding.calm_errors)
         if item.product not in self._evidence:
             service = self._services[item.product]
             self._evidence[item.product] = RunEvidence(self._recording.session, service, self._recording.shift.start)
@@ -135,11 +138,10 @@ class AccountBuilder:
 
 def _pool_small(findings: Sequence[Finding]) -> Iterator[Finding]:
     """Yield every finding, marked as pooled and without its causes if it is small or may be chance."""
-    for meter in Meter:
-        of_meter = [finding for finding in findings if finding.harms[0].meter is meter]
-        for finding in of_meter:
-            is_pooled = _is_small(finding, of_meter) or _may_be_chance(finding, of_meter)
-            yield Finding(finding.harms, Basis.POOLED) if is_pooled else finding
+    for finding in findings:
+        of_meter = [other for other in findings if other.harms[0].product_meter == finding.harms[0].product_meter]
+        is_pooled = _is_small(finding, of_meter) or _may_be_chance(finding, of_meter)
+        yield Finding(finding.harms, Basis.POOLED) if is_pooled else finding
 
 
 def _is_small(finding: Finding, of_meter: Sequence[Finding]) -> bool:
@@ -192,7 +194,7 @@ def _needs_partition(item: Item, harms: Sequence[Harm]) -> bool:
 
 def _needed_cuts(item: Item) -> list[FaultCause]:
     """Return the item's cuts between replicas, or none if it may also come about without any."""
-    if not item.is_exhaustive:
+    if not item.is_exhaustive or item.needs_more:
         return []
     cuts = [cause for cause in item.causes if isinstance(cause, FaultCause) and cause.is_partition]
     for causes in item.alternatives:
@@ -206,6 +208,8 @@ def _is_outside_theorem(item: Item) -> bool:
     if item.kind is AnomalyKind.REFUND:
         return True
     reason = item.reason
+    if isinstance(reason, reasons.ShortTimeout):
+        return True
     if isinstance(reason, reasons.Blocked):
         return reason.obstacle.kind not in PARTITION_OBSTACLES  # such as an election, or a customer's own link
     # With failed writes the strategy refused, and was wrong all the same.

@@ -19,7 +19,7 @@ class FaultCause:
     target: str  # with placeholders such as `leader` resolved
     leader: str = ""  # the node that led when the fault began
     is_partition: bool = False  # it cut a link between two replicas
-    slowed_nodes: tuple[str, ...] = ()
+    nodes: tuple[str, ...] = ()  # the machines that it hit
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,12 +34,14 @@ class MoveCause:
 
 @dataclass(frozen=True, slots=True)
 class Omission:
-    """A move that the player didn't make after a heal: a replay, or one that `undoes` an earlier move."""
+    """A move that the player didn't make in time after a heal: a replay, or one that `undoes` an earlier move."""
 
     at_us: int
     until_us: int  # when the next fault needs the earlier move again, or else the end of the shift
     move: Move
     undoes: MoveCause | None = None
+    healed_us: int = 0  # from when on the move was due
+    made_late: MoveCause | None = None  # the player's own move to the same effect
 
 
 Cause = FaultCause | MoveCause | Omission

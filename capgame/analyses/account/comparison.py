@@ -5,6 +5,7 @@ harmed instead. Harms are therefore compared in *groups*: the reads or the updat
 two events of the night.
 
 1. A harm *recurs* if the rerun has it for the same request, or for a substitute in its group. Otherwise it is *absent*.
+   Where there are substitutes, the absent harms are taken from those whose error has become rarer.
    If at least 95% of a group is absent, all of it counts as absent.
 2. A group's absent harms are *gone* in any of these cases:
    - They are at least 80% of the group.
@@ -27,7 +28,7 @@ from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 
-from capgame.analyses.account.harms import WHOLE_NIGHT_FAMILIES, Harm, HarmKey, total_share
+from capgame.analyses.account.harms import FAILED, WHOLE_NIGHT_FAMILIES, Harm, HarmKey, total_share
 
 SIGNIFICANT_DEVIATIONS = 2.5
 CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
@@ -70,6 +71,7 @@ class Comparison:
     breaks_contract: bool  # that the run kept
     events: int
     repeated_errors: frozenset[str]  # those that the same request got in both runs
+    failure_counts: Counter[str]  # of the whole rerun, by product
 
     def repeats_most(self, harms: Sequence[Harm]) -> bool:
         """Return whether more than half of these harms recur."""
@@ -83,14 +85,17 @@ class _Difference:
     group: Sequence[Harm]
     spared: Sequence[Harm]
     substitutes: int  # requests that only the rerun harms
+    absent: Sequence[Harm]
 
-    @property
-    def absent(self) -> Sequence[Harm]:
-        """The spared harms, less one for each substitute; or the whole group, if that leaves hardly any out."""
-        absent = self.spared[self.substitutes :]
-        if len(absent) >= AS_GOOD_AS_ALL * len(self.group):
-            return self.group
-        return absent
+    @classmethod
+    def of(cls, group: Sequence[Harm], spared: Sequence[Harm], substitutes: int, errors: Counter[str]) -> _Difference:
+        """`errors` counts the rerun's harms in this group by their error."""
+        count = max(0, len(spared) - substitutes)
+        if count >= AS_GOOD_AS_ALL * len(group):
+            return cls(group, spared, substitutes, group)
+        if not substitutes:
+            return cls(group, spared, substitutes, spared)
+        return cls(group, spared, substitutes, _choose_absent(group, spared, count, errors))
 
 
 class HarmGroups:
@@ -129,6 +134,7 @@ class HarmGroups:
             breaks_contract=not rerun.broken_contracts <= already_broken,
             events=rerun.events,
             repeated_errors=frozenset(harm.error for harm in decided if rerun.errors.get(harm.key) == harm.error),
+            failure_counts=Counter(key.product for key, _ in rerun.harms if key.family == FAILED),
         )
 
     def _differences(self, rerun: RerunHarms, decided: Sequence[Harm], until_us: int) -> list[_Difference]:
@@ -143,7 +149,13 @@ class HarmGroups:
         spared_by_group = self._by_group(spared)
         substitutes = Counter(map(self._group_of, unmatched.elements()))
         groups = self._by_group(decided)
-        return [_Difference(group, spared_by_group[name], substitutes[name]) for name, group in groups.items()]
+        errors = defaultdict[Hashable, Counter[str]](Counter)
+        for key, _ in rerun.harms:
+            errors[self._group_of(key)][rerun.errors.get(key, "")] += 1
+        return [
+            _Difference.of(group, spared_by_group[name], substitutes[name], errors[name])
+            for name, group in groups.items()
+        ]
 
     def _by_group(self, harms: Iterable[Harm]) -> defaultdict[Hashable, list[Harm]]:
         groups = defaultdict[Hashable, list[Harm]](list)
@@ -156,6 +168,21 @@ class HarmGroups:
         if key.family in WHOLE_NIGHT_FAMILIES:
             return key.product, key.family
         return key.product, key.family, key.region, key.is_read, bisect_right(self._boundaries, key.sent_us)
+
+
+def _choose_absent(group: Sequence[Harm], spared: Sequence[Harm], count: int, errors: Counter[str]) -> list[Harm]:
+    """Return `count` harms whose errors are rarer in the rerun, which has `errors`. The spared ones go first.
+
+    Customers who take turns between nodes meet the same broken node with other requests in each run.
+    """
+    surplus = Counter(harm.error for harm in group) - errors
+    was_spared = set(spared)
+    absent = []
+    for harm in sorted(group, key=lambda harm: (harm not in was_spared, -harm.key.sent_us)):
+        if surplus[harm.error] > 0:
+            surplus[harm.error] -= 1
+            absent.append(harm)
+    return absent[:count]
 
 
 def _beyond_chance(differences: Sequence[_Difference], changed: range) -> Iterator[_Difference]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 
+from capgame.analyses.account.causes import Causes, FaultCause
 from capgame.analyses.account.harms import Harm
 from capgame.analyses.account.reasons import NoFailover
 from capgame.game.results.schema import Takeover
@@ -13,10 +14,11 @@ from capgame.values.declined_failover import DeclinedFailover, Obstacle
 from capgame.values.units import SECOND_US
 
 MIN_DECLINED_SECONDS = 2  # the sites miss a primary at slightly different times, and a lease ends soon after
+FAILOVER_DELAY_US = 3 * SECOND_US  # one that is under way is completed even if the fault has ended
 
 
 def find_failover(
-    harms: Sequence[Harm], takeovers: Sequence[Takeover], service: Service, *, is_too_far: bool
+    harms: Sequence[Harm], causes: Causes, takeovers: Sequence[Takeover], service: Service, *, is_too_far: bool
 ) -> Takeover | NoFailover | None:
     """Return the automatic failover, or the monitor's refusal to make one, that bears on an item's harms.
 
@@ -24,12 +26,19 @@ def find_failover(
     """
     if harms[0].anomaly is not None:
         return _replaced_acknowledger(harms, takeovers)
-    if not is_too_far:
-        return _main_decline(harms, service)
-    # A distant leader makes answers late for as long as it leads.
     median_us = harms[len(harms) // 2].key.sent_us
     earlier = [change for change in takeovers if change.at_us < median_us]
-    return earlier[-1] if earlier and earlier[-1].automatic else None
+    standing = earlier[-1] if earlier and earlier[-1].automatic else None
+    if is_too_far:  # a distant leader makes answers late for as long as it leads
+        return standing
+    past_faults = [cause for cause in causes if isinstance(cause, FaultCause) and cause.until_us < median_us]
+    if standing and any(_came_with(standing, fault) for fault in past_faults):
+        return standing  # it is how a fault that was over still did harm
+    return _main_decline(harms, service)
+
+
+def _came_with(takeover: Takeover, fault: FaultCause) -> bool:
+    return fault.at_us <= takeover.at_us <= fault.until_us + FAILOVER_DELAY_US
 
 
 def _replaced_acknowledger(harms: Sequence[Harm], takeovers: Sequence[Takeover]) -> Takeover | None:

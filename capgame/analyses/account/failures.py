@@ -4,8 +4,8 @@ The cluster's state is gone by the time that the causes are known, so this takes
 
 1. While the night is recorded, `FailureLog.sample` notes every *candidate* reason of each failed request, the likeliest
    first: "its leader was slow", "it was too far away".
-2. After the reruns, `FailureLog.explain` gives each request its first candidate that they have not ruled out, and
-   returns the commonest. The slow leader is ruled out if the item has causes, and none of them slowed that node.
+2. After the reruns, `FailureLog.explain` gives each request its first candidate that agrees with them (`agreement.py`),
+   and returns the commonest.
 
 *Calm* means without any fault or move: before the night's first, or in a rerun that leaves them all out.
 """
@@ -14,18 +14,19 @@ from __future__ import annotations
 
 import statistics
 from collections import Counter, defaultdict
-from collections.abc import Container, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from capgame.analyses.account import reasons
-from capgame.analyses.account.causes import FaultCause
-from capgame.analyses.account.items import Basis, Item
+from capgame.analyses.account.agreement import SWITCHES, Agreement, likeness
+from capgame.analyses.account.causes import Causes
+from capgame.analyses.account.harms import AFTER_SETTLING
+from capgame.analyses.account.items import Item
 from capgame.analyses.account.obstacles import (
     STOPPED,
     ClusterState,
     Obstacle,
     ObstacleKind,
-    Trouble,
     failure_obstacles,
     lateness_obstacles,
     peer_trouble,
@@ -48,8 +49,6 @@ from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
 ELECTION_TIMEOUT_KNOB = "election-timeout"  # by name, so that a run on another strategy doesn't import Raft
 # These errors say only that somebody gave up, and not what they were waiting for.
 SYMPTOMS = (ReasonCode.NO_ANSWER, ReasonCode.CANNOT_REACH)
-# These errors are the whole reason, whatever else is wrong on the path.
-SWITCHES = (ReasonCode.FROZEN, ReasonCode.FENCED, ReasonCode.SHED, ReasonCode.DRAINED, ReasonCode.ALL_DRAINED)
 
 
 class FailureLog:
@@ -73,20 +72,22 @@ class FailureLog:
                 print_notice(tr("account.no-reasons", why=repr(error)))
 
     def explain(
-        self, item: Item, operations: Sequence[Operation], calm_until_us: int, calm_errors: Iterable[str]
+        self, item: Item, operations: Sequence[Operation], suspects: Causes, calm_errors: Iterable[str]
     ) -> Explanation | None:
         """Return the commonest reason for an item's failures, if it is common enough and agrees with the causes.
 
-        `calm_until_us` is the time of the night's first fault or move. `calm_errors` recurred without any of them.
+        `calm_errors` recurred without any of the night's `suspects`.
         """
+        calm_until_us = min((suspect.at_us for suspect in suspects), default=AFTER_SETTLING)
         calm = [op for op in operations if op.at + op.deadline_us < calm_until_us]
         calm_symptoms = {self.symptom(item.product, op) for op in calm}
-        calm_symptoms.update(_likeness(reasons.Refusal(error)) for error in calm_errors)
+        calm_symptoms.update(likeness(reasons.Refusal(error)) for error in calm_errors)
+        agreement = Agreement(item, suspects, calm_symptoms)
         alike = defaultdict[Hashable, dict[int, Reason]](dict)
         for op in operations:
-            for reason in self._candidates(item.product, op):
-                if not _is_ruled_out(reason, item, calm_symptoms):
-                    alike[_likeness(reason)][op.id] = reason
+            for candidate in self._candidates(item.product, op):
+                if reason := agreement.accept(candidate, op):
+                    alike[likeness(reason)][op.id] = reason
                     break
         commonest = max(alike.values(), key=len, default={})
         if not reasons.is_worth_naming(len(commonest), len(operations)):
@@ -96,14 +97,18 @@ class FailureLog:
 
     def symptom(self, product: str, op: Operation) -> Hashable:
         """Return a key for a request's likeliest reason, which is equal for requests that failed in the same way."""
-        return next(map(_likeness, self._candidates(product, op)), None)
+        return next(map(likeness, self._evident_candidates(product, op)), None)
 
     def troubled_nodes(self, product: str, op: Operation) -> list[str]:
         """Return the nodes whose state was in a failed request's way."""
-        reason = next(self._candidates(product, op), None)
+        reason = next(self._evident_candidates(product, op), None)
         if not isinstance(reason, reasons.Blocked):
             return []
         return [node for node, _ in reason.obstacle.troubles]
+
+    def _evident_candidates(self, product: str, op: Operation) -> Iterator[Reason]:
+        """Yield the candidates that need no rerun to confirm them. Many requests get across a bad link."""
+        return (reason for reason in self._candidates(product, op) if not isinstance(reason, reasons.BadLink))
 
     def _candidates(self, product: str, op: Operation) -> Iterator[Reason]:
         """Yield a failed request's possible reasons: those noted at the time, then what its own outcome says."""
@@ -146,7 +151,9 @@ def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Itera
     """Yield what in the cluster's set-up or state can have made a request fail or be late, the likeliest first."""
     if service.workload.hold_us >= op.deadline_us:
         yield reasons.OverlongJob(service.workload.hold_us, op.deadline_us)
-    if reason_code(op.why) in SWITCHES or op.asked not in state.nodes:
+    if reason_code(op.why) in SWITCHES:  # the rest matters only if the request would have failed without that move
+        yield reasons.Refusal(op.why)
+    if op.asked not in state.nodes:
         return
     assert op.asked is not None
     if reason_code(op.why) is ReasonCode.NO_SHARE:
@@ -154,19 +161,27 @@ def _find_reasons(service: Service, state: ClusterState, op: Operation) -> Itera
     if op.completion is OK:
         yield from _distance(service, state, op, op.asked)
         obstacles = lateness_obstacles(state, op.group, [op.asked])
+    elif reason_code(op.why) is ReasonCode.OVERLOADED:  # it was turned away before any other obstacle could matter
+        obstacles = lateness_obstacles(state, op.group, [op.asked])
     else:
         yield from _short_timeout(service)
         yield from _too_few_running(service, state)
         yield from _small_quorum(service, state, op, op.asked)
-        obstacles = failure_obstacles(state, op.group, [op.asked], timed_out=not op.why)
+        obstacles = failure_obstacles(state, op.group, [op.asked], timed_out=True)  # reruns confirm a bad link
     is_isolated = all(state.is_cut(CLIENT_PREFIX + op.group, node) for node in service.cluster.copies)
     if is_isolated and service.level.cluster.client_failover:
         yield reasons.NoReplicaInReach()
-    for obstacle in obstacles:
-        if not (obstacle.stops_only_writes and op.f in READ_OPERATIONS):
-            yield _as_reason(service, state, obstacle)
-    if op.completion is None:  # its answer may still be on the way
+    for obstacle in _in_way_of_reads(obstacles) if op.f in READ_OPERATIONS else obstacles:
+        yield _as_reason(service, state, obstacle)
+    is_unanswered = not op.why or reason_code(op.why) in SYMPTOMS
+    if op.completion is not OK and is_unanswered:  # it would have been late anyway
         yield from _distance(service, state, op, op.asked)
+
+
+def _in_way_of_reads(obstacles: Iterable[Obstacle]) -> list[Obstacle]:
+    """Leave out what stops only writes. A read seldom waits for a peer, so that comes last."""
+    relevant = [obstacle for obstacle in obstacles if not obstacle.stops_only_writes]
+    return sorted(relevant, key=lambda obstacle: obstacle.kind is ObstacleKind.AWAITED_PEERS)
 
 
 def _exhausted_share(service: Service, node: str, key: str) -> Iterator[Reason]:
@@ -192,13 +207,13 @@ def _distance(service: Service, state: ClusterState, op: Operation, node: str) -
 
 
 def _short_timeout(service: Service) -> Iterator[Reason]:
-    """Yield a reason if the election timeout is shorter than every node's round trip to a majority."""
+    """Yield a reason if the election timeout is no longer than any node's round trip to a majority."""
     cluster = service.cluster
     timeout_us = cluster.knobs.get(ELECTION_TIMEOUT_KNOB)
     if not isinstance(timeout_us, int) or not service.config.strategy.by_majority:
         return
     round_trip_us = min(majority_round_trip_us(cluster.geography, name) for name in cluster.members)
-    if timeout_us < round_trip_us:
+    if timeout_us <= round_trip_us:
         yield reasons.ShortTimeout(timeout_us, round_trip_us)
 
 
@@ -234,6 +249,10 @@ def _as_reason(service: Service, state: ClusterState, obstacle: Obstacle) -> Rea
     if obstacle.kind is ObstacleKind.NO_MAJORITY:
         node = state.nodes[obstacle.path[-1]]
         return _lack_of_majority(service, obstacle.path[-1], node.heard_voters, len(node.voters))
+    if obstacle.kind is ObstacleKind.DEGRADED_LINK:
+        link = state.link_faults[obstacle.link_fault]
+        assert link.fault is not None, "the true state has every link's fault"
+        return reasons.BadLink(obstacle.path[0], link.fault, link.target)
     return reasons.Blocked(obstacle, service.config.strategy.leader_word())
 
 
@@ -249,48 +268,6 @@ def _silent_peer(state: ClusterState, op: Operation) -> Iterator[Reason]:
     peer = error.params.get("node", "") if error else ""
     if op.asked and peer in state.nodes and peer != op.asked and (trouble := peer_trouble(state, op.asked, peer)):
         yield reasons.Blocked(Obstacle(ObstacleKind.AWAITED_PEERS, (op.asked,), ((peer, trouble),)))
-
-
-def _is_ruled_out(reason: Reason, item: Item, calm_symptoms: Container[Hashable]) -> bool:
-    """Return whether a reason disagrees with the item's measured causes, so that a request only happened to meet it."""
-    if item.basis is Basis.STRATEGY:
-        is_unproven = _may_follow_fault_or_move(reason) and _likeness(reason) not in calm_symptoms
-        return is_unproven or _needs_fault_or_move(reason)
-    if not item.causes or not isinstance(reason, reasons.Blocked):
-        return False
-    # A slow node may still be quick enough.
-    faults = [cause for cause in item.causes if isinstance(cause, FaultCause)]
-    blamed = {node for cause in faults for node in cause.slowed_nodes}
-    return any(trouble is Trouble.SLOW and node not in blamed for node, trouble in reason.obstacle.troubles)
-
-
-def _needs_fault_or_move(reason: Reason) -> bool:
-    """Return whether a reason can only come from a fault or a move, like a node that is down or frozen."""
-    if isinstance(reason, reasons.Refusal):
-        return reason_code(reason.error) in (*SWITCHES, ReasonCode.DISK_FULL)
-    if not isinstance(reason, reasons.Blocked):
-        return isinstance(reason, reasons.TooFewReplicas | reasons.NoReplicaInReach)
-    if reason.obstacle.troubles:
-        return any(trouble is not Trouble.BACKLOG for _, trouble in reason.obstacle.troubles)
-    return reason.obstacle.kind not in (ObstacleKind.LEADER_CHANGES, ObstacleKind.NO_LEADER)
-
-
-def _may_follow_fault_or_move(reason: Reason) -> bool:
-    """Return whether a reason may be the after-effect of a fault or a move, like a missing leader."""
-    if isinstance(reason, reasons.Refusal):
-        return reason_code(reason.error) is not ReasonCode.OVERLOADED  # overload needs only a crowd
-    return isinstance(reason, reasons.Blocked) and not reason.obstacle.troubles
-
-
-def _likeness(reason: Reason) -> Hashable:
-    """Return the same value for reasons that differ only in their nodes and figures."""
-    match reason:
-        case reasons.Blocked(obstacle):
-            return obstacle.kind, frozenset(trouble for _, trouble in obstacle.troubles)
-        case reasons.Refusal(error):
-            return reason_code(error) or error
-        case _:
-            return type(reason).__name__
 
 
 def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Reason:

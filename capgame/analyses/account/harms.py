@@ -28,8 +28,14 @@ from capgame.values.units import SECOND_US
 
 AFTER_SETTLING = sys.maxsize  # the time by which the final reads have been judged
 FAILED = "failed"  # the family of all failed requests
-# These fall on whoever comes first or last, so only the night's total can be compared.
-WHOLE_NIGHT_FAMILIES = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
+# These fall on whoever comes first or last, or on whichever node takes them, so only the night's total can be compared.
+WHOLE_NIGHT_FAMILIES = (
+    AnomalyKind.OVERSOLD,
+    AnomalyKind.OVERDRAFT,
+    AnomalyKind.NO_SEAT,
+    AnomalyKind.REFUND,
+    AnomalyKind.SPLIT_BRAIN,
+)
 ANSWER_MARGIN_US = SECOND_US  # in another run, the same wrong answer may come a little later
 
 
@@ -60,6 +66,10 @@ class Harm:
     @property
     def meter(self) -> Meter:
         return Meter.UPTIME if self.anomaly is None else Meter.CORRECTNESS
+
+    @property
+    def product_meter(self) -> tuple[str, Meter]:
+        return self.key.product, self.meter
 
     @property
     def kind(self) -> AnomalyKind | None:

@@ -6,11 +6,12 @@ from collections.abc import Callable
 from contextlib import closing
 from dataclasses import replace
 
-from capgame.analyses.account.attribution import Finding, attribute
+from capgame.analyses.account.attribution import attribute
 from capgame.analyses.account.budget import EVENT_BUDGET, RerunBudget
 from capgame.analyses.account.builder import AccountBuilder
 from capgame.analyses.account.causes import Causes
 from capgame.analyses.account.comparison import Comparison, HarmGroups
+from capgame.analyses.account.findings import Finding
 from capgame.analyses.account.harms import read_harms
 from capgame.analyses.account.items import Account, Basis
 from capgame.analyses.account.nights import LevelNight, Night
@@ -20,14 +21,14 @@ from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
 from capgame.game.past import can_replay_run
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import RunResult, product_results
 from capgame.game.script import TimedMoves
 from capgame.levels.level import Level
 from capgame.reruns.steps import Steps, finish
 
 
 def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
-    """Return the account of a run's weakest product, spending about `events` simulator events at most on reruns.
+    """Return the account of a run, spending about `events` simulator events at most on reruns.
 
     If the run can't be repeated, its items have no causes.
     """
@@ -38,23 +39,22 @@ def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
 
 
 def account_of_result(level: Level, result: RunResult) -> Account | None:
-    """Return the account of a result's weakest product, or None if its run can't be repeated."""
+    """Return the account of a result, or None if its run can't be repeated."""
     if not _has_harm(result):
         return Account()
     config = RunChoices.of_result(result, level).config(level)
     return _investigate(config, tuple(build_move_script(config, result.script)), result, EVENT_BUDGET)
 
 
-def observed_account(run: HeadlessRun, product: str | None = None) -> Account:
-    """Return what was seen of a product, by default the weakest. It plays nothing again, and so has no causes."""
+def observed_account(run: HeadlessRun) -> Account:
+    """Return what was seen in a run. It plays nothing again, and so has no causes."""
     recording = Recording(run.judged, range(_end_us(run.judged.duration, run.result)))
-    name = run.service.name if product is None else product
-    harms = [harm for harm in read_harms(run.judged, recording.shift) if harm.key.product == name]
-    return AccountBuilder(recording).build([Finding([harm for harm in harms if not harm.is_waived], Basis.UNKNOWN)])
+    harms = [harm for harm in read_harms(run.judged, recording.shift) if not harm.is_waived]
+    return AccountBuilder(recording).build([Finding(harms, Basis.UNKNOWN)])
 
 
 def _investigate(config: RunConfig, moves: TimedMoves, result: RunResult, events: int) -> Account | None:
-    """Play a run again, and return its weakest product's account. Return None if that doesn't reproduce `result`."""
+    """Play a run again, and return its account. Return None if that doesn't reproduce `result`."""
     with closing(LevelNight(config, moves, result.stopped_us)) as night:
         try:
             recording = finish(night.record())
@@ -66,7 +66,8 @@ def _investigate(config: RunConfig, moves: TimedMoves, result: RunResult, events
 
 
 def _has_harm(result: RunResult) -> bool:
-    return result.uptime.in_time < result.uptime.offered or bool(result.counts)
+    parts = product_results(result).values()
+    return any(part.uptime.in_time < part.uptime.offered or part.counts for part in parts)
 
 
 def _end_us(duration_us: int, result: RunResult) -> int:
@@ -90,8 +91,7 @@ class Investigation:
         harms = read_harms(recording.session, recording.shift)
         boundaries = [at for suspect in self._suspects for at in (suspect.at_us, suspect.until_us)]
         self._groups = HarmGroups(harms, boundaries)
-        products = [service.name for service in recording.services]
-        self._harms = [harm for harm in harms if harm.key.product in products and not harm.is_waived]
+        self._harms = [harm for harm in harms if not harm.is_waived]
         self._measured: dict[tuple[Causes, int], Comparison | None] = {}
         self._prime_suspects = list_prime_suspects(self._suspects, self._harms, recording.failures)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from enum import Enum, StrEnum, auto
 
@@ -49,6 +49,7 @@ class Item:
     basis: Basis
     alternatives: tuple[Causes, ...] = ()  # one set of causes or, if each is `ENOUGH`, several
     is_exhaustive: bool = True  # False if the search ended before further sets were ruled out
+    needs_more: bool = False  # these causes alone don't bring it about, and the search didn't find what else it took
     anomalies: tuple[Anomaly, ...] = ()  # those of `operations`, if they were charged
     broken_contracts: tuple[str, ...] = ()
     explanation: Explanation | None = None
@@ -78,11 +79,11 @@ class Item:
 
 @dataclass(frozen=True, slots=True)
 class Account:
-    """The items of a run, worst first.
+    """The items of all products of a run, worst first.
 
     Items that break a contract come first, then those on a meter over its limit, then the rest, each by their share of
-    a limit. Pools come last. As an exception, if the meter that the first item is not on is over its limit, its worst
-    item moves up to second place, unless that is a pool.
+    a limit. Pools come last. As an exception, each meter of each product that is over its limit or has a broken
+    contract gets its worst item in before any meter's second, unless that is a pool.
     """
 
     items: tuple[Item, ...] = ()
@@ -97,6 +98,9 @@ class Account:
     def omission(self) -> Omission | None:
         """The clean-up that would have avoided the main item."""
         return self.items[0].omission if self.items else None
+
+    def of_product(self, product: str) -> Account:
+        return replace(self, items=tuple(item for item in self.items if item.product == product))
 
     def total(self, meter: Meter) -> Decimal:
         return sum((item.cost for item in self.items if item.meter is meter), Decimal(0))

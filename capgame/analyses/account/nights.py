@@ -13,7 +13,6 @@ from capgame.analyses.account.harms import read_harms
 from capgame.analyses.account.recording import Recording
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
-from capgame.game.results.schema import worst_product_index
 from capgame.game.script import SessionHook, TimedMoves
 from capgame.game.session import Session
 from capgame.moves import Move
@@ -48,10 +47,7 @@ class _Script:
 
 
 class LevelNight:
-    """The night of a run, which stopped at `stopped_us` unless that is None. Call `close` at the end.
-
-    Its account is about the weakest product.
-    """
+    """The night of a run, which stopped at `stopped_us` unless that is None. Call `close` at the end."""
 
     def __init__(self, config: RunConfig, moves: TimedMoves, stopped_us: int | None) -> None:
         self._config = config
@@ -70,8 +66,6 @@ class LevelNight:
             yield from rerun.settle_steps()
         # A move that was refused might be accepted in a rerun.
         self._moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
-        tallies = [service.judge.meters.tally for service in session.services]
-        recording.services = [session.services[worst_product_index(tallies)]]
         recording.faults = session.nemesis.begun
         return recording
 

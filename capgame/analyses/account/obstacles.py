@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, StrEnum, auto
 
+from capgame.nemesis.faults import Fault
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.values.units import SECOND_US
 
@@ -90,6 +91,8 @@ class NodeCondition:
 class LinkFault:
     links: Sequence[Link]
     delays_writes: bool  # no node can acknowledge a write on its own
+    fault: Fault | None = None  # known only in the true state, as is its resolved `target`
+    target: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from capgame.analyses.account.obstacles import Obstacle
+from capgame.nemesis.faults import Fault
 from capgame.values.declined_failover import DeclinedFailover
 
 
@@ -14,6 +15,15 @@ class Blocked:
 
     obstacle: Obstacle
     leader_role: str = "leader"  # the strategy's word for a leader
+
+
+@dataclass(frozen=True, slots=True)
+class BadLink:
+    """Requests to `node` depended on a link that a fault had made slow or lossy."""
+
+    node: str
+    fault: Fault
+    target: str  # with placeholders such as `leader` resolved
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +44,7 @@ class TooFewReplicas:
 
 @dataclass(frozen=True, slots=True)
 class ShortTimeout:
-    """The election timeout was shorter than any node's round trip to a majority."""
+    """The election timeout was no longer than any node's round trip to a majority."""
 
     timeout_us: int
     round_trip_us: int
@@ -57,6 +67,14 @@ class OverlongJob:
 
     hold_us: int
     deadline_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class ExpiredLease:
+    """A worker sent its job when it had held the lock for longer than its lease."""
+
+    held_us: int
+    ttl_us: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,10 +134,12 @@ class LastingFork:
 
 Reason = (
     Blocked
+    | BadLink
     | TooFewReplicas
     | ShortTimeout
     | ShareExhausted
     | OverlongJob
+    | ExpiredLease
     | TooFar
     | NoReplicaInReach
     | Late

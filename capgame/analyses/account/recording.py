@@ -8,7 +8,6 @@ from dataclasses import dataclass, field
 
 from capgame.analyses.account.failures import FailureLog
 from capgame.analyses.account.harms import AFTER_SETTLING
-from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
@@ -24,7 +23,6 @@ class Recording:
     shift: range  # from the start of the night to its end, or to where it was stopped
     failures: FailureLog = field(default_factory=FailureLog)
     unsettled_digest: str = ""  # of the history at the end of the shift
-    services: Sequence[Service] = ()  # the products that the account is about
     faults: Sequence[ActiveFault] = ()  # those that are suspected
     _times: list[int] = field(default_factory=list)
     _event_counts: list[int] = field(default_factory=list)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from capgame.analyses.account.causes import Causes, FaultCause, MoveCause, Omission
 from capgame.analyses.account.failures import FailureLog
@@ -48,7 +49,7 @@ def list_prime_suspects(suspects: Causes, harms: Sequence[Harm], failures: Failu
 
 
 def list_omissions(session: Session, shift: range, suspects: Causes) -> list[Omission]:
-    """Return the clean-ups for which there was time after a heal, and that the player didn't make."""
+    """Return the clean-ups for which there was time after a heal, and that the player made late or never."""
     faults = [suspect for suspect in suspects if isinstance(suspect, FaultCause)]
     moves = [suspect for suspect in suspects if isinstance(suspect, MoveCause)]
     return [*_omitted_undos(session, shift, faults, moves), *_omitted_replays(session, shift, faults, moves)]
@@ -58,17 +59,21 @@ def _omitted_undos(
     session: Session, shift: range, faults: Sequence[FaultCause], moves: Sequence[MoveCause]
 ) -> Iterator[Omission]:
     """Yield an omission for each move that was left in force after the heal of a fault that it may have answered."""
-    for healed_us in heal_times([_as_it_happened(cause, shift) for cause in faults]):
-        if healed_us + REACTION_US >= shift.stop:
-            break
+    heals = heal_times([_as_it_happened(cause, shift) for cause in faults])
+    since_us = shift.start
+    for healed_us, next_us in pairwise([*heals, shift.stop]):
+        if next_us <= healed_us + REACTION_US:  # one clean-up serves both heals, or the shift is over
+            continue
         next_fault_us = min((fault.at_us for fault in faults if fault.at_us >= healed_us), default=shift.stop)
-        healed = [fault for fault in faults if fault.until_us == healed_us]
+        healed = [fault for fault in faults if since_us < fault.until_us <= healed_us]
+        since_us = healed_us
         for cause in moves:
             undo = _undoing_move(session, cause.move)
             until_us = min(cause.until_us, next_fault_us)
             was_left_on = cause.at_us < healed_us < until_us - REACTION_US
             if undo and was_left_on and _may_answer(cause, healed):
-                yield Omission(healed_us + CLEAN_UP_DELAY_US, until_us, undo, cause)
+                made_late = _first_like(undo, moves, healed_us) if cause.until_us < shift.stop else None
+                yield Omission(healed_us + CLEAN_UP_DELAY_US, until_us, undo, cause, healed_us, made_late)
 
 
 def _omitted_replays(
@@ -76,9 +81,22 @@ def _omitted_replays(
 ) -> Iterator[Omission]:
     """Yield an omission for each time after which the player could have replayed discarded updates, but didn't."""
     for due_us in _replay_times(faults, moves, shift):
-        if due_us + REACTION_US < shift.stop and _lacks_replay(session, moves, due_us):
-            at_us = due_us + CLEAN_UP_DELAY_US + REPLAY.row.takes_us
-            yield Omission(at_us, shift.stop, REPLAY)
+        if due_us + REACTION_US >= shift.stop or not can_replay(session):
+            continue
+        at_us = due_us + CLEAN_UP_DELAY_US + REPLAY.row.takes_us
+        later = [cause for cause in moves if cause.move.verb == MoveKind.RECONCILE and cause.until_us >= due_us]
+        if not later and any(service.inspector.discarded_updates() for service in session.services):
+            yield Omission(at_us, shift.stop, REPLAY, healed_us=due_us)
+        elif later and later[0].move == REPLAY and later[0].at_us > due_us + REACTION_US:
+            yield Omission(at_us, shift.stop, REPLAY, healed_us=due_us, made_late=later[0])
+
+
+def _first_like(move: Move, moves: Sequence[MoveCause], since_us: int) -> MoveCause | None:
+    """Return the player's first move from `since_us` on that has the same verb and arguments, in any order."""
+    for cause in moves:
+        if cause.at_us >= since_us and cause.move.verb == move.verb and set(cause.move.args) == set(move.args):
+            return cause
+    return None
 
 
 def _replay_times(faults: Sequence[FaultCause], moves: Sequence[MoveCause], shift: range) -> list[int]:
@@ -113,7 +131,7 @@ def _faults(session: Session, shift: range, begun: Sequence[ActiveFault]) -> Ite
             target=active.target or active.fault.target,
             leader=leaders[-1] if leaders else cluster.members[0],
             is_partition=any(set(link) <= set(cluster.members) for link in severed_links(active)),
-            slowed_nodes=active.slowed_nodes,
+            nodes=active.machines,
         )
 
 
@@ -136,10 +154,17 @@ def _end_of_effect(record: MoveRecord, later: Sequence[MoveRecord], shift: range
     if verb.again is not RepeatEffect.SETS and not verb.appoints:
         return record.due
     for other in later:
-        is_same_switch = other.move.row.origin is verb.origin and other.move.args[:1] == record.move.args[:1]
-        if other.done and (is_same_switch or (verb.appoints and other.move.row.appoints)):
+        if other.done and _replaces(other.move, record.move):
             return other.due
     return shift.stop
+
+
+def _replaces(later: Move, earlier: Move) -> bool:
+    if earlier.row.sets_members:
+        return later.row.sets_members
+    if earlier.row.appoints:
+        return later.row.appoints
+    return later.row.origin is earlier.row.origin and later.args[:1] == earlier.args[:1]
 
 
 def _as_it_happened(cause: FaultCause, shift: range) -> Fault:
@@ -153,12 +178,6 @@ def _undoing_move(session: Session, move: Move) -> Move | None:
     """Return the move that restores the state at the start of the shift, if there is one."""
     if move.verb == MoveKind.READS and move.args[-1] == STRONG_READS:  # they are strong at the start
         return None
-    return undoing_move(move, session.config.knob_texts)
-
-
-def _lacks_replay(session: Session, moves: Sequence[MoveCause], healed_us: int) -> bool:
-    """Return whether discarded updates are left to replay, and no `reconcile` took effect from `healed_us` on."""
-    has_discards = any(service.inspector.discarded_updates() for service in session.services)
-    if not (can_replay(session) and has_discards):
-        return False
-    return not any(cause.move.verb == MoveKind.RECONCILE and cause.until_us >= healed_us for cause in moves)
+    can_reconfigure = MoveKind.RECONFIGURE in session.legal_moves.allow
+    members = session.services[0].cluster.members if can_reconfigure else ()
+    return undoing_move(move, session.config.knob_texts, members)

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from capgame.analyses.account.obstacles import (
     LEADER_CHANGE_WINDOW_US,
     LONG_QUEUE_LENGTH,
     ClusterState,
+    LinkFault,
     NodeCondition,
     Trouble,
 )
@@ -21,7 +22,7 @@ LOCK_WAIT_GRACE_US = SECOND_US  # requests made while a lock was held may wait t
 
 
 def read_cluster(service: Service, nemesis: Nemesis) -> ClusterState:
-    """Return a product's state now. It has no degraded links, because reruns tell better whether those matter."""
+    """Return a product's state now."""
     strategy = service.config.strategy
     statuses = service.statuses()
     cut_links = {link for active in nemesis.active for link in severed_links(active)}
@@ -32,6 +33,7 @@ def read_cluster(service: Service, nemesis: Nemesis) -> ClusterState:
         nodes={name: _read_node(service, name, statuses, cut_links) for name in service.cluster.machines},
         members=service.cluster.members,
         cut_links=cut_links,
+        link_faults=list(_link_faults(nemesis)),
         is_chain=strategy.in_line,
         lacks_leader=bool(service.cluster.reigns or strategy.by_majority) and not (strategy.leaderless or has_leader),
         elections=recent_reigns if strategy.by_majority else 0,
@@ -64,6 +66,15 @@ def find_absent_holder(service: Service, newest_first: Iterable[ActiveFault]) ->
         if name in workers and workers[name].paused:
             return name, Trouble.PAUSED
     return None
+
+
+def _link_faults(nemesis: Nemesis) -> Iterator[LinkFault]:
+    """Yield the faults that delay or lose messages. Whether those matter is for the reruns to say."""
+    for active in nemesis.active:
+        fault = active.fault
+        if active.degraded_links and (fault.amount("delay") or fault.amount("loss")):
+            target = active.target or fault.target
+            yield LinkFault(active.degraded_links, delays_writes=True, fault=fault, target=target)
 
 
 def _read_node(

@@ -16,11 +16,14 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.inspection import ask
 from capgame.nemesis.kinds import FaultKind
 from capgame.sim.evidence import Sighting
+from capgame.strategies.locks import TTL
 from capgame.strategies.mechanisms import RareState
+from capgame.values.sequential import JOB
 
 MAX_EXAMINED = 60  # of an item's charges, evenly spaced
 DIRTY_READ = "dirty-read"
 NO_SEAT_LEFT = "no-seat-left"
+EXPIRED_LEASE = "expired-lease"
 MINOR_NODE_ONE_IN = 5  # a node is not named if another was sighted more than this many times as often
 # Only a fault or a move brings these about, so they can't explain what the strategy does anyway.
 STATES_WITH_A_CAUSE = (
@@ -64,18 +67,33 @@ def _lasting_fork(evidence: RunEvidence, item: Item) -> Explanation | None:
 
 
 def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Sighting] | None:
-    """Return the name of what explains one anomaly (a dirty read, a resold seat or a mechanism), with its evidence."""
+    """Return the name of what explains one anomaly (such as a dirty read or a mechanism), with its evidence."""
     if dirty := evidence.dirty_reads.get(anomaly):
         return DIRTY_READ, Sighting(DIRTY_READ, dirty.read.at, dirty.read.node or "", anomaly.key)
     was_resold = anomaly.operations[0] in evidence.service.judge.ledger.refundable
-    # The lack of a seat is the reason only if no timely clean-up would have saved the sale.
-    if anomaly.kind is AnomalyKind.LOST_SEAT and was_resold and not item.omission:
+    # The lack of a seat is not the reason if the player never tried to save the sale, and could have.
+    was_never_tried = item.omission is not None and item.omission.made_late is None
+    if anomaly.kind is AnomalyKind.LOST_SEAT and was_resold and not was_never_tried:
         seller = evidence.involved(anomaly)[0].node or ""
         return NO_SEAT_LEFT, Sighting(NO_SEAT_LEFT, anomaly.at, seller, anomaly.key)
+    if sighting := _expired_lease(evidence, anomaly):
+        return EXPIRED_LEASE, sighting
     if match := evidence.explain(anomaly, _ruled_out_states(item)):
         mechanism, sighting = match
         return mechanism.name, sighting
     return None
+
+
+def _expired_lease(evidence: RunEvidence, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of a wrong job if it was sent more than a lease after its grant."""
+    if anomaly.kind is not AnomalyKind.DOUBLE_EXECUTION:
+        return None
+    job, *_, grant = evidence.involved(anomaly)
+    ttl_us = evidence.knobs_at(grant.at).get(TTL.name)
+    if job.f != JOB or grant.ended is None or not isinstance(ttl_us, int) or job.at - grant.ended <= ttl_us:
+        return None
+    details = {"held_us": job.at - grant.ended, "ttl_us": ttl_us}
+    return Sighting(EXPIRED_LEASE, job.at, job.node or "", anomaly.key, details=details)
 
 
 def _ruled_out_states(item: Item) -> tuple[RareState, ...]:
@@ -100,6 +118,11 @@ def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:
         return reasons.DirtyReads(nodes)
     if name == NO_SEAT_LEFT:
         return reasons.NoSeatLeft(nodes)
+    if name == EXPIRED_LEASE:
+        held_us, ttl_us = sightings[0].details.values()
+        assert isinstance(held_us, int)
+        assert isinstance(ttl_us, int)
+        return reasons.ExpiredLease(held_us, ttl_us)
     # The commonest details, since a knob may have been tuned on the way.
     candidates = [tuple(sighting.details.items()) for sighting in sightings if sighting.node == nodes[0]]
     return reasons.MechanismSeen(name, nodes, max(candidates, key=candidates.count))

@@ -132,16 +132,16 @@ def _meets_expectations(request: RunRequest, until_us: int | None) -> bool:
 def _result_json(run: HeadlessRun, *, with_account: bool) -> dict[str, object]:
     document: dict[str, object] = as_json(run.result)
     if with_account:
-        document["account"] = _account_json(run)
+        document |= _account_json(run)
     return document
 
 
-def _account_json(run: HeadlessRun) -> object:
+def _account_json(run: HeadlessRun) -> dict[str, object]:
     from capgame.analyses.account.investigation import account_of
-    from capgame.api.account import public_items
+    from capgame.api.account import account_json
 
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):
-        return as_json(public_items(run.config.level, run.result, account_of(run)))
+        return account_json(run.config.level, run.result, account_of(run))
 
 
 def _debrief_text(run: HeadlessRun, *, all_items: bool) -> str:

@@ -104,7 +104,7 @@ def list_rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> S
 
 def _main_item(rival: ProductRun) -> Item | None:
     """Return the main item of a rival's account, or None unless it cost something or broke a contract."""
-    item = observed_account(rival.run, rival.service.name).main_item
+    item = observed_account(rival.run).of_product(rival.service.name).main_item
     return item if item and is_costly(item) else None
 
 

@@ -1,6 +1,6 @@
 """The account on the result, which has a fixed area for it, and in the details' list.
 
-A 89 lost seats: DOOR cut off from WEB at 0:04 + your “promote n2” at 0:05
+A 89 lost seats: DOOR cut off from WEB at 0:04, plus your “promote n2” at 0:05
   n2 took over at 0:07, but n1 kept acknowledging updates that n2 didn't have.
 B 44 failed requests: DOOR cut off from WEB at 0:04
 """
@@ -14,13 +14,13 @@ from capgame.i18n import join_sentences, punctuate, tr
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.debrief.outcome import draw_outcome
 from capgame.render.flow import COLUMN, NEXT_LINE, StyledText
-from capgame.render.text import text_width, wrap
-from capgame.views.account.items import ItemView, leading_items
+from capgame.render.text import clip, text_width, wrap
+from capgame.views.account.items import POOL_MARK, ItemView, are_notable, describe_omitted, leading_items
 from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.view import DebriefView
 
 MAX_TEXT_WIDTH = 116
-MAX_FORMULA_ROWS = 2
+MAX_HEADING_ROWS = 2
 INDENT = 2  # for an item's letter
 DATA_ROWS = 2  # the least for a picture of the data with its counts
 
@@ -42,7 +42,7 @@ def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, r
     """
     items = leading_items(report.items)
     shows_data = outcome is not None and outcome.has_harmed_data and (not items or items[0].is_wrong_answer)
-    blocks = _choose_blocks(canvas, report, remark, DATA_ROWS if shows_data else 0)
+    blocks = _blocks_with_omitted(canvas, report, remark, DATA_ROWS if shows_data else 0)
     y = 0
     for block in blocks:
         for row, line in enumerate(block.lines):
@@ -57,7 +57,7 @@ def draw_account(canvas: Canvas, report: DebriefView, outcome: Outcome | None, r
         picture = canvas.blank(canvas.width, canvas.height - y)
         draw_outcome(picture, outcome, shows_data=shows_data)
         canvas.paste(0, y, picture)
-    return [block.heads for block in blocks if block.heads]
+    return _shown_items(blocks)
 
 
 def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:
@@ -71,6 +71,27 @@ def item_row(view: ItemView, example: str, *, is_selected: bool) -> StyledText:
         NEXT_LINE,
         join_sentences(punctuate("{}.", view.place), view.detail, example),
     ]
+
+
+def _blocks_with_omitted(canvas: Canvas, report: DebriefView, remark: str, picture_rows: int) -> list[_Block]:
+    """Return the blocks that fit, with a line on what the other items hold. If that is little, it takes no row away."""
+    blocks = _choose_blocks(canvas, report, remark, picture_rows)
+    omitted = [view for view in report.items if view not in _shown_items(blocks)]
+    if not omitted:
+        return blocks
+    is_full = sum(len(block.lines) for block in blocks) + picture_rows >= canvas.height
+    if is_full and not are_notable(omitted):
+        return blocks
+    if is_full:
+        blocks = _choose_blocks(canvas.blank(canvas.width, canvas.height - 1), report, remark, picture_rows)
+    text = describe_omitted(report.items, _shown_items(blocks))
+    line = _Block([clip(f"{POOL_MARK} {text}", canvas.width)], canvas.palette.muted)
+    after_items = max((index + 1 for index, block in enumerate(blocks) if block.indent), default=len(blocks))
+    return [*blocks[:after_items], line, *blocks[after_items:]]
+
+
+def _shown_items(blocks: Sequence[_Block]) -> list[ItemView]:
+    return [block.heads for block in blocks if block.heads]
 
 
 def _choose_blocks(canvas: Canvas, report: DebriefView, remark: str, picture_rows: int) -> list[_Block]:
@@ -115,9 +136,11 @@ def _details_once(items: Sequence[ItemView]) -> Iterator[str]:
 
 
 def _wrap_heading(view: ItemView, width: int) -> list[str]:
-    """Wrap an item's heading, or its brief one if a formula of causes would push out the sentence below."""
+    """Wrap an item's heading, or its brief one if its causes are a formula or would push out the sentence below."""
     lines = wrap(view.heading, width)
-    return lines if len(lines) <= MAX_FORMULA_ROWS else wrap(view.brief_heading, width)
+    if view.is_formula or len(lines) > MAX_HEADING_ROWS:
+        return wrap(view.brief_heading, width)
+    return lines
 
 
 def _wrap(text: str, width: int) -> list[str]:

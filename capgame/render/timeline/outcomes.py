@@ -41,15 +41,17 @@ def draw_outcome_column(
 ) -> None:
     """Draw a stacked bar: served requests below, failures above.
 
-    Any failure gets at least an eighth of a cell, or a whole cell in the monochrome modes.
+    Any failure gets at least an eighth of a cell, or a whole cell in the monochrome modes. Failures look like the
+    commoner of their two kinds, but the top cell shows any wrong answer.
     """
     palette = canvas.palette
     ok, missed, wrong = counts
-    failure_colour, failure_glyph = (palette.wrong, "╳") if wrong >= missed else (palette.unanswered, "╱")
     ok_eighths = ok * rows * 8 // sum(counts)
     for row in range(rows):
         eighths = ok_eighths - 8 * row
         y = bottom - row
+        shows_wrong = wrong >= missed or (wrong > 0 and row == rows - 1)
+        failure_colour, failure_glyph = (palette.wrong, "╳") if shows_wrong else (palette.unanswered, "╱")
         if eighths >= 8:
             canvas.put(x, y, "█" * width, palette.ok_fill)
         elif not canvas.mode.coloured:

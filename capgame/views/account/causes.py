@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from capgame.analyses.account.causes import Cause, FaultCause, MoveCause, Omission
 from capgame.analyses.account.items import Basis, Item
 from capgame.i18n import join_names, tr
 from capgame.nemesis.descriptions import describe_link_text, link_effects
 from capgame.nemesis.partitions.topology import Topology
-from capgame.values.units import format_clock
+from capgame.values.units import SECOND_US, format_clock
 from capgame.views.wording.cuts import FaultStart, timeline_labels
 from capgame.views.wording.regions import capitalize_regions
 
@@ -21,47 +22,74 @@ _WITHOUT_CAUSES = {
 }
 
 
-def describe_causes(item: Item, topology: Topology, start_us: int) -> str:
-    """Return a phrase such as "n4 paused at 0:04 + n1 down at 0:20". Its times count from `start_us`."""
+class CauseText(NamedTuple):
+    text: str
+    is_formula: bool = False  # it needs "+" and brackets
+
+
+def describe_causes(item: Item, topology: Topology, start_us: int) -> CauseText:
+    """Return a phrase such as "n4 paused at 0:04, plus n1 down at 0:20". Its times count from `start_us`."""
     if not item.alternatives:
-        return tr(_WITHOUT_CAUSES[item.basis])
+        return CauseText(tr(_WITHOUT_CAUSES[item.basis]))
     names = _name_causes(item, topology, start_us)
     # Slow links that begin together may share one label.
     labelled = [tuple(dict.fromkeys(names[cause] for cause in causes)) for causes in item.alternatives]
     sets = list(dict.fromkeys(labelled))
     if len(sets) > 1:
-        return _describe_alternatives(sets)
-    phrase = " + ".join(sets[0])
+        return _describe_alternatives(sets, needs_more=item.needs_more)
+    phrase = _join_needed(sets[0])
+    if item.needs_more:
+        return CauseText(tr("account.needs-more", causes=phrase))
     if not item.is_exhaustive:
-        return tr("account.one-enough", causes=phrase)
+        return CauseText(tr("account.one-enough", causes=phrase))
     if all(isinstance(cause, MoveCause) for cause in item.causes):
-        return tr("account.price-of", moves=phrase)
-    return phrase
+        return CauseText(tr("account.price-of", moves=join_names(sets[0])))
+    return CauseText(phrase)
 
 
-def summarize_causes(item: Item) -> str:
-    """Say only whether an item's several causes are faults, moves or both."""
-    are_faults = [isinstance(cause, FaultCause) for cause in item.causes]
-    if all(are_faults):
+def summarize_causes(item: Item, topology: Topology, start_us: int) -> str:
+    """Name the one move among an item's several causes, or say only whether they are faults, moves or both."""
+    moves = [cause for cause in item.causes if not isinstance(cause, FaultCause)]
+    if not moves:
         return tr("account.several-faults")
-    return tr("account.faults-and-moves" if any(are_faults) else "account.several-moves")
+    if len(moves) == len(item.causes):
+        return tr("account.several-moves")
+    is_needed = all(moves[0] in causes for causes in item.alternatives)
+    if len(moves) == 1 and is_needed and len(item.causes) > 2:
+        name = _name_causes(item, topology, start_us)[moves[0]]
+        return _join_needed([name, tr("account.several-faults")])
+    return tr("account.faults-and-moves")
 
 
-def _describe_alternatives(sets: Sequence[Sequence[str]]) -> str:
-    """Word several sets of causes that are each enough: "A or B", "A + (B or C)" or "any 2 of A, B and C"."""
+def _describe_alternatives(sets: Sequence[Sequence[str]], *, needs_more: bool) -> CauseText:
+    """Word several sets of causes: "A or B", "A, plus either B or C", "any 2 of A, B and C" or "A or (B + C)"."""
     common = [name for name in sets[0] if all(name in names for names in sets)]
     rests = [_without(names, common) for names in sets]
     if not all(rests):  # the common causes are enough by themselves
-        return " + ".join(common)
+        return CauseText(_join_needed(common))
     others = list(dict.fromkeys(name for names in rests for name in names))
     size = len(rests[0])
     is_every_choice = all(len(names) == size for names in rests) and len(rests) == math.comb(len(others), size)
-    if is_every_choice and size > 1:
-        return " + ".join([*common, tr("account.any-of", number=size, causes=join_names(others))])
-    choice = join_names([_bracket(names) for names in rests], "or")
+    is_any_of = is_every_choice and size > 1
+    if is_any_of:
+        phrase = tr("account.any-of", number=size, causes=join_names(others))
+    else:
+        phrase = join_names([_bracket(names) for names in rests], "or")
     if common:
-        return " + ".join([*common, f"({choice})"])
-    return tr("account.each-enough", causes=choice)
+        phrase = _join_needed([*common, phrase if is_any_of else tr("account.either", causes=phrase)])
+    if needs_more:
+        phrase = tr("account.needs-more", causes=phrase)
+    elif not common and not is_any_of:
+        phrase = tr("account.each-enough", causes=phrase)
+    return CauseText(phrase, is_formula=not is_every_choice)
+
+
+def _join_needed(names: Sequence[str]) -> str:
+    """Join causes with "plus", because the name of a cut often has an "and" of its own."""
+    phrase = names[0]
+    for name in names[1:]:
+        phrase = tr("account.plus", causes=phrase, other=name)
+    return phrase
 
 
 def _without(names: Sequence[str], unwanted: Sequence[str]) -> list[str]:
@@ -85,12 +113,24 @@ def _name_causes(item: Item, topology: Topology, start_us: int) -> dict[Cause, s
                 name = tr("account.fault", fault=_describe_link(cause, topology) or labels[cause], at=at)
             case MoveCause():
                 name = tr("account.move", move=cause.move.text, at=at)
-            case Omission(undoes=MoveCause() as earlier):
-                name = tr("account.left-on", move=earlier.move.text)
             case _:
-                name = tr("account.not-reconciled")
+                name = _describe_omission(cause, start_us)
         names[cause] = name
     return names
+
+
+def _describe_omission(omission: Omission, start_us: int) -> str:
+    if late := omission.made_late:
+        at = format_clock(late.at_us - start_us, tenths=False)
+        seconds = round((late.at_us - omission.healed_us) / SECOND_US)
+        return tr("account.came-late", move=late.move.text, at=at, seconds=seconds)
+    if omission.undoes is None:
+        return tr("account.not-reconciled")
+    earlier = omission.undoes.move
+    if earlier.row.sets_members:
+        removed = [name for name in omission.move.args if name not in earlier.args]
+        return tr("account.left-out", move=earlier.text, nodes=join_names(removed))
+    return tr("account.left-on", move=earlier.text)
 
 
 def _describe_link(cause: FaultCause, topology: Topology) -> str:

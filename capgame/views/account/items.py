@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from string import ascii_uppercase
+from types import MappingProxyType
 
+from capgame.analyses.account.agreement import SWITCHES
 from capgame.analyses.account.causes import FaultCause
-from capgame.analyses.account.failures import SWITCHES
 from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.analyses.account.reasons import Blocked, Refusal
 from capgame.analyses.correctness import ANY_KIND
@@ -27,6 +28,7 @@ MAX_REGIONS_NAMED = 3
 MAX_LEADING_ITEMS = 3
 NOTABLE_SHARE = 0.02  # of a limit
 POOL_MARK = "·"
+NO_PRICES: Mapping[str, Decimal] = MappingProxyType({})
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,8 +37,10 @@ class ItemView:
 
     item: Item
     mark: str  # its letter on the timeline
-    harm: str  # "89 lost seats", and what they count as if that differs
-    cause: str  # "DOOR cut off from WEB at 0:04 + your “promote n2” at 0:05"
+    harm: str  # "89 lost seats", with its product if there are several, and what they count as if that differs
+    cause: str  # "DOOR cut off from WEB at 0:04, plus your “promote n2” at 0:05"
+    brief_cause: str  # "several faults (see details)"; empty if there is only one cause
+    is_formula: bool  # `cause` has signs and brackets, which only the details show
     place: str  # "DOOR, 0:07–0:37"
     why: str  # a sentence in the protocol's terms; empty without evidence
     failover: str  # a sentence on what the cluster did by itself, or declined to do
@@ -51,10 +55,8 @@ class ItemView:
 
     @property
     def brief_heading(self) -> str:
-        """The heading, with a few words in place of a choice between sets of causes."""
-        if len(self.item.alternatives) < 2:
-            return self.heading
-        return punctuate("{}: {}", self.harm, summarize_causes(self.item))
+        """The heading, with a few words in place of several causes."""
+        return punctuate("{}: {}", self.harm, self.brief_cause or self.cause)
 
     @property
     def detail(self) -> str:
@@ -67,17 +69,21 @@ class ItemView:
         return join_sentences(punctuate("{}: {}.", counted, self.cause), self.detail)
 
 
-def item_views(account: Account, level: Level, unit_price: Decimal = ONE) -> tuple[ItemView, ...]:
-    """Word the items. `unit_price` is that of one unit on the correctness meter."""
+def item_views(account: Account, level: Level, unit_prices: Mapping[str, Decimal] = NO_PRICES) -> tuple[ItemView, ...]:
+    """Word the items. `unit_prices` has, by product, that of one unit on the correctness meter, unless it is 1."""
     topology = build_topology(level)
     views = []
     for index, item in enumerate(account.items):
         is_lettered = item.basis is not Basis.POOLED and index < len(ascii_uppercase)
+        harm = describe_harm(item, unit_prices.get(item.product, ONE))
+        cause = describe_causes(item, topology, account.start_us)
         view = ItemView(
             item=item,
             mark=ascii_uppercase[index] if is_lettered else POOL_MARK,
-            harm=describe_harm(item, unit_price),
-            cause=describe_causes(item, topology, account.start_us) if account.is_complete else tr("account.pending"),
+            harm=with_product(item, harm),
+            cause=cause.text if account.is_complete else tr("account.pending"),
+            brief_cause=summarize_causes(item, topology, account.start_us) if len(item.causes) > 1 else "",
+            is_formula=cause.is_formula,
             place=_describe_place(item, account.start_us),
             why=_describe_why(item, account.start_us),
             failover=describe_failover(item.failover, account.start_us),
@@ -89,8 +95,32 @@ def item_views(account: Account, level: Level, unit_price: Decimal = ONE) -> tup
 def leading_items(items: Sequence[ItemView]) -> list[ItemView]:
     """Return the few items that a result shows: the first, then those that cost much or break a contract. No pools."""
     named = [view for view in items if view.item.basis is not Basis.POOLED]
-    notable = [view for view in named[1:] if view.item.share >= NOTABLE_SHARE or view.item.broken_contracts]
+    notable = [view for view in named[1:] if are_notable([view])]
     return [*named[:1], *notable][:MAX_LEADING_ITEMS]
+
+
+def are_notable(items: Sequence[ItemView]) -> bool:
+    """Return whether these items together cost much, or break a contract."""
+    share = sum(view.item.share for view in items)
+    return share >= NOTABLE_SHARE or any(view.item.broken_contracts for view in items)
+
+
+def describe_omitted(items: Sequence[ItemView], shown: Sequence[ItemView]) -> str:
+    """Say how much those `items` hold that are not `shown`, or return "" if there are none."""
+    omitted = [view for view in items if view not in shown]
+    return tr("account.omitted", count=len(omitted), harms=_count_harms_in(omitted)) if omitted else ""
+
+
+def _count_harms_in(items: Sequence[ItemView]) -> str:
+    """Return what some items hold together: "45 failed requests and 3 lost seats"."""
+    counts = []
+    if failed := sum(view.item.count for view in items if not view.is_wrong_answer):
+        counts.append(tr("account.failed", count=failed))
+    wrong = [view.item for view in items if view.is_wrong_answer]
+    if number := sum(item.count for item in wrong):
+        kind = wrong[0].kind if all(item.kind is wrong[0].kind for item in wrong) else None
+        counts.append(tr("briefing.so-many", number=number, kind=anomaly_name(kind or ANY_KIND, number)))
+    return join_names(counts)
 
 
 def count_harm(item: Item) -> str:
@@ -98,6 +128,11 @@ def count_harm(item: Item) -> str:
     if item.meter is Meter.UPTIME:
         return tr("account.failed", count=item.count)
     return tr("briefing.so-many", number=item.count, kind=anomaly_name(item.kind or ANY_KIND, item.count))
+
+
+def with_product(item: Item, harm: str) -> str:
+    """Put the item's product before a count of its harm, if the level has several."""
+    return tr("account.of-product", product=item.product, harm=harm) if item.product else harm
 
 
 def describe_harm(item: Item, unit_price: Decimal = ONE) -> str:

@@ -9,10 +9,17 @@ from capgame.analyses.account.obstacles import ObstacleKind, Trouble
 from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
 from capgame.game.results.schema import Takeover
 from capgame.i18n import join_clauses, join_names, region_name, tr, tr_reason, tr_term
+from capgame.nemesis.descriptions import describe_link_text
 from capgame.values.declined_failover import Obstacle
 from capgame.values.sequential import READ, WRITE
-from capgame.values.units import format_clock, format_duration, format_ms
+from capgame.values.units import format_clock, format_duration, format_ms, format_seconds
 from capgame.views.wording.dirty_reads import name_nodes
+
+_LINK_MESSAGES = {  # by whether messages are delayed, and whether they are lost
+    (True, False): "account.link-slow",
+    (False, True): "account.link-lossy",
+    (True, True): "account.link-slow-and-lossy",
+}
 
 
 def describe_explanation(explanation: Explanation | None, start_us: int) -> str:
@@ -39,14 +46,12 @@ def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> 
 
 def _describe_reason(reason: Reason, start_us: int) -> str:
     match reason:
-        case reasons.Blocked():
-            return _describe_obstacle(reason)
+        case reasons.Blocked() | reasons.BadLink() | reasons.NoReplicaInReach():
+            return _describe_path(reason)
         case reasons.TooFewReplicas(node, available, total, needed, needed_for):
             need = tr(f"account.needs-{needed_for}", needed=needed)
             message_id = "account.few-reached" if node else "account.few-running"
             return tr(message_id, node=node, count=available, total=total, need=need)
-        case reasons.NoReplicaInReach():
-            return tr("account.no-replica-in-reach")
         case reasons.ShareExhausted():
             return _describe_share(reason)
         case reasons.Refusal(error):
@@ -63,8 +68,23 @@ def _describe_reason(reason: Reason, start_us: int) -> str:
             return _describe_timing(reason)
 
 
-def _describe_timing(reason: reasons.ShortTimeout | reasons.OverlongJob | reasons.TooFar | reasons.Late) -> str:
+def _describe_path(reason: reasons.Blocked | reasons.BadLink | reasons.NoReplicaInReach) -> str:
     match reason:
+        case reasons.Blocked():
+            return _describe_obstacle(reason)
+        case reasons.BadLink(node, fault, target):
+            message_id = _LINK_MESSAGES[bool(fault.amount("delay")), bool(fault.amount("loss"))]
+            return tr(message_id, node=node, road=describe_link_text(target))
+        case reasons.NoReplicaInReach():
+            return tr("account.no-replica-in-reach")
+
+
+def _describe_timing(
+    reason: reasons.ShortTimeout | reasons.OverlongJob | reasons.ExpiredLease | reasons.TooFar | reasons.Late,
+) -> str:
+    match reason:
+        case reasons.ExpiredLease(held_us, ttl_us):
+            return tr("account.lease-expired", held=format_seconds(held_us), ttl=format_seconds(ttl_us))
         case reasons.ShortTimeout(timeout_us, round_trip_us):
             return tr("account.short-timeout", timeout=format_ms(timeout_us), trip=format_ms(round_trip_us))
         case reasons.OverlongJob(hold_us, deadline_us):
@@ -95,7 +115,7 @@ def _describe_obstacle(reason: reasons.Blocked) -> str:
             return tr("account.went-to", node=_describe_peers(obstacle.troubles))
         case _:
             # The remaining kinds name one troubled node. Two that name none never get here: `NO_MAJORITY` becomes
-            # `TooFewReplicas`, and `DEGRADED_LINK` needs link faults, which `true_state.read_cluster` leaves out.
+            # `TooFewReplicas`, and `DEGRADED_LINK` becomes `BadLink`.
             [(_, trouble)] = obstacle.troubles
             return tr("account.node-was", who=_name_troubled_node(reason), state=tr(f"account.state-{trouble}"))
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from capgame.analyses.correctness import CorrectnessUsage, result_correctness
 from capgame.game.config import product_level
 from capgame.game.results.schema import (
+    ProductResult,
     RunResult,
     UptimeResult,
     standing_anomalies,
@@ -51,9 +52,25 @@ def describe_ending(level: Level, result: RunResult) -> EndingText:
 
 @in_level_words
 def describe_broken_limits(level: Level, result: RunResult) -> str:
-    """Name each contract and limit that a lost run broke, in the meters' units; "" for any other run."""
+    """Name each contract and limit that a lost run broke, in the meters' units; "" for any other run.
+
+    Of several products, those with a broken contract come first, and then the weakest.
+    """
     if result.outcome is not RunOutcome.LOST:
         return ""
+    if not result.products:
+        return _describe_broken_limits_of(level, result)
+    lost = [product for product in result.products if product.outcome is RunOutcome.LOST]
+    lost.sort(key=lambda product: ("broken" not in product.contracts.values(), product.score))
+    sentences = []
+    for product in lost:
+        limits = _describe_broken_limits_of(level_of_product(level, product.name), product)
+        sentences.append(tr("account.in-product", product=product.name, limits=limits))
+    return join_sentences(*sentences)
+
+
+def _describe_broken_limits_of(level: Level, result: RunResult | ProductResult) -> str:
+    """`level` is that of the result's product."""
     broken = [tr(f"briefing.never.{name}") for name, state in result.contracts.items() if state == "broken"]
     sentences = [tr("account.forbidden", kinds=join_names(broken))] if broken else []
     exceeded = []
@@ -61,7 +78,7 @@ def describe_broken_limits(level: Level, result: RunResult) -> str:
         limit = format_amount(displayed_uptime_budget(result.uptime))
         exceeded.append(tr("account.over-limit", used=_count_failures(result), limit=limit))
     if result.truth.overspent and not broken:  # "max 5" would seem to contradict "forbids"
-        usage = correctness_usage(level, result)
+        usage = result_correctness(level, result)
         unit = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else name_unit(usage)
         used = tr("account.amount", amount=format_total(usage.used), unit=unit)
         exceeded.append(tr("account.over-limit", used=used, limit=format_total(usage.allowed)))
@@ -69,27 +86,28 @@ def describe_broken_limits(level: Level, result: RunResult) -> str:
         sentences.append(punctuate("{}.", join_names(exceeded)))
     if result.uptime.overspent:
         sentences.append(describe_weights(level, result))
-    text = join_sentences(*sentences)
-    return tr("account.in-product", product=weakest_product(result), limits=text) if result.products else text
+    return join_sentences(*sentences)
 
 
-def _count_failures(result: RunResult) -> str:
+def _count_failures(result: RunResult | ProductResult) -> str:
     """Word what the uptime budget was charged, in failed requests or in weighted units."""
     if _is_weighted(result):
         return tr("account.amount", amount=format_amount(result.uptime.spent), unit=tr("display.unit-weighted"))
     return tr("account.failed", count=int(result.uptime.spent))
 
 
-@in_level_words
-def describe_weights(level: Level, result: RunResult) -> str:
-    """Return "Failed writes count 3x.", or "" if the uptime meter shows the plain number of failed requests."""
+def describe_weights(level: Level, result: RunResult | ProductResult) -> str:
+    """Return "Failed writes count 3x.", or "" if the uptime meter shows the plain number of failed requests.
+
+    `level` is that of the result's product.
+    """
     if not _is_weighted(result):
         return ""
-    weights = request_weights(weakest_product_level(level, result))
+    weights = request_weights(level)
     return join_sentences(*(tr("summary.weight", what=requests, weight=weight) for requests, weight in weights))
 
 
-def _is_weighted(result: RunResult) -> bool:
+def _is_weighted(result: RunResult | ProductResult) -> bool:
     """Return whether the uptime charge differs from the plain number of failed requests."""
     return result.uptime.spent != result.uptime.offered - result.uptime.in_time
 
@@ -147,7 +165,12 @@ def displayed_uptime_budget(uptime: UptimeResult) -> float:
 
 def weakest_product_level(level: Level, result: RunResult) -> Level:
     """Return the level of the product that the result is about."""
-    parts = (product_level(level, product) for product in level.products if product.name == weakest_product(result))
+    return level_of_product(level, weakest_product(result))
+
+
+def level_of_product(level: Level, name: str) -> Level:
+    """Return the level as one product has it. The name is empty in a level with only one."""
+    parts = (product_level(level, product) for product in level.products if product.name == name)
     return next(parts, level)
 
 

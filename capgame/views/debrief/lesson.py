@@ -37,7 +37,7 @@ def lesson_view(level: Level, result: RunResult, luck: str = "", omission: Omiss
         aha = tr_prose(ending.say).strip()
         with_rule = join_sentences(aha, _as_general(rule))
     elif omission and result.stars < 3:  # the level's own lesson is about a harder mistake
-        with_rule = tr("account.lesson-left-on" if omission.undoes else "account.lesson-not-replayed")
+        with_rule = _omission_lesson(omission)
         aha = join_sentences(with_rule, _as_general(general))
     else:
         aha, with_rule = _as_general(general), _as_general(join_sentences(rule, general))
@@ -74,6 +74,12 @@ def _ended_with(level: Level, result: RunResult, name: str, value: str) -> bool:
         return final == knob.parse(value)
     except BadInput:  # the value belongs to another strategy's knob of this name
         return False
+
+
+def _omission_lesson(omission: Omission) -> str:
+    if omission.undoes:
+        return tr("account.lesson-left-on")
+    return tr("account.lesson-replayed-late" if omission.made_late else "account.lesson-not-replayed")
 
 
 def _as_general(text: str) -> str:

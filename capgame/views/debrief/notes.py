@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 from capgame.analyses.account.items import Account, Item
 from capgame.analyses.account.reasons import DirtyReads
-from capgame.analyses.correctness import ANY_KIND
-from capgame.game.results.schema import RunResult, standing_anomalies
-from capgame.game.scoring.budgets import ONE
+from capgame.analyses.correctness import ANY_KIND, result_correctness
+from capgame.game.results.schema import RunResult, product_results, standing_anomalies
 from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
 from capgame.levels.layouts import as_placed
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.views.account.items import ItemView, item_views
-from capgame.views.debrief.ending import correctness_usage, describe_weights, weakest_product_level
+from capgame.views.debrief.ending import describe_weights, level_of_product
 from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_incident
 from capgame.views.wording.correctness import describe_free_harm
 from capgame.views.wording.dirty_reads import explain_wrong_answer, summarize_dirty_read
@@ -20,20 +21,28 @@ from capgame.workloads import WORKLOADS
 
 @in_level_words
 def result_items(level: Level, result: RunResult, account: Account) -> tuple[ItemView, ...]:
-    """Word the items in the units of the result's meters."""
-    unit = correctness_usage(level, result).unit
-    return item_views(account, as_placed(level, result.knobs), unit.price if unit else ONE)
+    """Word the items in the units of their products' meters."""
+    prices = {}
+    for name, part in product_results(result).items():
+        if unit := result_correctness(level_of_product(level, name), part).unit:
+            prices[name] = unit.price
+    return item_views(account, as_placed(level, result.knobs), prices)
 
 
 @in_level_words
 def count_harms(level: Level, result: RunResult) -> str:
     """Return "181 failed requests and 89 lost seats", or "" if there were none. It needs no account."""
+    parts = product_results(result)
     counts = []
-    if failed := result.uptime.offered - result.uptime.in_time:
+    if failed := sum(part.uptime.offered - part.uptime.in_time for part in parts.values()):
         counts.append(tr("account.failed", count=failed))
-    if wrong := sum(bool(wrong.price) for wrong in result.anomalies):
-        unit = correctness_usage(level, result).unit
-        counts.append(tr("briefing.so-many", number=wrong, kind=anomaly_name(unit.kind if unit else ANY_KIND, wrong)))
+    wrong = Counter[str]()
+    for name, part in parts.items():
+        unit = result_correctness(level_of_product(level, name), part).unit
+        wrong[unit.kind if unit else ANY_KIND] += sum(bool(anomaly.price) for anomaly in part.anomalies)
+    for kind, number in wrong.items():
+        if number:
+            counts.append(tr("briefing.so-many", number=number, kind=anomaly_name(kind, number)))
     return join_names(counts) if counts else ""
 
 
@@ -45,7 +54,7 @@ def names_sessions(level: Level) -> bool:
 @in_level_words
 def illustrate_item(level: Level, result: RunResult, item: Item) -> str:
     """Return what the details add to an item: what it meant to customers, and the checker's words."""
-    meanings = WORKLOADS[weakest_product_level(level, result).workload.kind].words.harms
+    meanings = WORKLOADS[level_of_product(level, item.product).workload.kind].words.harms
     message_id = meanings.get(item.kind) if item.kind else None
     meaning = punctuate("{}.", tr(message_id, count=item.count)) if message_id else ""
     if not names_sessions(level):
@@ -62,10 +71,10 @@ def describe_first_case(level: Level, result: RunResult, item: Item) -> str:
     if isinstance(item.reason, DirtyReads):  # the reason has said it
         return ""
     anomaly = item.anomalies[0]
-    for wrong in standing_anomalies(result):
+    for wrong in standing_anomalies(product_results(result)[item.product]):
         if wrong.dirty_read and wrong.operations == anomaly.operations:  # this customer's answer was correct
             return punctuate("{}.", tr("mechanisms.dirty-contradicted", example=summarize_dirty_read(wrong.dirty_read)))
-    workload = next((product.workload for product in level.products if product.name == item.product), level.workload)
+    workload = level_of_product(level, item.product).workload
     return tr("causes.the-first", sentence=describe_incident(workload, anomaly, item.first_operation))
 
 
@@ -76,7 +85,7 @@ def _quote_checker(result: RunResult, item: Item) -> str:
     quotable = {
         (anomaly.kind, anomaly.operations) for anomaly in item.anomalies if not (was_replaced and anomaly.because)
     }
-    for wrong in standing_anomalies(result):
+    for wrong in standing_anomalies(product_results(result)[item.product]):
         if (wrong.kind, wrong.operations) in quotable:
             return tr("causes.the-first", sentence=punctuate("{}.", explain_wrong_answer(wrong)))
     return ""
@@ -85,6 +94,10 @@ def _quote_checker(result: RunResult, item: Item) -> str:
 @in_level_words
 def describe_hidden_costs(level: Level, result: RunResult) -> str:
     """Mention weights, replicas that still disagree, and the harm that was free."""
-    free = describe_free_harm(weakest_product_level(level, result), result)
-    diverged = tr("summary.diverged", count=result.ledger.diverged) if result.ledger.diverged else ""
-    return join_sentences(describe_weights(level, result), diverged, free)
+    sentences = []
+    for name, part in product_results(result).items():
+        own_level = level_of_product(level, name)
+        diverged = tr("summary.diverged", count=part.ledger.diverged) if part.ledger.diverged else ""
+        text = join_sentences(describe_weights(own_level, part), diverged, describe_free_harm(own_level, part))
+        sentences.append(tr("account.in-product", product=name, limits=text) if name and text else text)
+    return join_sentences(*sentences)

@@ -6,14 +6,21 @@ thresholds, faults and lesson. Shares are in ppm, and times in microseconds from
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from capgame.analyses.account.items import Account
 from capgame.analyses.correctness import CorrectnessUsage
 from capgame.game.config import build_topology, find_offer
-from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult, standing_counts
+from capgame.game.results.schema import (
+    RunResult,
+    SloResult,
+    TimelineRow,
+    UptimeResult,
+    product_results,
+    standing_counts,
+)
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import punctuate, tr, tr_prose, tr_term
@@ -224,7 +231,7 @@ def debrief_view(
         hidden_costs=describe_hidden_costs(level, result),
         lesson=lesson_view(level, result, luck, account.omission),
         duration=level.duration_us,
-        seconds=tuple(_second_view(row) for row in result.timeline),
+        seconds=_seconds_of_all_products(result),
         faults=_fault_spans(level, result),
         moves=tuple(MoveMark(move.at_us, move.text, True) for move in result.moves_done),
         offers=offers,
@@ -290,11 +297,18 @@ def _availability_bounds(uptime: UptimeResult) -> tuple[tuple[str, int], ...]:
     )
 
 
-def _second_view(row: TimelineRow) -> SecondView:
-    """Split a timeline row into disjoint counts. In the result, wrong answers are included in `in_time`."""
-    wrong = row.wrong - row.waived
-    ok = max(0, row.in_time - wrong)
-    return SecondView(row.offered, ok, row.late, max(0, row.offered - row.in_time - row.late), wrong)
+def _seconds_of_all_products(result: RunResult) -> tuple[SecondView, ...]:
+    timelines = [part.timeline for part in product_results(result).values()]
+    return tuple(map(_second_view, zip(*timelines, strict=False)))
+
+
+def _second_view(rows: Sequence[TimelineRow]) -> SecondView:
+    """Split one second's rows into disjoint counts. In the result, wrong answers are included in `in_time`."""
+    offered = sum(row.offered for row in rows)
+    in_time = sum(row.in_time for row in rows)
+    late = sum(row.late for row in rows)
+    wrong = sum(row.wrong - row.waived for row in rows)
+    return SecondView(offered, max(0, in_time - wrong), late, max(0, offered - in_time - late), wrong)
 
 
 def _fault_spans(level: Level, result: RunResult) -> tuple[FaultSpan, ...]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from decimal import ROUND_CEILING, Decimal
 
 from capgame.analyses.correctness import CorrectnessUsage, main_prices
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.budgets import ONE, parse_amounts
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
@@ -55,7 +55,7 @@ def describe_prices(level: Level) -> str:
     )
 
 
-def describe_free_harm(level: Level, result: RunResult) -> str:
+def describe_free_harm(level: Level, result: RunResult | ProductResult) -> str:
     """Describe the harm that was not charged; empty if there is none."""
     refunded, declines = sum(wrong.refunded for wrong in result.anomalies), sum(result.uncharged.values())
     prices = parse_amounts(level.score.prices)
