@@ -130,7 +130,8 @@ async def test_there_is_no_outlook_while_a_side_is_out_of_sight(stopped):
         assert "\n ░" not in player.text
         await press(player, "escape")
         await run_to(player, 32.3)
-        assert figures(player, "by the end")[1] > 0
+        assert figures(player, "by the end") == [0]  # the other figure would give the refund away
+        assert quote("outlook.your-estimate") in player.text
 
 
 async def test_a_refund_has_no_row_where_customers_cancel_but_one_that_is_too_dear_says_so(stopped):

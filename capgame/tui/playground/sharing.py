@@ -8,9 +8,9 @@ from dataclasses import replace
 from capgame.errors import BadInput, CapgameError
 from capgame.game.rerun import command_for_recipient
 from capgame.i18n import join_sentences, tr
+from capgame.playback.pasted_playground import replay_pasted_playground
 from capgame.playground.codes import decode_playground, encode_playground
 from capgame.playground.state import PlaygroundState
-from capgame.playground.step_messages import play_steps
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.share_text import homepage_lines
@@ -58,7 +58,7 @@ def pasted_playground_screen(text: str) -> CodeScreen:
             page.show_view(_pasted_view(CodeState.UNUSABLE, *str(error).splitlines()))
             return
         if state.moves:
-            trial = await verify_code(text, page.game.platform, verifier=_replay_moves, command="playground")
+            trial = await verify_code(text, page.game.platform, verifier=replay_pasted_playground, command="playground")
             if trial.state is not CodeState.VERIFIED:
                 page.show_view(_pasted_view(CodeState.UNUSABLE, *trial.sentences))
                 return
@@ -78,8 +78,3 @@ def _share_text(state: PlaygroundState, platform: Platform) -> str:
 
 def _pasted_view(state: CodeState, *sentences: str) -> CodeView:
     return CodeView(tr("shared.playground-pasted"), state, sentences)
-
-
-def _replay_moves(text: str) -> CodeView:
-    play_steps(decode_playground(text))
-    return _pasted_view(CodeState.VERIFIED)
