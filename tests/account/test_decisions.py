@@ -3,14 +3,19 @@
 import pytest
 
 from capgame.analyses.account import reasons
+from capgame.analyses.account.agreement import Agreement
 from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Basis
+from capgame.analyses.account.suspects import list_suspects
 from capgame.game.headless import run_level
 from capgame.i18n import tr
+from capgame.i18n.reasons import ReasonCode, reason_code
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from tests.account.reading import cause_seconds, views_of
 from tests.oracle.debriefs import Night, check_account
 from tests.oracle.report import Report
+from tests.support.accounts import failed_item
 
 pytestmark = pytest.mark.slow
 
@@ -181,13 +186,17 @@ def test_a_wipe_is_the_reason_only_where_it_is_a_cause():
     assert (cause_seconds(needed), needed.item.reason.wiped) == ([0], ("n3",))
 
 
-def test_a_freeze_is_not_the_reason_of_requests_that_a_cut_would_have_failed_anyway():
+@pytest.mark.parametrize("names_freeze", [False, True])
+def test_a_freeze_is_the_reason_only_of_an_item_that_names_it(names_freeze):
     text = THREE_NODES % (RAFT, "{at: 2s, for: 10s, cut: b | *}")
-    run = run_level(load_text(text), moves=["2.1s freeze n2", "11s thaw n2"], traced=False)
-    errors = [op.why for op in run.service.judge.offered if not op.in_time]
-    assert 2 * sum("frozen" in error for error in errors) > len(errors)
-    for view in views_of(run):
-        assert "frozen" not in view.why or "freeze" in view.cause, view.text
+    run = run_level(load_text(text), moves=["2.1s freeze n2"], traced=False)
+    suspects = list_suspects(run.session, range(run.session.duration), run.session.nemesis.begun)
+    cut, freeze = suspects
+    refused = next(op for op in run.service.judge.offered if reason_code(op.why) is ReasonCode.FROZEN)
+    causes = (cut, freeze) if names_freeze else (cut,)
+    item = failed_item(1, basis=Basis.NEEDED, alternatives=(causes,))
+    reason = reasons.Refusal(refused.why)
+    assert Agreement(item, suspects, ()).accept(reason, refused) == (reason if names_freeze else None)
 
 
 @pytest.mark.parametrize(

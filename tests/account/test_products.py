@@ -1,6 +1,7 @@
 """Every product counts: in the account, the text and the achievements, and on request in the API and the JSON."""
 
 import json
+from dataclasses import replace
 
 import pytest
 
@@ -48,10 +49,16 @@ def test_the_json_keeps_the_weakest_product_and_adds_all(capsys):
 
 
 def test_another_products_wrong_answers_deny_the_achievement_for_giving_none(result):
-    assert not result.anomalies
-    assert result.uptime.in_time < result.uptime.offered / 2
-    earned = new_achievements(RunEvidence(find_level("opening-night"), result))
-    assert "no-comment" not in [achievement.id for achievement in earned]
+    assert not result.anomalies  # those of the weakest product
+    refusing = [replace(product, uptime=replace(product.uptime, in_time=0)) for product in result.products]
+    never_wrong = [replace(product, anomalies=()) for product in refusing]
+
+    def earned(products):
+        evidence = RunEvidence(find_level("opening-night"), replace(result, products=tuple(products)))
+        return [achievement.id for achievement in new_achievements(evidence)]
+
+    assert "no-comment" in earned(never_wrong)
+    assert "no-comment" not in earned(refusing)
 
 
 def test_the_text_says_how_much_its_omitted_items_hold(capsys):
