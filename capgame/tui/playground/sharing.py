@@ -8,8 +8,8 @@ from dataclasses import replace
 from capgame.errors import BadInput, CapgameError
 from capgame.game.rerun import command_for_recipient
 from capgame.i18n import join_sentences, tr
-from capgame.playback.pasted_playground import replay_pasted_playground
 from capgame.playground.codes import decode_playground, encode_playground
+from capgame.playground.pasted_code import replay_pasted_playground
 from capgame.playground.state import PlaygroundState
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
