@@ -13,7 +13,7 @@ from typing import Any
 from capgame.i18n import tr_lazy
 from capgame.sim.node import Node
 from capgame.sim.requests import Write
-from capgame.strategies.knob import ANY_VALUE, Duration, FailureMode, Risk, Switch
+from capgame.strategies.knob import ANY_VALUE, Duration, FailureMode, Knob, Risk, Switch
 from capgame.values.sequential import ACQUIRE, LeaseTerms, Lock
 
 TTL = Duration(
@@ -47,6 +47,11 @@ TOKENS = Switch(
 )
 FENCING = replace(TOKENS, name="fencing")
 LOCK_KNOBS = (*LEASE_KNOBS, FENCING)
+
+
+def has_leases(declared: Mapping[str, Knob]) -> bool:
+    """Return whether a strategy with these knobs grants the built-in leases. A user's own `ttl` may mean anything."""
+    return declared.get(TTL.name) == TTL
 
 
 def token_knob_name(knobs: Mapping[str, Any]) -> str:

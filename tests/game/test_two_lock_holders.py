@@ -9,6 +9,7 @@ from capgame.analyses.account.investigation import account_of
 from capgame.game.headless import run_level
 from capgame.history.operation import OK
 from capgame.levels.loader import load_text
+from capgame.strategies import Choice, NodeStatus, Ok, Strategy, Write, declare_knobs, on
 
 TWO_PRIMARIES = """
 capgame: 1
@@ -114,3 +115,29 @@ def test_naps_a_fast_clock_a_shorter_lease_and_a_new_leader_are_no_double_grant(
     run = run_level(level_under("linearizable", ONE_SERVICE), seed=seed, moves=["9s tune ttl 300ms"], traced=False)
     assert run.result.counts == {}
     assert run.result.uptime.in_time > 40
+
+
+class GrantsEveryLock(Strategy):
+    """It has no tokens, and its `ttl` is not the length of a lease."""
+
+    id = "grants-every-lock"
+    title = promises = fails = paper = "none"
+    leaderless = True
+    knobs = declare_knobs(Choice(name="ttl", default="long", words=("short", "long"), help="of a cache"))
+
+    @on(Write)
+    def write(self, client, write):
+        return Ok(True, self.name)
+
+    def view(self):
+        return NodeStatus(role="copy", leads=False, epoch=0, newest=0)
+
+
+@pytest.mark.parametrize("model", MODELS)
+def test_a_users_strategy_without_tokens_or_leases_is_judged_by_the_order_of_its_jobs(tmp_path, model):
+    text = TWO_PRIMARIES.replace("faults:\n", "faults:\n  - {at: 2s, for: 3s, pause: holder}\n")
+    text = text.replace("locks: 1", "locks: 1, hold: 900ms")
+    result = capgame.run(level_under(model, text), strategy=GrantsEveryLock)
+    [path] = result.save_history(tmp_path / "run.jsonl")
+    assert result.counts == {"double-execution": 1}  # the job of the worker that was paused
+    assert len(capgame.check_history(path).anomalies) == 1

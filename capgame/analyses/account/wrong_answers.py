@@ -16,7 +16,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.inspection import ask
 from capgame.nemesis.kinds import FaultKind
 from capgame.sim.evidence import Sighting
-from capgame.strategies.locks import TTL
+from capgame.strategies.locks import TTL, has_leases
 from capgame.strategies.mechanisms import RareState
 from capgame.values.sequential import JOB
 
@@ -86,11 +86,11 @@ def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Si
 
 def _expired_lease(evidence: RunEvidence, anomaly: Anomaly) -> Sighting | None:
     """Return a sighting of a wrong job if it was sent more than a lease after its grant."""
-    if anomaly.kind is not AnomalyKind.DOUBLE_EXECUTION:
+    if anomaly.kind is not AnomalyKind.DOUBLE_EXECUTION or not has_leases(evidence.service.config.strategy.knobs):
         return None
     job, *_, grant = evidence.involved(anomaly)
-    ttl_us = evidence.knobs_at(grant.at).get(TTL.name)
-    if job.f != JOB or grant.ended is None or not isinstance(ttl_us, int) or job.at - grant.ended <= ttl_us:
+    ttl_us = TTL.of(evidence.knobs_at(grant.at))
+    if job.f != JOB or grant.ended is None or job.at - grant.ended <= ttl_us:
         return None
     details = {"held_us": job.at - grant.ended, "ttl_us": ttl_us}
     return Sighting(EXPIRED_LEASE, job.at, job.node or "", anomaly.key, details=details)

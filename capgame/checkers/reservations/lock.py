@@ -302,7 +302,7 @@ class LockChecker:
         """Record a job, and return one with a higher token that ran between this one's grant and its invocation."""
         op, grant = completed
         if not is_number(op.value):
-            raise Undecided(tr("checkers.no-job-token", value=op.value))
+            return None  # a service need not issue tokens
         jobs = self._all_jobs.setdefault(op.key, [])
         first = bisect_left(jobs, grant.returned or 0, key=lambda other: other.job.returned or 0)
         last = bisect_left(jobs, op.called, key=lambda other: other.job.returned or 0)
