@@ -44,7 +44,7 @@ def events_by(at):
     return min(at // TICK_US, END) * EVENTS_PER_TICK
 
 
-def findings(failing, suspects=(A, B, C), omissions=(), events=EVENT_BUDGET, family=FAILED):
+def search(failing, suspects=(A, B, C), omissions=(), events=EVENT_BUDGET, family=FAILED):
     """`failing(present)` returns the ticks of the failed requests, or None for a crash."""
     everything = {*suspects, *omissions}
     harms = harms_at(failing(everything), family)
@@ -58,7 +58,11 @@ def findings(failing, suspects=(A, B, C), omissions=(), events=EVENT_BUDGET, fam
 
     found = attribute(groups.split(harms), suspects, omissions, RerunBudget(measure, events_by, events))
     assert sum(len(finding.harms) for finding in found) == len(harms)
-    return {(finding.basis, finding.alternatives): len(finding.harms) for finding in found}
+    return found
+
+
+def findings(*args, **options):
+    return {(finding.basis, finding.alternatives): len(finding.harms) for finding in search(*args, **options)}
 
 
 def when(condition, first=100, last=200):
@@ -191,3 +195,35 @@ def test_without_a_budget_only_harm_before_every_suspect_is_explained():
 
 def test_a_rerun_that_crashes_names_no_cause():
     assert findings(lambda present: when(True) if A in present else None) == {(Basis.UNKNOWN, ()): 100}
+
+
+@pytest.mark.parametrize(
+    ("with_faults", "without", "is_shifted"),
+    [
+        pytest.param(30, 30, True, id="as many at another time"),
+        pytest.param(30, 29, False, id="fewer in all"),
+        pytest.param(99, 120, True, id="most are the same"),
+        pytest.param(100, 120, False, id="half are others"),
+    ],
+)
+def test_failures_that_a_calm_night_has_at_other_times_are_the_strategys(with_faults, without, is_shifted):
+    def failing(present):
+        if A in present or C in present:
+            return when(True) + [(tick, "us") for tick in range(300, 300 + with_faults)]
+        return when(True) + [(tick, "asia") for tick in range(200, 200 + without)]
+
+    assert findings(failing)[Basis.STRATEGY, ()] == (100 + with_faults if is_shifted else 100)
+
+
+@pytest.mark.parametrize("has_hidden_cause", [False, True])
+def test_harms_with_a_further_cause_each_say_so_if_even_that_is_not_enough(has_hidden_cause):
+    naps = {fault(f"nap{tick}", tick): tick + 5 for tick in (100, 200, 300)}
+
+    def failing(present):
+        if A not in present or (has_hidden_cause and not {B, C} & present):
+            return []
+        return [tick for nap, tick in naps.items() if nap in present]
+
+    found = search(failing, (A, B, C, *naps))
+    assert {finding.alternatives for finding in found} == {((A, nap),) for nap in naps}
+    assert [finding.needs_more for finding in found] == [has_hidden_cause] * 3

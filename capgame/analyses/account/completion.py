@@ -29,11 +29,12 @@ def complete_causes(
 
     `singles` has the rerun without each suspect.
     """
-    part = _part_that_needs_more(finding, suspects, budget)
-    if not part:
+    harms = _part_that_needs_more(finding, suspects, budget)
+    if not harms:
         return [finding]
-    lacking = replace(finding, harms=part)
-    completed = _split_by_own_causes(lacking, suspects, singles) or [_with_further_causes(lacking, suspects, budget)]
+    lacking = replace(finding, harms=harms)
+    parts = _split_by_own_causes(lacking, suspects, singles) or [_with_further_causes(lacking, suspects, budget)]
+    completed = [_checked_again(part, suspects, budget) for part in parts]
     return [*completed, replace(finding, harms=unexplained(finding.harms, completed))]
 
 
@@ -77,9 +78,15 @@ def _with_further_causes(finding: Finding, suspects: Causes, budget: RerunBudget
         return replace(finding, needs_more=True)
     [needed] = finding.alternatives
     alternatives = tuple(in_time_order((*needed, *further)) for further in enough.sets)
-    completed = Finding(finding.harms, Basis.ENOUGH, alternatives, enough.is_exhaustive)
-    still_gone = _part_that_needs_more(completed, suspects, budget)  # the search may have left some suspects in
-    return replace(completed, needs_more=2 * len(still_gone) > len(finding.harms))
+    return Finding(finding.harms, Basis.ENOUGH, alternatives, enough.is_exhaustive)
+
+
+def _checked_again(finding: Finding, suspects: Causes, budget: RerunBudget) -> Finding:
+    """Mark a finding as `needs_more` if even its further causes are not enough. They were found beside all the rest."""
+    if finding.needs_more:
+        return finding
+    still_gone = _part_that_needs_more(finding, suspects, budget)
+    return replace(finding, needs_more=2 * len(still_gone) > len(finding.harms))
 
 
 def _other_suspects(finding: Finding, suspects: Causes) -> Causes:
