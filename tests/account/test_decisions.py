@@ -176,6 +176,12 @@ def test_a_node_that_was_never_put_back_is_blamed_for_the_overload_of_a_chain():
     assert better.result.uptime.in_time - run.result.uptime.in_time > 0.8 * view.item.count
 
 
+def test_two_moves_left_on_are_not_worded_as_if_undoing_one_were_enough():
+    level = load_text(REFUND.replace("budget: 2", "budget: 4").replace("freeze, refund", "freeze, shed"))
+    main = views_of(run_level(level, moves=["3s freeze n1", "3s shed a 100"], traced=False))[0]
+    assert main.cause == " and ".join(tr("account.left-on", move=move) for move in ("freeze n1", "shed a 100"))
+
+
 def test_a_wipe_is_the_reason_only_where_it_is_a_cause():
     [cleared] = items(WIPED_SHARE)
     assert (cause_seconds(cleared), cleared.item.reason.wiped) == ([1], ())

@@ -35,16 +35,13 @@ def describe_causes(item: Item, topology: Topology, start_us: int) -> CauseText:
     # Slow links that begin together may share one label.
     labelled = [tuple(dict.fromkeys(names[cause] for cause in causes)) for causes in item.alternatives]
     sets = list(dict.fromkeys(labelled))
-    if len(sets) > 1:
-        return _describe_alternatives(sets, needs_more=item.needs_more)
-    phrase = _join_needed(sets[0])
+    if len(sets) == 1:
+        cause = CauseText(_describe_one_set(item, sets[0]))
+    else:
+        cause = _describe_alternatives(sets, are_enough=not item.needs_more)
     if item.needs_more:
-        return CauseText(tr("account.needs-more", causes=phrase))
-    if not item.is_exhaustive:
-        return CauseText(tr("account.one-enough", causes=phrase))
-    if all(isinstance(cause, MoveCause) for cause in item.causes):
-        return CauseText(tr("account.price-of", moves=join_names(sets[0])))
-    return CauseText(phrase)
+        return cause._replace(text=tr("account.needs-more", causes=cause.text))
+    return cause
 
 
 def summarize_causes(item: Item, topology: Topology, start_us: int) -> str:
@@ -61,27 +58,41 @@ def summarize_causes(item: Item, topology: Topology, start_us: int) -> str:
     return tr("account.faults-and-moves")
 
 
-def _describe_alternatives(sets: Sequence[Sequence[str]], *, needs_more: bool) -> CauseText:
+def _describe_one_set(item: Item, names: Sequence[str]) -> str:
+    if item.omission:  # "plus" would claim that either clean-up avoids the harm, where it takes them all
+        return join_names(names)
+    if item.needs_more:
+        return _join_needed(names)
+    if not item.is_exhaustive:
+        return tr("account.one-enough", causes=_join_needed(names))
+    if all(isinstance(cause, MoveCause) for cause in item.causes):
+        return tr("account.price-of", moves=join_names(names))
+    return _join_needed(names)
+
+
+def _describe_alternatives(sets: Sequence[Sequence[str]], *, are_enough: bool) -> CauseText:
     """Word several sets of causes: "A or B", "A, plus either B or C", "any 2 of A, B and C" or "A or (B + C)"."""
     common = [name for name in sets[0] if all(name in names for names in sets)]
     rests = [_without(names, common) for names in sets]
-    if not all(rests):  # the common causes are enough by themselves
+    if not all(rests):  # the common causes are one of the sets
         return CauseText(_join_needed(common))
     others = list(dict.fromkeys(name for names in rests for name in names))
-    size = len(rests[0])
-    is_every_choice = all(len(names) == size for names in rests) and len(rests) == math.comb(len(others), size)
-    is_any_of = is_every_choice and size > 1
-    if is_any_of:
-        phrase = tr("account.any-of", number=size, causes=join_names(others))
-    else:
-        phrase = join_names([_bracket(names) for names in rests], "or")
+    is_every_choice = _is_every_choice(rests, others)
+    if is_every_choice and len(rests[0]) > 1:
+        any_of = tr("account.any-of", number=len(rests[0]), causes=join_names(others))
+        return CauseText(_join_needed([*common, any_of]))
+    choice = join_names([_bracket(names) for names in rests], "or")
     if common:
-        phrase = _join_needed([*common, phrase if is_any_of else tr("account.either", causes=phrase)])
-    if needs_more:
-        phrase = tr("account.needs-more", causes=phrase)
-    elif not common and not is_any_of:
-        phrase = tr("account.each-enough", causes=phrase)
-    return CauseText(phrase, is_formula=not is_every_choice)
+        choice = _join_needed([*common, tr("account.either", causes=choice)])
+    elif are_enough:
+        choice = tr("account.each-enough", causes=choice)
+    return CauseText(choice, is_formula=not is_every_choice)
+
+
+def _is_every_choice(sets: Sequence[Sequence[str]], names: Sequence[str]) -> bool:
+    """Return whether the sets are all the ways to choose some number of these names."""
+    size = len(sets[0])
+    return all(len(chosen) == size for chosen in sets) and len(sets) == math.comb(len(names), size)
 
 
 def _join_needed(names: Sequence[str]) -> str:
