@@ -94,6 +94,14 @@ class SafetyClaim:
         return None
 
 
+@dataclass(frozen=True, slots=True)
+class AttackOutcome:
+    """The first violation, if any, and the number of operations answered until the run stopped."""
+
+    violation: ClaimViolation | None
+    answered: int
+
+
 def claim_of_model(model: str, workload: Workload) -> SafetyClaim:
     """Return the claim that a workload's data type satisfies a consistency model."""
     if model in workload.models and INVARIANT_MODEL not in workload.models:
@@ -130,11 +138,3 @@ def violation_from_crash(error: Exception, at: int) -> ClaimViolation:
     return ClaimViolation(
         CRASH_VIOLATION, f"{type(error).__name__} {error} at {frame.name}, line {frame.lineno}", at, raised=repr(error)
     )
-
-
-@dataclass(frozen=True, slots=True)
-class AttackOutcome:
-    """The first violation, if any, and the number of operations answered until the run stopped."""
-
-    violation: ClaimViolation | None
-    answered: int

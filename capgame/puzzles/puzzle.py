@@ -29,6 +29,7 @@ from capgame.values.units import SECOND_US, format_duration
 FaultScript = tuple[Fault, ...]
 
 DEFAULT_DURATION_MAX_US = 20 * SECOND_US  # for a level without a `chair` key
+FIRST_FAULT_US = 3 * SECOND_US
 _KEEP_DISK = ("disk", "keep")
 
 DEFAULT_FAULT_MENU: FaultMenu = (
@@ -218,6 +219,3 @@ def script_to_level_text(puzzle: Puzzle, script: FaultScript, name: str = "") ->
     identity = {"seed": puzzle.level.seed} | ({"id": name} if name else {})
     faults = [fault_to_mapping(fault) for fault in script] or None
     return replace_keys(puzzle.level.source, {**identity, "chair": None, "faults": faults})
-
-
-FIRST_FAULT_US = 3 * SECOND_US

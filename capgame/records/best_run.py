@@ -12,6 +12,15 @@ from capgame.game.script import TimedMoves
 from capgame.moves import parse_move
 
 
+class ScoreSample(NamedTuple):
+    """A run's remaining budgets and score at one time."""
+
+    at: int
+    uptime_left_ppm: int
+    truth_left_ppm: int
+    score: int
+
+
 def format_samples(samples: Sequence[ScoreSample]) -> str:
     """Serialize samples for the save file."""
     return " ".join(",".join(map(str, sample)) for sample in samples)
@@ -58,12 +67,3 @@ def parse_saved_run(saved: dict[str, Any]) -> SavedRun | None:
         return None
     lines = tuple(replace(move, at=at).line for at, move in moves)
     return SavedRun(score, RunChoices(offer, night, tuple((name, str(value)) for name, value in knobs.items()), lines))
-
-
-class ScoreSample(NamedTuple):
-    """A run's remaining budgets and score at one time."""
-
-    at: int
-    uptime_left_ppm: int
-    truth_left_ppm: int
-    score: int

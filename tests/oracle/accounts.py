@@ -150,10 +150,8 @@ def _recurs(item, night, harms, circumstances):
     by_request, by_total = count_gone(item, night, harms)
     alike = [harm for harm in harms.elements() if _is_like(harm, item) and harm.region in item.regions]
     meanwhile = sum(item.first_us - NEIGHBOUR_US <= harm.sent_us <= item.last_us + NEIGHBOUR_US for harm in alike)
-    if item.kind in (
-        AnomalyKind.OVERSOLD,
-        AnomalyKind.NO_SEAT,
-    ):  # without a fault the seats run out at another time, on whoever comes last
+    # Without a fault the seats run out at another time, on whoever comes last.
+    if item.kind in (AnomalyKind.OVERSOLD, AnomalyKind.NO_SEAT):
         meanwhile = _count_kind(harms, item)
     gone = min(by_request, by_total, item.count - meanwhile)
     if 2 * gone > item.count:

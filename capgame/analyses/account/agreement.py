@@ -12,7 +12,7 @@ from dataclasses import replace
 from capgame.analyses.account import reasons
 from capgame.analyses.account.causes import Cause, Causes, FaultCause, MoveCause
 from capgame.analyses.account.items import Basis, Item
-from capgame.analyses.account.obstacles import ObstacleKind, Trouble
+from capgame.analyses.account.obstacles import Obstacle, ObstacleKind, Trouble
 from capgame.analyses.account.reasons import Reason
 from capgame.history.operation import Operation
 from capgame.i18n.reasons import ReasonCode, reason_code
@@ -90,15 +90,27 @@ def likeness(reason: Reason) -> Hashable:
 
 def _sources(reason: Reason, suspects: list[Cause]) -> Iterator[list[Cause]]:
     """Yield, for each state that a reason mentions, the suspects that put the cluster into it."""
-    if isinstance(reason, reasons.Refusal) and (code := reason_code(reason.error)) in SWITCHES:
-        yield [cause for cause in suspects if isinstance(cause, MoveCause) and cause.move.verb == SWITCHES[code]]
-    if isinstance(reason, reasons.Blocked):
-        for node, trouble in reason.obstacle.troubles:
-            yield [cause for cause in suspects if _troubles(cause, node, trouble)]
-        is_cut_off = any(trouble is Trouble.CUT_OFF for _, trouble in reason.obstacle.troubles)
-        if is_cut_off or reason.obstacle.kind in (ObstacleKind.UNREACHABLE_NODE, ObstacleKind.UNREACHABLE_LEADER):
-            faults = [cause for cause in suspects if isinstance(cause, FaultCause)]
-            yield [cause for cause in faults if cause.is_partition or cause.fault.cuts_links]
+    match reason:
+        case reasons.Refusal(error) if (code := reason_code(error)) in SWITCHES:
+            yield [cause for cause in suspects if _is_move(cause, SWITCHES[code])]
+        case reasons.Blocked(obstacle):
+            yield from _obstacle_sources(obstacle, suspects)
+
+
+def _obstacle_sources(obstacle: Obstacle, suspects: list[Cause]) -> Iterator[list[Cause]]:
+    for node, trouble in obstacle.troubles:
+        yield [cause for cause in suspects if _troubles(cause, node, trouble)]
+    is_cut_off = any(trouble is Trouble.CUT_OFF for _, trouble in obstacle.troubles)
+    if is_cut_off or obstacle.kind in (ObstacleKind.UNREACHABLE_NODE, ObstacleKind.UNREACHABLE_LEADER):
+        yield list(filter(_is_cut, suspects))
+
+
+def _is_move(cause: Cause, verb: MoveKind) -> bool:
+    return isinstance(cause, MoveCause) and cause.move.verb == verb
+
+
+def _is_cut(cause: Cause) -> bool:
+    return isinstance(cause, FaultCause) and (cause.is_partition or cause.fault.cuts_links)
 
 
 def _troubles(cause: Cause, node: str, trouble: Trouble) -> bool:

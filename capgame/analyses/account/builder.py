@@ -11,8 +11,8 @@ from capgame.analyses.account.causes import Causes, FaultCause, MoveCause
 from capgame.analyses.account.comparison import CHANCE_COUNT
 from capgame.analyses.account.evidence import RunEvidence
 from capgame.analyses.account.failovers import find_failover
-from capgame.analyses.account.findings import POOLED_PART, Finding
-from capgame.analyses.account.harms import AFTER_SETTLING, Harm, total_cost, total_share
+from capgame.analyses.account.findings import POOLED_PART, Finding, calm_until_us
+from capgame.analyses.account.harms import Harm, total_cost, total_share
 from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.analyses.account.obstacles import ObstacleKind
 from capgame.analyses.account.recording import Recording
@@ -30,7 +30,6 @@ class AccountBuilder:
     """Turns findings about one recorded night into an `Account`."""
 
     def __init__(self, recording: Recording, suspects: Causes = ()) -> None:
-        self._calm_until_us = min((suspect.at_us for suspect in suspects), default=AFTER_SETTLING)
         self._recording = recording
         self._suspects = suspects
         self._services = {service.name: service for service in recording.session.services}
@@ -105,7 +104,7 @@ class AccountBuilder:
             alternatives=finding.alternatives,
             is_exhaustive=finding.is_exhaustive,
             needs_more=finding.needs_more,
-            began_in_calm=first.key.sent_us < self._calm_until_us,
+            began_in_calm=first.key.sent_us < calm_until_us(self._suspects),
             anomalies=tuple(harm.anomaly for harm in harms if harm.anomaly),
             broken_contracts=tuple(dict.fromkeys(name for harm in harms for name in harm.broken_contracts)),
         )

@@ -20,7 +20,7 @@ from dataclasses import replace
 from capgame.analyses.account import reasons
 from capgame.analyses.account.agreement import SWITCHES, Agreement, likeness
 from capgame.analyses.account.causes import Causes
-from capgame.analyses.account.harms import AFTER_SETTLING
+from capgame.analyses.account.findings import calm_until_us
 from capgame.analyses.account.items import Item
 from capgame.analyses.account.obstacles import (
     STOPPED,
@@ -78,8 +78,8 @@ class FailureLog:
 
         `calm_errors` recurred without any of the night's `suspects`.
         """
-        calm_until_us = min((suspect.at_us for suspect in suspects), default=AFTER_SETTLING)
-        calm = [op for op in operations if op.at + op.deadline_us < calm_until_us]
+        until_us = calm_until_us(suspects)
+        calm = [op for op in operations if op.at + op.deadline_us < until_us]
         calm_symptoms = {self.symptom(item.product, op) for op in calm}
         calm_symptoms.update(likeness(reasons.Refusal(error)) for error in calm_errors)
         agreement = Agreement(item, suspects, calm_symptoms)

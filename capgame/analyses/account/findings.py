@@ -6,7 +6,7 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass
 
 from capgame.analyses.account.causes import Causes
-from capgame.analyses.account.harms import Harm, decided_by, total_share
+from capgame.analyses.account.harms import AFTER_SETTLING, Harm, decided_by, total_share
 from capgame.analyses.account.items import Basis
 from capgame.values.units import SECOND_US
 
@@ -46,6 +46,11 @@ def earlier_suspects(suspects: Causes, harms: Harms) -> Causes:
     """Return the suspects that began before the harms were decided. A write may be lost long after it was sent."""
     decided_us = decided_by(harms)
     return tuple(suspect for suspect in suspects if suspect.at_us <= decided_us)
+
+
+def calm_until_us(suspects: Causes) -> int:
+    """Return when the night's first fault or move came."""
+    return min((suspect.at_us for suspect in suspects), default=AFTER_SETTLING)
 
 
 def weight(harms: Harms) -> float:

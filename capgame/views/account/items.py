@@ -112,22 +112,28 @@ def describe_omitted(items: Sequence[ItemView], shown: Sequence[ItemView]) -> st
 
 
 def _count_harms_in(items: Sequence[ItemView]) -> str:
-    """Return what some items hold together: "45 failed requests and 3 lost seats"."""
-    counts = []
-    if failed := sum(view.item.count for view in items if not view.is_wrong_answer):
-        counts.append(tr("account.failed", count=failed))
+    """Return what some items hold together. Several kinds of wrong answer count as one, to keep the line short."""
+    failed = sum(view.item.count for view in items if not view.is_wrong_answer)
     wrong = [view.item for view in items if view.is_wrong_answer]
-    if number := sum(item.count for item in wrong):
-        kind = wrong[0].kind if all(item.kind is wrong[0].kind for item in wrong) else None
-        counts.append(tr("briefing.so-many", number=number, kind=anomaly_name(kind or ANY_KIND, number)))
-    return join_names(counts)
+    kinds = [item.kind or ANY_KIND for item in wrong]
+    kind = kinds[0] if len(set(kinds)) == 1 else ANY_KIND
+    return describe_counts(failed, {kind: sum(item.count for item in wrong)})
 
 
 def count_harm(item: Item) -> str:
     """Return "89 lost seats" or "45 failed requests"."""
     if item.meter is Meter.UPTIME:
-        return tr("account.failed", count=item.count)
-    return tr("briefing.so-many", number=item.count, kind=anomaly_name(item.kind or ANY_KIND, item.count))
+        return describe_counts(item.count, {})
+    return describe_counts(0, {item.kind or ANY_KIND: item.count})
+
+
+def describe_counts(failed: int, wrong_by_kind: Mapping[str, int]) -> str:
+    """Return "45 failed requests and 3 lost seats", without what there was none of."""
+    counts = [tr("account.failed", count=failed)] if failed else []
+    for kind, number in wrong_by_kind.items():
+        if number:
+            counts.append(tr("briefing.so-many", number=number, kind=anomaly_name(kind, number)))
+    return join_names(counts) if counts else ""
 
 
 def with_product(item: Item, harm: str) -> str:

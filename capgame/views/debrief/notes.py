@@ -8,12 +8,12 @@ from capgame.analyses.account.items import Account, Item
 from capgame.analyses.account.reasons import DirtyReads
 from capgame.analyses.correctness import ANY_KIND, result_correctness
 from capgame.game.results.schema import RunResult, product_results, standing_anomalies
-from capgame.i18n import in_level_words, join_names, join_sentences, punctuate, tr
+from capgame.i18n import in_level_words, join_sentences, punctuate, tr
 from capgame.levels.layouts import as_placed
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
-from capgame.views.account.items import ItemView, item_views
+from capgame.views.account.items import ItemView, describe_counts, item_views
 from capgame.views.debrief.ending import describe_weights, level_of_product
-from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_incident
+from capgame.views.wording.anomalies import can_quote_checker, describe_incident
 from capgame.views.wording.correctness import describe_free_harm
 from capgame.views.wording.dirty_reads import explain_wrong_answer, summarize_dirty_read
 from capgame.workloads import WORKLOADS
@@ -33,17 +33,12 @@ def result_items(level: Level, result: RunResult, account: Account) -> tuple[Ite
 def count_harms(level: Level, result: RunResult) -> str:
     """Return "181 failed requests and 89 lost seats", or "" if there were none. It needs no account."""
     parts = product_results(result)
-    counts = []
-    if failed := sum(part.uptime.offered - part.uptime.in_time for part in parts.values()):
-        counts.append(tr("account.failed", count=failed))
+    failed = sum(part.uptime.offered - part.uptime.in_time for part in parts.values())
     wrong = Counter[str]()
     for name, part in parts.items():
         unit = result_correctness(level_of_product(level, name), part).unit
         wrong[unit.kind if unit else ANY_KIND] += sum(bool(anomaly.price) for anomaly in part.anomalies)
-    for kind, number in wrong.items():
-        if number:
-            counts.append(tr("briefing.so-many", number=number, kind=anomaly_name(kind, number)))
-    return join_names(counts) if counts else ""
+    return describe_counts(failed, wrong)
 
 
 def names_sessions(level: Level) -> bool:
