@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
@@ -10,8 +11,9 @@ from capgame.analyses.account.attribution import attribute
 from capgame.analyses.account.budget import EVENT_BUDGET, RerunBudget
 from capgame.analyses.account.causes import FaultCause, MoveCause, Omission
 from capgame.analyses.account.comparison import HarmGroups, RerunHarms
-from capgame.analyses.account.harms import FAILED, Harm, HarmKey
+from capgame.analyses.account.harms import AFTER_SETTLING, FAILED, Harm, HarmKey
 from capgame.analyses.account.items import Basis
+from capgame.analyses.account.omissions import find_omissions
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.moves import Move
 from capgame.nemesis.faults import Fault
@@ -186,6 +188,28 @@ def test_a_move_is_left_on_only_if_undoing_it_does_no_other_harm(is_still_needed
 
     found = findings(failing, (FREEZE,), (NO_THAW,))
     assert found.get((Basis.NEEDED, ((NO_THAW,),))) == (None if is_still_needed else 70)
+
+
+def test_clean_ups_that_save_a_harm_only_together_are_named_without_one_that_does_not_help():
+    moves = [
+        replace(FREEZE, move=Move("freeze", (node,)), index=index) for index, node in enumerate(("n1", "n2", "n3"))
+    ]
+    first, idle, last = (replace(NO_THAW, move=Move("thaw", move.move.args), undoes=move) for move in moves)
+
+    def failing(present):
+        return when(first in present or last in present, 300, 400)
+
+    assert findings(failing, tuple(moves), (first, idle, last)) == {(Basis.ENOUGH, ((first, last),)): 100}
+
+
+@pytest.mark.parametrize(("contracts", "is_blamed"), [((), True), (("no-oversell",), False)])
+def test_a_move_is_not_left_on_if_undoing_it_would_break_a_contract(contracts, is_blamed):
+    harms = harms_at(range(300, 400))
+    [oversale] = harms_at([350], AnomalyKind.OVERSOLD)
+    after_thaw = RerunHarms.of([replace(oversale, broken_contracts=contracts)], AFTER_SETTLING, 0)
+    comparison = HarmGroups(harms, []).compare(after_thaw, AFTER_SETTLING, range(0))
+    found = find_omissions(harms, [NO_THAW], RerunBudget(lambda *_: comparison, events_by))
+    assert bool(found) == is_blamed
 
 
 def test_without_a_budget_only_harm_before_every_suspect_is_explained():

@@ -61,6 +61,13 @@ def test_another_products_wrong_answers_deny_the_achievement_for_giving_none(res
     assert "no-comment" not in earned(refusing)
 
 
+def test_the_narrowest_budget_is_that_of_any_product(result):
+    [wallet] = [product for product in result.products if product.name == "wallet"]
+    overdrawn = replace(wallet, truth=replace(wallet.truth, budget=4, spent=400))
+    evidence = RunEvidence(find_level("opening-night"), replace(result, products=(*result.products, overdrawn)))
+    assert evidence.left == -99
+
+
 def test_the_text_says_how_much_its_omitted_items_hold(capsys):
     moves = ["9s promote n3"]
     omitted = capgame.run("keep-the-receipt", strategy="async", moves=moves).account()[3:]
