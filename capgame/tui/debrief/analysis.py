@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from capgame.analyses.account.causes import FaultCause
@@ -161,8 +162,13 @@ class DebriefAnalysis:
             return True
         winners = [play.choices for play in self.trade_off.compared if play.won]
         if self._view.pending or not winners:  # trust the level's claims, which may be about other nights
-            winners = list(plays_on_night(self.level, winning_plays(self.level), own.seed))
+            winners = self._claimed_winners
         return any((play.offer, play.knobs) == (own.offer, own.knobs) and play != own for play in winners)
+
+    @cached_property
+    def _claimed_winners(self) -> list[RunChoices]:
+        """The footer asks for these many times in a frame, and each play is slow to resolve."""
+        return list(plays_on_night(self.level, winning_plays(self.level), self._view.yours.choices.seed))
 
     @property
     def hides_better_play(self) -> bool:
