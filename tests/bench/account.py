@@ -17,6 +17,7 @@ import time
 from contextlib import suppress
 
 from against_commit import ROOT, export_commit
+from result import main_levels
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
@@ -26,10 +27,6 @@ from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.debrief.preparation import prepare_account
 from capgame.tui.engine.scheduler import Priority, Scheduler
 
-MAIN_LINE = (
-    "sold-out just-looking overbooked two-out-of-three keep-the-receipt two-box-offices home-crowd volunteers-wanted "
-    "opening-night closing-night rain-or-shine skeleton-crew any-port"
-)
 SLOWEST = ("the-undead-leader", "unfriend-then-post", "stampede", "the-long-night")
 THINKING_S = 2
 TIMED_LOSS = """
@@ -72,7 +69,7 @@ def headless_seconds(level, choices):
 
 
 def main_line():
-    for name in MAIN_LINE.split():
+    for name in main_levels():
         level = find_level(name)
         choices = RunChoices.of_play(next(play for play in level.plays if play.name == "reference"))
         run_s = statistics.median(headless_seconds(level, choices) for _ in range(3))
