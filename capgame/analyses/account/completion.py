@@ -82,7 +82,10 @@ def _with_further_causes(finding: Finding, suspects: Causes, budget: RerunBudget
 
 
 def _checked_again(finding: Finding, suspects: Causes, budget: RerunBudget) -> Finding:
-    """Mark a finding as `needs_more` if even its further causes are not enough. They were found beside all the rest."""
+    """Mark a finding as `needs_more` if even its further causes are not enough.
+
+    That can happen because those causes were found with the other suspects still present.
+    """
     if finding.needs_more:
         return finding
     still_gone = _part_that_needs_more(finding, suspects, budget)

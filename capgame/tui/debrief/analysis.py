@@ -167,7 +167,7 @@ class DebriefAnalysis:
 
     @cached_property
     def _claimed_winners(self) -> list[RunChoices]:
-        """The footer asks for these many times in a frame, and each play is slow to resolve."""
+        """The plays that the level says win on this night. They are slow to resolve, and the footer asks often."""
         return list(plays_on_night(self.level, winning_plays(self.level), self._view.yours.choices.seed))
 
     @property
