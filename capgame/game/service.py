@@ -46,7 +46,7 @@ from capgame.sim.node import Node
 from capgame.sim.timeline import Timeline
 from capgame.sim.workers import LockWorkers
 from capgame.strategies.inspector import ReplicaInspector
-from capgame.strategies.locks import TTL, has_leases
+from capgame.strategies.locks import TTL
 from capgame.strategies.resource import ProtectedResource
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.sequential import CAS
@@ -133,7 +133,7 @@ class Service:
         tally = Tally.begin(replace(rules, stars=self.level.stars_at), offered_value(operation_names, weights))
         meters = Meters(self.arrivals, self.level.duration_us, tally, weights)
         model = self.workload.checked_as(rules.model)
-        if isinstance(self.workload, LockWorkload) and has_leases(self.config.strategy.knobs):
+        if isinstance(self.workload, LockWorkload) and self.config.strategy.grants_leases:
             self.workload.lease_rules = partial(read_lease_rules, self.cluster, TTL.of(self.cluster.knobs))
         judge = Judge(self.timeline, self.workload, model, meters, parse_amounts(rules.prices), explain, log)
         if checks_split_brain(self.level):

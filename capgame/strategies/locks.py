@@ -49,9 +49,13 @@ FENCING = replace(TOKENS, name="fencing")
 LOCK_KNOBS = (*LEASE_KNOBS, FENCING)
 
 
-def has_leases(declared: Mapping[str, Knob]) -> bool:
-    """Return whether a strategy with these knobs grants the built-in leases. A user's own `ttl` may mean anything."""
-    return declared.get(TTL.name) == TTL
+def longest_hold_us(declared: Mapping[str, Knob], knobs: Mapping[str, Any]) -> int:
+    """Return how long a silent holder can keep a lock from others: the lease plus the lock-delay, where known."""
+    total_us = 0
+    for knob in LEASE_KNOBS:
+        if isinstance(declared.get(knob.name), Duration):  # a user's knob of this name may be of any kind
+            total_us += knobs.get(knob.name, 0)
+    return total_us
 
 
 def token_knob_name(knobs: Mapping[str, Any]) -> str:

@@ -103,6 +103,7 @@ class Strategy(Node):
     everywhere: ClassVar[bool] = False  # every region stores every key, so each shard needs a node per region
     agrees: ClassVar[bool] = False  # it offers compare-and-set that survives the loss of a minority
     by_majority: ClassVar[bool] = False  # a node that cannot reach a majority serves nothing
+    grants_leases: ClassVar[bool] = False  # its locks have the built-in leases, so its grants can be checked
     witnesses: ClassVar[bool] = False  # it can use nodes that vote but store no data
     seat: ClassVar[type[Node]] = MonitorNode  # the node class for a monitor site's machine
     # The moves, faults and disk fates that void its consistency claim (see `voids`). "retry" means a resent update.

@@ -53,7 +53,7 @@ class LockWorkload(Workload):
     def __init__(self, demand: WorkloadConfig) -> None:
         super().__init__(demand)
         self.hold_us = demand.parameters["hold"]
-        self.lease_rules: Callable[[], LeaseRules] | None = None  # the cluster's so far; None if it has no `ttl`
+        self.lease_rules: Callable[[], LeaseRules] | None = None  # the cluster's so far; None if its leases are unknown
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
         return self.pick(arrival.draw, group), None

@@ -1,5 +1,6 @@
 """Two primaries that grant the same lock give wrong answers, and `check` agrees with the game."""
 
+from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -10,6 +11,8 @@ from capgame.game.headless import run_level
 from capgame.history.operation import OK
 from capgame.levels.loader import load_text
 from capgame.strategies import Choice, NodeStatus, Ok, Strategy, Write, declare_knobs, on
+from capgame.strategies.locks import TTL
+from capgame.strategies.primary_backup import PrimaryBackup
 
 TWO_PRIMARIES = """
 capgame: 1
@@ -117,6 +120,28 @@ def test_naps_a_fast_clock_a_shorter_lease_and_a_new_leader_are_no_double_grant(
     assert run.result.uptime.in_time > 40
 
 
+@pytest.mark.parametrize("strategy", ["raft", "chain", "primary-backup"])
+def test_the_grants_of_every_built_in_lock_service_are_checked(tmp_path, strategy):
+    text = TWO_PRIMARIES.replace("primary-backup: {primary: n1, fencing: off,", f"{strategy}: {{")
+    text = text.replace("  monitor: {auto: on, detect: 2s}\n", "")
+    [path] = capgame.run(level_under("linearizable", text)).save_history(tmp_path / "run.jsonl")
+    first_line = path.read_text(encoding="utf-8").splitlines()[0]
+    assert "ttl-us" in first_line
+
+
+class ShortLeases(PrimaryBackup):
+    id = "short-leases"
+    knobs = PrimaryBackup.knobs | declare_knobs(replace(TTL, default="1s"))
+
+
+def test_a_subclass_with_another_default_lease_is_judged_like_its_base():
+    text = TWO_PRIMARIES.replace("primary: n1, fencing: off, ", "")
+    level = level_under("linearizable", text)
+    counts = capgame.run(level, strategy=ShortLeases).counts
+    assert counts == capgame.run(level).counts
+    assert counts != capgame.run(level_under("invariant", text)).counts  # so the leases matter on this night
+
+
 class GrantsEveryLock(Strategy):
     """It has no tokens, and its `ttl` is not the length of a lease."""
 
@@ -133,11 +158,21 @@ class GrantsEveryLock(Strategy):
         return NodeStatus(role="copy", leads=False, epoch=0, newest=0)
 
 
-@pytest.mark.parametrize("model", MODELS)
-def test_a_users_strategy_without_tokens_or_leases_is_judged_by_the_order_of_its_jobs(tmp_path, model):
+def run_with_a_paused_holder(model):
     text = TWO_PRIMARIES.replace("faults:\n", "faults:\n  - {at: 2s, for: 3s, pause: holder}\n")
     text = text.replace("locks: 1", "locks: 1, hold: 900ms")
-    result = capgame.run(level_under(model, text), strategy=GrantsEveryLock)
+    return capgame.run(level_under(model, text), strategy=GrantsEveryLock)
+
+
+@pytest.mark.parametrize("model", MODELS)
+def test_a_users_strategy_without_tokens_or_leases_is_judged_by_the_order_of_its_jobs(tmp_path, model):
+    result = run_with_a_paused_holder(model)
     [path] = result.save_history(tmp_path / "run.jsonl")
     assert result.counts == {"double-execution": 1}  # the job of the worker that was paused
     assert len(capgame.check_history(path).anomalies) == 1
+
+
+def test_the_account_does_not_take_a_users_ttl_for_a_lease(capsys):
+    account = run_with_a_paused_holder("linearizable").account()
+    assert account[0].text == "1 double execution: a-w1 paused at 0:02"
+    assert capsys.readouterr().err == ""

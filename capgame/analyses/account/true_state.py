@@ -15,6 +15,7 @@ from capgame.analyses.account.obstacles import (
 from capgame.game.service import Service
 from capgame.nemesis.runner import ActiveFault, Nemesis
 from capgame.sim.machine import Machine
+from capgame.strategies.locks import longest_hold_us
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.units import SECOND_US, WHOLE_PPM
 
@@ -57,8 +58,8 @@ def find_absent_holder(service: Service, newest_first: Iterable[ActiveFault]) ->
     workers = {worker.name: worker.owner for crew in service.worker_groups for worker in crew.everybody.values()}
     if not workers:
         return None
-    knobs = service.cluster.knobs
-    since = service.timeline.now - knobs.get("ttl", 0) - knobs.get("lock-delay", 0) - LOCK_WAIT_GRACE_US
+    hold_us = longest_hold_us(service.config.strategy.knobs, service.cluster.knobs)
+    since = service.timeline.now - hold_us - LOCK_WAIT_GRACE_US
     stopped = (name for active in newest_first if active.began > since for name in active.stopped_nodes)
     for name in stopped:
         if name in workers and not workers[name].alive:

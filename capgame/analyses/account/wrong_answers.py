@@ -16,7 +16,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.inspection import ask
 from capgame.nemesis.kinds import FaultKind
 from capgame.sim.evidence import Sighting
-from capgame.strategies.locks import TTL, has_leases
+from capgame.strategies.locks import TTL
 from capgame.strategies.mechanisms import RareState
 from capgame.values.sequential import JOB
 
@@ -86,7 +86,7 @@ def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Si
 
 def _expired_lease(evidence: RunEvidence, anomaly: Anomaly) -> Sighting | None:
     """Return a sighting of a wrong job if it was sent more than a lease after its grant."""
-    if anomaly.kind is not AnomalyKind.DOUBLE_EXECUTION or not has_leases(evidence.service.config.strategy.knobs):
+    if anomaly.kind is not AnomalyKind.DOUBLE_EXECUTION or not evidence.service.config.strategy.grants_leases:
         return None
     job, *_, grant = evidence.involved(anomaly)
     ttl_us = TTL.of(evidence.knobs_at(grant.at))

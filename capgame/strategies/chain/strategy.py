@@ -125,6 +125,7 @@ class Chain(Strategy):
     fails = tr_lazy("strategies.chain-fails")
     in_line = True
     by_majority = True
+    grants_leases = True
     witnesses = True
     inspector_class = ChainInspector
     verbs = (MoveKind.RECONFIGURE, MoveKind.FORCE, MoveKind.READS)

@@ -79,6 +79,7 @@ class PrimaryBackup(Strategy):
     title = "Primary-backup"
     paper = "Alsberg & Day 1976"
     aborts_on_corrupt_log = True
+    grants_leases = True
     promises = tr_lazy("strategies.pb-promises")
     fails = tr_lazy("strategies.pb-fails")
     sin = FailureMode.WRONG

@@ -161,6 +161,7 @@ class Raft(Strategy):
     epoch_letter = "t"
     agrees = True
     by_majority = True
+    grants_leases = True
     inspector_class = RaftInspector
     verbs = (MoveKind.TRANSFER, MoveKind.RECONFIGURE, MoveKind.FORCE, MoveKind.READS)
     lax_reads = ("lease", "local")
