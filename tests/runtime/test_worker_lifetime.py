@@ -10,9 +10,11 @@ import pytest
 from tests.support.platforms import needs_posix
 
 PARENT = """
+import signal
 from functools import partial
 from capgame.runtime.pools.processes import ProcessPool
 
+signal.signal(signal.SIGHUP, signal.SIG_DFL)  # under nohup, it is inherited as ignored
 TASK = "import os, sys; print(os.getpid(), file=sys.stderr, flush=True)\\nwhile True: pass"
 with ProcessPool(1) as pool:
     pool.submit(partial(exec, TASK)).result()
