@@ -423,9 +423,10 @@ def test_redis_is_really_told_to_take_snapshots():
 @pytest.mark.parametrize("model", ["linearizable", "sequential"])
 def test_an_abandoned_attempt_that_takes_effect_later_is_not_blamed_on_the_server(backend, model, tmp_path):
     """Writes wait in the paused n2, are retried on n1 and overwritten there, and commit again when n2 resumes."""
+    nodes = "n2 n1 n3"  # the first session uses the first node, and a fast machine may never need a second session
     keys = {
-        "cluster": {"regions": {"west": {"nodes": "n1 n2 n3", "clients": "20/s"}}},
-        "strategies": {"etcd": STRATEGY["etcd"], "redis": {"primary-backup": {}}}[backend],
+        "cluster": {"regions": {"west": {"nodes": nodes, "clients": "20/s"}}},
+        "strategies": {"etcd": STRATEGY["etcd"], "redis": {"primary-backup": {"primary": "n1"}}}[backend],
         "workload": {"kind": "register", "keys": 1, "reads": "60%", "retry": 2, "identity": "off"},
         "deadline": "400ms",
         "faults": [{"at": "500ms", "for": "1500ms", "pause": "n2"}],
