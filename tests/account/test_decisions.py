@@ -145,6 +145,13 @@ def test_causes_that_are_not_enough_say_so_if_the_budget_ends_before_the_rest_is
         assert not view.item.needs_partition
 
 
+@pytest.mark.slow
+def test_the_main_items_causes_are_checked_before_smaller_harms_use_up_the_budget():
+    main = items("r-plus-w", "18.8s drain n2", strategy="two-and-two", seed="J2")[0]
+    assert cause_seconds(main) == [3]
+    assert main.item.needs_more
+
+
 @pytest.mark.parametrize(
     ("level", "moves", "count", "at", "seconds"),
     [

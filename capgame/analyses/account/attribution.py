@@ -66,28 +66,36 @@ def attribute(
     for family in _split_by_family(unexplained(harms, findings)):
         findings += _find_needed(family, _plausible(singles, family[0]))
 
-    # Step 5 comes early for the findings that outweigh all the rest, so that the budget is sure to reach them.
+    # The budget goes to the largest harms first. So step 5 comes early for a finding that outweighs the next search.
     rest = unexplained(harms, findings)
-    large = [finding for finding in findings if weight(finding.harms) > weight(rest)]
-    small = [finding for finding in findings if finding not in large]
+    large, waiting = _split_by_weight(findings, weight(rest))
     completed = _complete_all(large, harms, suspects, singles, budget)
 
     # Step 3: those that happen anyway.
     if rest:
-        small.append(_find_inherent(rest, suspects, budget))
+        waiting.append(_find_inherent(rest, suspects, budget))
 
     # Step 4: those with several causes that are each enough.
-    for near, part in _by_near_suspects(groups, set(unexplained(rest, small)), suspects):
+    for near, part in _by_near_suspects(groups, set(unexplained(rest, waiting)), suspects):
+        large, waiting = _split_by_weight(waiting, weight(part))
+        completed += _complete_all(large, harms, suspects, singles, budget)
         if small_effects := _find_small_effects(part, singles):
-            small += small_effects
+            waiting += small_effects
         elif is_at_least(SMALL_PART, part, harms):
             circles = _circles(part, near, suspects, singles)
-            small.append(_find_enough(part, circles, budget))
-    small.append(Finding(unexplained(rest, small), Basis.UNKNOWN))
+            waiting.append(_find_enough(part, circles, budget))
+    waiting.append(Finding(unexplained(rest, [*completed, *waiting]), Basis.UNKNOWN))
 
     # Step 5: the further causes that hid each other in step 1.
-    completed += _complete_all(small, harms, suspects, singles, budget)
+    completed += _complete_all(waiting, harms, suspects, singles, budget)
     return [finding for finding in completed if finding.harms]
+
+
+def _split_by_weight(findings: Sequence[Finding], limit: float) -> tuple[list[Finding], list[Finding]]:
+    """Return the findings that weigh more than `limit`, and the others."""
+    heavier = [finding for finding in findings if weight(finding.harms) > limit]
+    others = [finding for finding in findings if weight(finding.harms) <= limit]
+    return heavier, others
 
 
 def _complete_all(
