@@ -53,7 +53,7 @@ def _examine(name: str, move: str, night: Night, reference: HeadlessRun) -> Omis
     report = Report()
     check_account(account, night, report)
     view = result_items(night.level, night.result, account)[0]
-    gone = max(count_gone(view.item, night, list_harms(reference.judged, view.item.product)))
+    gone = max(count_gone(view.item, night, list_harms(reference.judged)))
     return Omission(name, move, view.text, 2 * gone > view.item.count, [str(finding) for finding in report.findings])
 
 

@@ -206,9 +206,9 @@ def test_a_generated_level_has_no_false_cause_mechanism_advice_or_label(number):
     assert_all_true(report)
 
 
+# In level 17, the named fault alone gives one stale read for an item of two, 0.4 s before the oracle's window.
 # In level 98, the cure for R + W <= N gives a counter more stale reads, so it cannot confirm that mechanism.
-# In level 159, two failures recur for an item of three, but one is sent 39 ms after the times that the oracle counts.
-UNCONFIRMED = {50: ["98"], 150: ["159"]}
+UNCONFIRMED = {0: ["17"], 50: ["98"]}
 
 
 @pytest.mark.soak
