@@ -141,6 +141,15 @@ def test_the_oracle_notices_a_picture_that_hides_gaps(monkeypatch):
     assert {finding.kind for finding in report.findings} == {"picture: gaps"}
 
 
+@pytest.mark.slow
+def test_copies_that_differ_after_a_wipe_are_not_put_down_to_an_unconfirmed_update():
+    session = run_level(find_level("stampede"), strategy="escrow", seed="D9", until_us=24_200_000).session
+    report = Report()
+    check_pictures(Truth(session), build_shift_view(session), report)
+    assert report.checked["picture: gaps"]
+    assert not report.findings, report.summary()
+
+
 def test_an_oversell_can_be_seen_coming_while_every_replica_has_seats_left():
     game = capgame.start("sold-out", strategy="crdt")
     for seconds in (12, 17):

@@ -194,7 +194,7 @@ def _unconfirmed_blocks(sight: Sight, key: str, levels: Mapping[str, int]) -> It
         return
     reader, index = sight.service.workload.reader, sight.tracker.indexes[key]
     falls = {reader.direction * reader.amount(op, key) < 0 for op in index.undecided.values()}
-    if len(falls) != 1 or index.doubtful:
+    if len(falls) != 1 or index.doubtful or not _may_hold_unconfirmed(sight, key, levels):
         return
     (removes,) = falls
     for low, high in pairwise(steps):
@@ -202,6 +202,19 @@ def _unconfirmed_blocks(sight: Sight, key: str, levels: Mapping[str, int]) -> It
         lacking = frozenset(node for node in levels.keys() - holders if holders.isdisjoint(sight.nodes[node].hears))
         if lacking:
             yield Block(Standing(Mark.MISSING, frozenset(levels) - lacking, lacking), high - low, removes=removes)
+
+
+def _may_hold_unconfirmed(sight: Sight, key: str, nodes: Iterable[str]) -> bool:
+    """Return whether one of these replicas has applied an unconfirmed update, or doesn't say what it has applied.
+
+    Levels can also differ for other reasons, as after a wipe.
+    """
+    unconfirmed = {op.id for op in sight.tracker.indexes[key].undecided.values()}
+    for node in nodes:
+        applied = sight.probe.applied(node, key)
+        if applied is None or not unconfirmed.isdisjoint(applied):
+            return True
+    return False
 
 
 def _with_block(blocks: Sequence[Block], extra: Block) -> list[Block]:
