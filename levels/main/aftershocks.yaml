@@ -85,7 +85,7 @@ debrief:
   nouns:
     people: {write: a depot keeper, read: a relief crew}
     others: {write: another depot keeper}
-    things: {write: the count of blankets}
+    things: {write: the blanket count}
   ask: How many machines would you need if the shelf could fall on any of them?
   sources:
     - "Bailis and Kingsbury 2014: The network is reliable"
