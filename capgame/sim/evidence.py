@@ -67,6 +67,7 @@ class Evidence:
     # (key, version) -> the version that it was made from, and the identity of the update, or 0 for a mere copy
     lineage: dict[tuple[str, Any], tuple[Hashable, int]] = field(default_factory=dict)
     votes: list[CastVote] = field(default_factory=list)
+    truncated_at: dict[str, int] = field(default_factory=dict)  # by node: when its log last discarded entries
     # (key, dot) -> what the writer had seen, where concurrent versions are kept; replicas keep one context per key
     write_contexts: dict[tuple[str, Dot], VersionVector] = field(default_factory=dict)
     # Only while messages are traced:

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from capgame.sim.disk import Disk
+from capgame.sim.node import Node
 from capgame.values.log import LogEntry, TermLog
 from capgame.values.vector import Dot, VersionVector
 
@@ -71,6 +72,16 @@ class ReadVersions(NamedTuple):
 
     versions: Sequence[Stamped]
     are_siblings: bool = False  # none of them replaces another
+
+
+def open_log(node: Node) -> TermLog:
+    """Return the log on a node's disk, laid out as for `log_on_disk`. The screens learn when it is truncated."""
+
+    def note_truncation() -> None:
+        node.cluster.evidence.truncated_at[node.name] = node.cluster.timeline.now
+
+    start, start_term = node.disk.get("start", (0, 0))
+    return TermLog(node.disk.log("log"), start, start_term, on_cut=note_truncation)
 
 
 def stored_log(log: TermLog, committed: int | None, confirmer: str = "") -> Log:

@@ -56,13 +56,17 @@ class LogStorage(Protocol):
 class TermLog:
     """Stored entries with Raft's numbering: the first index is 1, and index 0 has term 0.
 
-    `start` and `start_term` are the index and term of the last compacted entry.
+    `start` and `start_term` are the index and term of the last compacted entry. `on_cut` is called whenever entries
+    are deleted from the end.
     """
 
-    __slots__ = ("_storage", "discarded", "last", "last_term", "start", "start_term")
+    __slots__ = ("_on_cut", "_storage", "discarded", "last", "last_term", "start", "start_term")
 
-    def __init__(self, storage: LogStorage, start: int = 0, start_term: int = 0) -> None:
+    def __init__(
+        self, storage: LogStorage, start: int = 0, start_term: int = 0, *, on_cut: Callable[[], None] | None = None
+    ) -> None:
         self._storage = storage
+        self._on_cut = on_cut
         self.start, self.start_term = start, start_term
         self.discarded: tuple[tuple[int, LogEntry], ...] = ()  # by the latest `cut`, with indexes; only for display
         # Cached because they are read constantly. Nothing else writes to the storage.
@@ -140,6 +144,8 @@ class TermLog:
             self.discarded = tuple(enumerate(self.after(index - 1, self.last), index))
             self._storage.cut(index - self.start - 1)
             self.last, self.last_term = index - 1, self.term(index - 1)
+            if self._on_cut is not None:
+                self._on_cut()
 
     def upto(self, index: int, term: int) -> int:
         """Return the highest index, at most `index`, whose entry has a term no newer than `term`.

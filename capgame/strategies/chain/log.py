@@ -11,7 +11,8 @@ from capgame.sim.node import Node
 from capgame.sim.requests import Read
 from capgame.sim.waiting import Watermark
 from capgame.strategies.state_machine import StateMachine, StateSnapshot
-from capgame.values.log import LogEntry, TermLog
+from capgame.strategies.stored import open_log
+from capgame.values.log import LogEntry
 
 
 class CommittedLog:
@@ -20,7 +21,7 @@ class CommittedLog:
     def __init__(self, node: Node) -> None:
         self.node = node
         disk = node.disk
-        self.entries = TermLog(disk.log("log"), *disk.get("start", (0, 0)))
+        self.entries = open_log(node)
         self.state_machine = StateMachine(node.sequential)
         if self.entries.start:
             self.state_machine.install(disk["base"])

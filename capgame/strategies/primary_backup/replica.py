@@ -27,8 +27,9 @@ from capgame.strategies.primary_backup.messages import (
 )
 from capgame.strategies.primary_backup.persistence import LogPersistence
 from capgame.strategies.state_machine import StateMachine
+from capgame.strategies.stored import open_log
 from capgame.strategies.strategy import Strategy
-from capgame.values.log import LogEntry, TermLog
+from capgame.values.log import LogEntry
 
 
 @aliased
@@ -177,7 +178,7 @@ class AppliedLog:
 
     def __init__(self, node: Strategy) -> None:
         self.node = node
-        self.entries = TermLog(node.disk.log("log"))
+        self.entries = open_log(node)
         self.persistence = LogPersistence(node, self.entries)
         self.state_machine = StateMachine(node.sequential)
         self.applied = 0

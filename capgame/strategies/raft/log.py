@@ -13,8 +13,9 @@ from capgame.strategies.raft.knobs import SNAPSHOT_EVERY
 from capgame.strategies.raft.membership import MembershipHistory
 from capgame.strategies.raft.messages import RaftSnapshot
 from capgame.strategies.state_machine import StateMachine
+from capgame.strategies.stored import open_log
 from capgame.strategies.strategy import Strategy
-from capgame.values.log import LogEntry, TermLog
+from capgame.values.log import LogEntry
 from capgame.values.quorum import Membership
 
 
@@ -27,7 +28,7 @@ class ReplicatedLog:
     def __init__(self, node: Strategy, base: Membership, voters_changed: Callable[[], None]) -> None:
         disk = node.disk
         self.node, self.voters_changed = node, voters_changed
-        self.entries = TermLog(disk.log("log"), *disk.get("start", (0, 0)))
+        self.entries = open_log(node)
         self.state_machine = StateMachine(node.sequential)
         self.commit = 0  # the paper's commitIndex, and also lastApplied
         self.committed = Watermark(lambda: self.commit)
