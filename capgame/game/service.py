@@ -126,6 +126,22 @@ class Service:
         name = self.cluster.address + group
         return draw_arrivals(self.timeline.streams, name, steps, level.duration_us, level.workload.shares)
 
+    def lengthen(self) -> None:
+        """Add the seconds and the arrivals that `level` has beyond the duration so far. Earlier ones stay the same."""
+        meters = self.judge.meters
+        meters.lengthen(self.level.duration_us)
+        weights = parse_amounts(self.level.score.weights)
+        for region in self.level.cluster.regions:
+            if not region.clients:
+                continue
+            arrivals = self.arrivals[region.name]
+            added = self._draw_arrivals(region.name, region.clients)[len(arrivals) :]
+            self.clients[region.name].add_arrivals(added)
+            self.arrivals[region.name] = [*arrivals, *added]
+            value = offered_value((arrival.f for arrival in added), weights)
+            meters.tally.uptime.offered += value
+            meters.tally.truth.offered += value
+
     def _create_judge(self, log: EventLog, explain: Callable[[str, int], str]) -> Judge:
         rules = self.level.score
         weights = parse_amounts(rules.weights)

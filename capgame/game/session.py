@@ -264,7 +264,7 @@ class Session:
         """Switch to a configuration that appends future faults or requests to the current one.
 
         The run is the same as if they had been scripted from the start. Raises BadInput, without changing anything, if
-        `why_not_extendable` finds a problem. A shift without traffic may also become longer.
+        `why_not_extendable` finds a problem. The shift may also become longer.
         """
         if problem := self.why_not_extendable(config):
             raise BadInput(problem)
@@ -272,6 +272,7 @@ class Session:
         self._schedule(config.level.requests[scheduled:], scheduled)
         for fault in config.level.faults[len(self.level.faults) :]:
             self.nemesis.add(fault)
+        is_longer = config.level.duration_us > self.duration
         self.config = config
         self.level = config.level
         self.duration = config.level.duration_us
@@ -279,7 +280,8 @@ class Session:
         self.operator.extend(config)
         for service, part in zip(self.services, config.parts, strict=True):
             service.level = part.level
-            service.judge.meters.lengthen(self.duration)
+            if is_longer:
+                service.lengthen()
 
     def why_not_extendable(self, config: RunConfig) -> Problem | None:
         """Return why the additional requests in `config` need a new session, or None if `extend` can add them."""

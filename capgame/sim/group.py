@@ -83,15 +83,25 @@ class ClientGroup(ABC):
         self._machines = cluster.machines
         self._shed_draw = cluster.timeline.streams.draw(f"shed/{cluster.address}{name}")
         self._arrivals = iter(arrivals)
+        self._is_out_of_arrivals = False
         self.gone = False
         cluster.attach_clients(name, self)
 
     def start(self) -> None:
         self._schedule_next()
 
+    def add_arrivals(self, arrivals: Sequence[Arrival]) -> None:
+        """Append arrivals that come after all earlier ones, for a run that has become longer."""
+        self._arrivals = iter([*self._arrivals, *arrivals])
+        if self._is_out_of_arrivals:
+            self._is_out_of_arrivals = False
+            self._schedule_next()
+
     def _schedule_next(self) -> None:
         arrival = next(self._arrivals, None)
-        if arrival is not None:
+        if arrival is None:
+            self._is_out_of_arrivals = True
+        else:
             self.timeline.at(arrival.at, RANK_ARRIVAL, self.timeline.world, self._on_arrival, arrival)
 
     def _on_arrival(self, arrival: Arrival) -> None:

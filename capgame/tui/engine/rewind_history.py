@@ -93,6 +93,15 @@ class RewindHistory:
     def points(self) -> tuple[RewindPoint, ...]:
         return tuple(self._points)
 
+    def extend(self, config: RunConfig) -> None:
+        """Switch to a configuration that only adds to the future, and keep the sessions that are prepared."""
+        self._config = config
+        sessions = [point.session for point in self._points if point.session is not None]
+        if self._trailing_run is not None:
+            sessions.append(self._trailing_run.session)
+        for session in sessions:
+            session.extend(config)
+
     def restore(self, points: Sequence[RewindPoint]) -> None:
         """Reinstate the points of a run after a tentative rewind was cancelled."""
         self._points, self._trailing_run = list(points), None
