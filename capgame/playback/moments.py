@@ -11,11 +11,10 @@ from capgame.game.results.projection import RunProjection
 from capgame.game.script import TimedMoves
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.levels.level import has_traffic
 from capgame.reruns.rerun import Rerun
 from capgame.reruns.snapshots import SessionQuery
 from capgame.sim.network import MessageInFlight
-from capgame.views.experiment.builder import as_past_experiment
+from capgame.views.experiment.builder import as_past_playground
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -29,7 +28,7 @@ def shift_view_query(shown: int, known: tuple[RunProjection, ...] = ()) -> Sessi
 async def _build_view(session: Session, shown: int, known: tuple[RunProjection, ...]) -> ShiftView:
     session.shown = shown
     view = build_shift_view(session, lambda at: max((p for p in known if p.at <= at), key=lambda p: p.at, default=None))
-    return as_past_experiment(view, session) if view.is_playground and not has_traffic(session.level) else view
+    return as_past_playground(view, session) if view.is_playground else view
 
 
 def wrong_answer_times_query(shown: int) -> SessionQuery[tuple[int, ...]]:

@@ -1,4 +1,4 @@
-"""Appends a step to a running experiment.
+"""Appends a step to a running playground.
 
 `step_edits.with_step` parses the text and needs a replay, and both take longer with every step. In the usual case this
 gives the same level and the same run without either.
@@ -14,7 +14,7 @@ from capgame.game.config import RunConfig
 from capgame.game.session import Session
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.hashing import compute_level_hash
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.nights import varies_by_night
 from capgame.levels.sections.requests import ManualRequest
 from capgame.levels.yaml.layout import read_layout
@@ -46,16 +46,21 @@ _latest_draft: dict[str, _Draft] = {}  # by its text
 
 
 def extended_level(level: Level, step: NewStep, at: int) -> Level | None:
-    """Return None unless this is the last step, and nothing refers to the steps.
+    """Return None if other steps must make room for this one, or if anything refers to the steps.
 
-    A fault on a message in flight has the time of its cause, and need not be the last.
+    Without traffic, only the last step needs no room. A fault on a message in flight has the time of its cause, and
+    needs none either.
     """
     takes_message = isinstance(step, StartFault) and Fault(at, step.kind, step.target).takes_message
-    is_last = takes_message or all(other.at < at for other in list_steps(level)[-1:])
-    if not is_last or level.plays or level.products or level.forecast or varies_by_night(level):
+    is_busy = has_traffic(level)
+    if is_busy:  # the same instant may have a step already, as after a double click
+        has_room = at < level.duration_us and all(other.at != at for other in list_steps(level))
+    else:
+        has_room = takes_message or all(other.at < at for other in list_steps(level)[-1:])
+    if not has_room or level.plays or level.products or level.forecast or varies_by_night(level):
         return None
     draft = _latest_draft.get(level.source) or _Draft(level.source, {})
-    if (duration_us := duration_for(level, at)) != level.duration_us:
+    if not is_busy and (duration_us := duration_for(level, at)) != level.duration_us:
         level, draft = replace(level, duration_us=duration_us), draft.with_keys(duration=format_duration(duration_us))
     try:
         if isinstance(step, ManualRequest):

@@ -10,17 +10,16 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.game.operator.rules import check_move
 from capgame.game.past import RewindableRun
 from capgame.game.script import TimedMoves
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.sections.display import DisplaySpec, ScreenDetail
 from capgame.levels.sections.rules import MoveRules
 from capgame.moves import VERBS, Move
 from capgame.moves.attention import UNLIMITED_ATTENTION
+from capgame.playground.free_play import is_free_play
 from capgame.playground.settings import StrategySetting
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US
-
-SHOWN_DETAILS = (ScreenDetail.PAGER.value, ScreenDetail.KNOBS.value)  # until the player asks for all
 
 
 class PlaygroundState(NamedTuple):
@@ -107,7 +106,10 @@ def _is_legal(config: RunConfig, move: Move) -> bool:
 def with_unlimited_moves(level: Level) -> Level:
     """Return the level with every verb and live knob allowed, unlimited attention, and the playground's display."""
     moves = MoveRules(UNLIMITED_ATTENTION, SECOND_US, tuple(VERBS), live_knobs(level))
-    return replace(level, moves=moves, show=DisplaySpec(SHOWN_DETAILS, level.show.values if level.show else ()))
+    details = [ScreenDetail.KNOBS.value]  # until the player asks for all
+    if has_traffic(level) and not is_free_play(level):
+        details.append(ScreenDetail.SCORE.value)
+    return replace(level, moves=moves, show=DisplaySpec(tuple(details), level.show.values if level.show else ()))
 
 
 def live_knobs(level: Level) -> tuple[str, ...]:

@@ -1,7 +1,8 @@
 """The colours of all screens: five semantic hues, neutral tints, and blends of the two.
 
 Rules:
-1. Each hue has one meaning, and is always accompanied by a shape, so colour is never the only signal.
+1. Each hue has one meaning, and is always accompanied by a shape, so colour is never the only signal. The table
+   of replicas is the exception: there the hues tell terms apart, beside their numbers.
 2. Any theme with hex colours works. It supplies the backgrounds and the text colour, from which all tints are blended.
    The five hues always come from our dark or light theme, where they stay distinct under red, green and blue colour
    blindness.

@@ -115,7 +115,7 @@ class RenderState:
     plan: PlanView | None = None
     outlook: OutlookView | None = None  # only while the clock is stopped
     picks_time: bool = False  # a click anywhere on the timeline gives the move being entered its time
-    actions: tuple[tuple[str, str], ...] = ()  # the playground's common actions, as (key, label)
+    is_editable: bool = False  # a click on a link or a border cuts it, as in the playground
     scored: bool = True  # False once a run on real servers has lost its score
     playhead: int | None = None  # the requested time, while the view still shows another one
     latest_view: ShiftView | None = None  # the end of the run so far, if the view shows its past

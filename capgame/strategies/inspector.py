@@ -90,7 +90,7 @@ class ReplicaInspector:
         return kind if isinstance(kind, MessageKind) else kind(body)
 
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
-        """Return what to draw under a running node's value. `keys` are the few whose versions are of interest."""
+        """Return a running node's row of the table of replicas. `keys` are the few whose versions are of interest."""
         return ()
 
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:

@@ -99,7 +99,7 @@ class RequestsView:
     # Only without traffic:
     is_experiment: bool = False
     strip: StripView | None = None
-    keys: tuple[tuple[str, str], ...] = ()  # the strip's, with their labels
+    follower: str = ""  # the client who asks at every node, if there is one
     is_held: bool = False  # the next step will come an instant after the last
     messages: tuple[LabelledMessage, ...] = ()
     next_step: str = ""  # the label of the level's next step, if it has one

@@ -1,4 +1,4 @@
-"""A picture of what one node's protocol stores, independent of the room that it gets."""
+"""What one node's protocol stores: its row in the table of replicas, independent of the room that the table gets."""
 
 from __future__ import annotations
 
@@ -8,25 +8,32 @@ from typing import NamedTuple
 
 class EntryView(NamedTuple):
     term: int
-    text: str  # "x=7"
+    command: str  # "x=7"; empty for a no-op, and wherever commands are not shown
+
+
+class LogIndexes(NamedTuple):
+    """The indexes that are worth drawing, each group with the most important first. All nodes share them."""
+
+    essential: tuple[int, ...]  # where logs begin to differ, end, were overwritten, or are committed up to
+    nearby: tuple[int, ...]
 
 
 class LogView(NamedTuple):
-    indexes: tuple[int, ...]  # those worth drawing, the most important first; the same on every node
-    entries: Mapping[int, EntryView]  # at those indexes
-    discarded: Mapping[int, EntryView]
+    indexes: LogIndexes
+    entries: Mapping[int, EntryView]  # at those indexes, unless they are compacted
+    overwritten: Mapping[int, EntryView]  # what the node has just discarded, by index
     last: int
-    committed: int | None
-    captions: tuple[str, ...]  # wordings of what the commit point means, longest first
-    term: int | None = None  # on the disk of a node that is down
+    committed: int | None  # None if the node keeps no commit index
 
 
-class StoreLine(NamedTuple):
+class StoreCell(NamedTuple):
     texts: tuple[str, ...]  # longest first
-    is_unsettled: bool = False  # a hint, a sibling or a waiting update
+    is_unsettled: bool = False  # it has a hint, siblings or a waiting update
 
 
 class StorePicture(NamedTuple):
-    log: LogView | None = None
-    lines: tuple[StoreLine, ...] = ()  # the most important first
-    is_disk: bool = False  # the node is down, and this is what its disk holds
+    term: int | None
+    log: LogView | None
+    cells: Mapping[str, StoreCell]  # by key; all nodes have the same ones, the most important first
+    notes: tuple[str, ...]  # wordings of a remark on the row, longest first
+    is_disk: bool  # the node is down, and this is what its disk holds

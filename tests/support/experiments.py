@@ -30,7 +30,7 @@ class Experiment:
         return with_requests(build_shift_view(self.session), self.session, "n1", self.pacer.activity)
 
     def screen(self, size=(80, 24), **state):
-        return draw_shift(size, self.view, RenderState(actions=(("A", "more"),), **state)).text()
+        return draw_shift(size, self.view, RenderState(is_editable=True, **state)).text()
 
     def begin(self, action="next"):
         """Begin `write n1`, `cut eu | us`, `crash n1`, `heal`, or the level's `next` step."""

@@ -9,7 +9,8 @@ import pytest
 
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_edition
-from capgame.render.shift.screen import MIN_MAP_HEIGHT, draw_shift, shift_layout
+from capgame.render.shift.row_sharing import MIN_MAP_HEIGHT
+from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions

@@ -17,7 +17,6 @@ from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.drawing import count_spans, draw_large, draw_picture
 from capgame.render.copies.merge import MergeFrame
-from capgame.render.map.store_rows import LogLayout
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import format_seconds
 from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark, Scale
@@ -34,7 +33,6 @@ class PictureOptions(NamedTuple):
     width: int
     name_width: int
     merge: MergeFrame | None
-    logs: LogLayout = LogLayout("", {})
 
 
 def chain_position(node: NodeView) -> str:

@@ -1,7 +1,6 @@
 """Node chips: the box on the map with a replica's role, name and status, and below them its data (`chip_data`).
 
-A leader is teal, a leader whose log will be discarded magenta, and a candidate amber. A crashed node is an outline,
-with at most what its disk holds.
+A leader is teal, a leader whose log will be discarded magenta, and a candidate amber. A crashed node is an outline.
 """
 
 from __future__ import annotations
@@ -9,11 +8,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.i18n import tr, tr_term
-from capgame.levels.sections.display import ScreenDetail
 from capgame.nemesis.kinds import FaultKind
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.cells import name_width
 from capgame.render.copies.drawing import count_spans
+from capgame.render.digits import HALF_HEIGHT_ROWS
 from capgame.render.map.chip_data import (
     ROWS_WITH_COUNTS,
     PictureOptions,
@@ -25,10 +24,8 @@ from capgame.render.map.chip_data import (
     term_spans,
     value_span,
 )
-from capgame.render.map.chip_rows import divide_rows
 from capgame.render.map.layout import FRAMED_CHIP_HEIGHT, MapLayout, chip_inside
 from capgame.render.map.request_rows import draw_request_rows, request_row_count
-from capgame.render.map.store_rows import draw_store_rows, lay_out_logs
 from capgame.render.state import RenderState, TargetHint
 from capgame.render.text import clip_middle, first_that_fits, text_width
 from capgame.values.units import SECOND_US
@@ -66,7 +63,7 @@ def draw_chips(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapL
     """Draw every node's chip, with target keys and the focus marker."""
     width = min((chip_inside(rect).width for rect in layout.chips.values()), default=0)
     names = name_width([*view.copies, *(state.merge.before if state.merge else ())])
-    options = PictureOptions(width, names, state.merge, lay_out_logs(view.stores.values(), width, canvas.mode))
+    options = PictureOptions(width, names, state.merge)
     for node in view.nodes:
         rect = layout.chips.get(node.name)
         if rect is not None:
@@ -124,29 +121,26 @@ def _draw_chip(
         canvas.fill(inside.x - 1, inside.y + 1, inside.width + 2, inside.height - 1, canvas.palette.chip)
     canvas.set_click_target(rect, ("node", node.name))
     request_rows = 0 if state.targets else request_row_count(view.requests, inside.height)
-    data_rows, store_rows, request_rows = divide_rows(view, node.name, inside.height - 1, request_rows)
+    data_rows = _data_row_count(view, inside.height - 1 - request_rows)
     if view.requests is not None and request_rows:
         draw_request_rows(
             canvas, inside._replace(y=inside.bottom - request_rows, height=request_rows), node.name, view.requests
         )
     below, picture = inside._replace(y=inside.y + 1, height=data_rows), view.copy_at(node.name)
     x = _draw_name(canvas, inside, node, background) + 1
-    term = _term_span(canvas, node, view, inside.right - x, has_value=not data_rows)
-    room = inside.right - x - text_width(term.text)
+    room = inside.right - x
     if is_value_beside_name(below, picture, view) and not node.quorum:
         status = _draw_value_beside_name(canvas, Rect(x, inside.y, room, 1), node, view, has_picture=below.height > 0)
     else:
         status = _status_spans(canvas, node, picture, room, with_role=True)
-    canvas.put_right(inside.right - 1, inside.y, *status, term)
+    canvas.put_right(inside.right - 1, inside.y, *status)
     if below.height and node.state != "down":
         draw_data_rows(canvas, below, node, view, options)
-    if store_rows:
-        draw_store_rows(canvas, below._replace(y=below.bottom, height=store_rows), view.stores[node.name], options.logs)
     target = state.targets.get(node.name)
     if target is not None:
         _draw_target_key(canvas, rect, inside, target)
-    if target is not None and target.consequence and data_rows + store_rows:
-        if data_rows + store_rows >= ROWS_WITH_COUNTS:
+    if target is not None and target.consequence and data_rows:
+        if data_rows >= ROWS_WITH_COUNTS:
             _draw_consequence_row(canvas, rect, inside, target, background)
         else:
             _draw_consequence_beside_name(canvas, inside, node, target, background)
@@ -154,18 +148,12 @@ def _draw_chip(
         _draw_focus(canvas, rect)
 
 
-def _term_span(canvas: Canvas, node: NodeView, view: ShiftView, room: int, *, has_value: bool) -> Span:
-    """Return the term that goes with a log in an experiment, unless the details have it."""
-    store = view.stores.get(node.name)
-    if not (store and store.log and node.epoch_letter and view.is_experiment) or view.shows(ScreenDetail.TERMS):
-        return Span("")
-    epoch = store.log.term if store.is_disk else node.epoch
-    if epoch is None:
-        return Span("")
-    word = tr_term("term" if node.epoch_letter == "t" else "epoch")
-    room -= _ROLE_WIDTH + has_value * _VALUE_WIDTH
-    text = first_that_fits(room, f" {word} {epoch}") or f" {node.epoch_letter}{epoch}"
-    return Span(text, canvas.palette.muted)
+def _data_row_count(view: ShiftView, free_rows: int) -> int:
+    """Return the rows for a replica's data. In the playground, a bar of one key would say no more than its value."""
+    has_one_value = view.is_playground and any(copy.large for copy in view.copies)
+    if has_one_value and free_rows < HALF_HEIGHT_ROWS:
+        return min(free_rows, 1)
+    return free_rows
 
 
 def _draw_value_beside_name(
@@ -177,7 +165,7 @@ def _draw_value_beside_name(
     details = spans_that_fit(term_spans(canvas, node, view), room - least)
     is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
     reserved = (0 if has_picture else least) + is_well * spans_width(details)
-    with_role = view.is_experiment and node.name in view.stores and room >= _ROLE_WIDTH + _VALUE_WIDTH
+    with_role = view.is_playground and room >= _ROLE_WIDTH + _VALUE_WIDTH
     status = _status_spans(canvas, node, picture, room - reserved, with_role=with_role)
     queue = queue_spans(canvas, node, view, tr("screens.comma") if status else "")
     status += spans_that_fit(queue, room - spans_width([*status, *details]))
@@ -185,7 +173,7 @@ def _draw_value_beside_name(
     if picture and spans_width([*status, *spelled_out]) + text_width(picture.values[0]) < room:
         details = spelled_out
     status += spans_that_fit(details, room - spans_width(status))
-    if picture and view.is_experiment and not has_picture:
+    if picture and view.is_playground and not has_picture:
         spare = room - spans_width(status) - text_width(picture.values[0]) - 2
         status = [*count_spans(canvas, picture.counts, spare), *[Span(" ")] * bool(status), *status]
     if (room := room - spans_width(status) - bool(status)) >= least - 1:

@@ -89,7 +89,7 @@ def _draw_background(canvas: Canvas, view: ShiftView, state: RenderState, layout
         canvas.set_click_target(layout.regions[region.name], ("region", region.name))
         canvas.soft_box(*layout.regions[region.name], canvas.palette.area)
     draw_links(canvas, view, state, layout)
-    if state.actions:
+    if state.is_editable:
         draw_cut_targets(canvas, view, layout)
     draw_walls(canvas, view, state, layout)
     titles = []
@@ -107,7 +107,7 @@ def _draw_foreground(
     for region, rect in layout.customers.items():  # erase links under the clients' text, but not the region's edge
         height = min(rect.height, layout.regions[region].bottom - 1 - rect.y)
         canvas.fill(rect.x, rect.y, rect.width, height, canvas.palette.area)
-    if not state.actions:  # the playground has its own labels in the gutter
+    if not state.is_editable:  # the playground has its own labels in the gutter
         draw_round_trips(canvas, view, layout)
     draw_chain_arrows(canvas, view, layout)
     draw_routes(canvas, view, layout)
@@ -119,7 +119,7 @@ def _draw_foreground(
             canvas, state, layout, region_of_group.get(state.route_preview.group, state.route_preview.group)
         )
     draw_wall_labels(canvas, view, layout)
-    if state.actions:
+    if state.is_editable:
         draw_border_labels(canvas, layout)
     draw_monitor_sites(canvas, view, layout)
     if state.side_panel_hidden:
@@ -130,7 +130,7 @@ def _draw_foreground(
 def map_layout(width: int, height: int, view: ShiftView) -> MapLayout:
     """Return the positions of a view's regions and nodes on a map of this size."""
     topology = tuple((region.name, region.nodes) for region in view.regions)
-    return compute_layout(width, height, topology, customers=not view.is_experiment)
+    return compute_layout(width, height, topology, customers=not view.is_playground)
 
 
 def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, target: TargetHint | None) -> Rect:

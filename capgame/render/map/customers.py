@@ -33,6 +33,8 @@ def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: 
     with_rate = view.has_forecast or view.shows(ScreenDetail.LOAD)
     for group in view.groups:
         rect = layout.customers.get(group.region)
+        if rect is None and group.per_second and group.region in layout.regions:
+            _draw_group_on_edge(canvas, layout.regions[group.region], group, state)
         if rect is None or rect.width < 1:
             continue
         canvas.set_click_target(rect, ("group", group.name))
@@ -77,6 +79,23 @@ def group_colour(canvas: Canvas, group: GroupView) -> str:
     if (group.wrong - group.old) * 10 > total:
         return palette.wrong
     return palette.unanswered if (group.late + group.not_answered) * 7 > total else palette.ok
+
+
+def _draw_group_on_edge(canvas: Canvas, region: Rect, group: GroupView, state: RenderState) -> None:
+    """Draw a group on its region's lower edge, where the map has no rows for it: its rate, route and outcomes."""
+    palette = canvas.palette
+    spans = [Span(f" ⌂ {_rate(group)}/s ", palette.text, bold=True)]
+    if target := state.targets.get(group.name):
+        spans.insert(0, Span(f" {target.key} ", palette.background, True, palette.you))
+    if group.routed:
+        spans.append(Span(f"→ {group.asks} ", palette.you, bold=True))
+    if group.shed:
+        spans.append(Span(f"-{group.shed}% ", palette.unanswered, bold=True))
+    room = region.width - spans_width(spans) - 4
+    spans += [Span(" "), *_count_spans(canvas, group, room, simple=True), Span(" ")]
+    x, y = region.x + 1, region.bottom - 1
+    end = canvas.put_spans(x, y, *spans, bg=palette.area)
+    canvas.set_click_target(Rect(x, y, end - x, 1), ("group", group.name))
 
 
 def _draw_tall_group(canvas: Canvas, rect: Rect, group: GroupView, in_left_column: bool, *, simple: bool) -> None:

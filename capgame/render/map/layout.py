@@ -140,7 +140,19 @@ def min_map_height(topology: RegionNodes) -> int:
     rows.
     """
     heights = [4 + math.ceil(len(nodes) / 2) for _, nodes in topology]
-    columns = [[heights[index] for index in column] for column in _regions_by_column(len(topology))]
+    return _stacked_height(heights)
+
+
+def min_map_height_without_customers(topology: RegionNodes, *, chip_height: int) -> int:
+    """Return the fewest rows in which each region has its two edges and a grid of chips of this height."""
+    chips_per_row = _GRID_COLUMNS if len(topology) == 1 else 2
+    heights = [2 + chip_height * max(1, math.ceil(len(nodes) / chips_per_row)) for _, nodes in topology]
+    return _stacked_height(heights)
+
+
+def _stacked_height(region_heights: list[int]) -> int:
+    """Return the rows of the higher column of regions. The regions in a column share its rows equally."""
+    columns = [[region_heights[index] for index in column] for column in _regions_by_column(len(region_heights))]
     return max(len(column) * (max(column, default=0) + 1) - 1 for column in columns)
 
 

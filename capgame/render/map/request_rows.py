@@ -15,16 +15,19 @@ from capgame.strategies.progress import Tally, Timer
 from capgame.views.requests import NodeActivity, RequestsView
 
 MIN_TIMER_CELLS, MAX_TIMER_CELLS = 4, 16
+_HEIGHT_WITH_ONE_VALUE_ROW = 4  # the value matters more than a row that is empty until the node is asked
 _BRIEF_WAIT_WIDTH = 10  # a quorum's letter and five dots
 
 
 def request_row_count(requests: RequestsView | None, height: int) -> int:
-    """Return how many of a chip's `height` rows these take. With traffic, its picture needs more of them."""
+    """Return how many of a chip's `height` rows these take."""
     if requests is None:
         return 0
     if not requests.buttons:
         return min(2, height - 1)
-    return min(3, height - 1) if requests.is_experiment else min(2, height // 3)
+    if height == _HEIGHT_WITH_ONE_VALUE_ROW:
+        return 2
+    return min(3, height - 1)
 
 
 def draw_request_rows(canvas: Canvas, rect: Rect, name: str, requests: RequestsView) -> None:
@@ -71,7 +74,7 @@ def _button_row(canvas: Canvas, rect: Rect, name: str, requests: RequestsView) -
     if rect.height == 1 and (node.is_recent or _is_waiting(node)):
         keys = _button_spans(canvas, name, requests, 0)
         return keys + _answer_or_wait_spans(canvas, node, rect.width - spans_width(keys))
-    if rect.height == 2 and requests.is_experiment and _is_waiting(node) and _prefers_answer(node):
+    if rect.height == 2 and _is_waiting(node) and _prefers_answer(node):
         buttons = _button_spans(canvas, name, requests, rect.width - _BRIEF_WAIT_WIDTH)
         return buttons + _wait_spans(canvas, node, rect.width - spans_width(buttons))
     return _button_spans(canvas, name, requests, rect.width) if node.takes_requests else []

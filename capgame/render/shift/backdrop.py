@@ -8,6 +8,7 @@ from dataclasses import replace
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.map.layout import min_map_height
+from capgame.render.replicas.table import draw_replica_table
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS
 from capgame.render.shift.headline import draw_headline
 from capgame.render.shift.playground_top import draw_playground_title
@@ -34,7 +35,7 @@ def panel_area(size: tuple[int, int], view: ShiftView, state: RenderState, width
     if columns >= WIDE_COLUMNS:
         layout = shift_layout(columns, rows, view, state)
         top = layout.map.y if rows >= TALL_ROWS else 1
-        return Rect(columns - width, top, width, layout.map.bottom - top)
+        return Rect(columns - width, top, width, (layout.table or layout.map).bottom - top)
     map_rows = max(MAP_ROWS_MIN, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
     free_rows = rows - 2 - map_rows - (TIMELINE_ROWS if timeline else 0)
     height = max(PANEL_ROWS_MIN, min(PANEL_ROWS_MAX, free_rows))
@@ -51,6 +52,7 @@ def draw_backdrop(size: tuple[int, int], view: ShiftView, state: RenderState, pa
             (layout.top, draw_top_bar),
             (layout.headline, draw_headline),
             (layout.map._replace(width=panel.x), draw_map),
+            (layout.table and layout.table._replace(width=panel.x), draw_replica_table),
             (layout.strip, draw_step_strip),
             (layout.timeline, draw_timeline),
         ]
@@ -61,7 +63,7 @@ def draw_backdrop(size: tuple[int, int], view: ShiftView, state: RenderState, pa
             (Rect(0, 1, columns, panel.y - 1 - timeline_rows), draw_map),
             (Rect(0, panel.y - timeline_rows, columns, timeline_rows), draw_timeline),
         ]
-    canvas, state = state.canvas(columns, rows), replace(state, actions=())
+    canvas, state = state.canvas(columns, rows), replace(state, is_editable=False)
     for rect, draw in parts:
         if rect is not None and rect.height > 0:
             part = state.canvas(rect.width, rect.height)

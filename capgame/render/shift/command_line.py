@@ -5,11 +5,10 @@ from __future__ import annotations
 from capgame.i18n import join_names, tr
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.copies.drawing import legend_spans
-from capgame.render.footer import key_hint_spans
 from capgame.render.map.walls import CROSSABLE_WALL
 from capgame.render.shift.move_bar import action_spans
 from capgame.render.state import CommandLineState, RenderState
-from capgame.render.text import clip, last_cells, text_width
+from capgame.render.text import clip, first_that_fits, last_cells, text_width
 from capgame.views.shift.view import ShiftView
 
 
@@ -31,7 +30,7 @@ def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> No
     if line.note and note_width > 0:
         note_x = _draw_note(canvas, line, note_width)
         if not has_input:
-            canvas.put_spans(1, 0, *_keys_and_legend(canvas, view, note_x - 4, state))
+            canvas.put_spans(1, 0, *_follower_and_legend(canvas, view, note_x - 4, state))
 
 
 def _note_needs_row(note: str, view: ShiftView, width: int) -> bool:
@@ -84,7 +83,7 @@ def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         caption = tr("experiment.held") if requests.is_held else requests.caption
         canvas.put(1, 0, clip(caption, right - 3), canvas.palette.you, bold=True)
     else:
-        canvas.put_spans(1, 0, *_keys_and_legend(canvas, view, right - 3, state))
+        canvas.put_spans(1, 0, *_follower_and_legend(canvas, view, right - 3, state))
 
 
 def _describe_knobs(view: ShiftView, max_width: int) -> str:
@@ -97,18 +96,12 @@ def _describe_knobs(view: ShiftView, max_width: int) -> str:
     return clip(tr("display.knobs", knobs=values), max_width)
 
 
-def _keys_and_legend(canvas: Canvas, view: ShiftView, max_width: int, state: RenderState) -> list[Span]:
-    """Return a paused experiment's key hints and the map's legend, as far as they fit.
-
-    The first key matters more than the legend, and the others less.
-    """
+def _follower_and_legend(canvas: Canvas, view: ShiftView, max_width: int, state: RenderState) -> list[Span]:
+    """Return who follows the player's requests from node to node, if anybody does, and the map's legend."""
     spans: list[Span] = []
-    keys = view.requests.keys if view.requests is not None and state.paused else ()
-    for key, label in keys:
-        hint = [*key_hint_spans(canvas, key, label), Span("  ")]
-        legend = _map_legend(canvas, view, max_width, state) if spans else []
-        if spans_width([*spans, *hint, *legend]) <= max_width:
-            spans += hint
+    if view.requests is not None and view.requests.follower:
+        text = tr("experiment.follows", client=view.requests.follower)
+        spans.append(Span(first_that_fits(max_width, f"{text}  "), canvas.palette.muted))
     return [*spans, *_map_legend(canvas, view, max_width - spans_width(spans), state)]
 
 

@@ -27,7 +27,7 @@ def draw_inspector(canvas: Canvas, rect: Rect, view: ShiftView, name: str) -> No
     canvas.heading(x, y, width, title, tr("screens.tab-next"))
     for label, parts in _property_rows(canvas, view, node):
         y = _draw_property(canvas, x, y + 1, width, label, parts)
-    y = _draw_log_comparison(canvas, x, y + 2, width, view, node) if node.tail and not view.is_experiment else y + 1
+    y = _draw_log_comparison(canvas, x, y + 2, width, view, node) if node.tail and not view.is_playground else y + 1
     spare_rows = rect.bottom - y - 2
     if node.notes and spare_rows > 0:
         canvas.heading(x, y + 1, width, tr("screens.notes"))

@@ -1,4 +1,4 @@
-"""The move bar (remaining attention, and each move's key, name, cost and meaning), and the playground's action bar."""
+"""The move bar: the remaining attention, and each move's key, name, cost and meaning."""
 
 from __future__ import annotations
 
@@ -188,19 +188,6 @@ def _button_rows(palette: Palette, button: _Button, key: str, style: _Style) -> 
         spans.append(span(f" {tr('screens.new')}", palette.ok))
     meaning = span(button.meaning and f" {button.meaning}", palette.muted)
     return [spans, [meaning]] if style.is_stacked else [[*spans, meaning]]
-
-
-def draw_action_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:  # noqa: ARG001 (common signature)
-    """Draw as many of the playground's actions as fit. The last one, which leads to all others, is always drawn."""
-    palette = canvas.palette
-    canvas.fill(0, 0, canvas.width, canvas.height, palette.surface)
-    chips = [action_spans(palette, state.key_labels.get(key, key), label) for key, label in state.actions]
-    while len(chips) > 1 and sum(map(spans_width, chips)) > canvas.width - 1:
-        del chips[-2]
-    gap = min(2, (canvas.width - 1 - sum(map(spans_width, chips))) // max(1, len(chips)))
-    x = 1
-    for chip in chips:
-        x = canvas.put_spans(x, 0, *chip, bg=palette.surface) + gap
 
 
 def action_spans(palette: Palette, key: str, label: str) -> tuple[Span, Span]:

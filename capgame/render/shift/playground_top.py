@@ -17,24 +17,12 @@ TITLE_WIDTH_MAX = 24
 
 
 def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
-    """Draw the title, the strategy with its changed knobs, and the clock. The score is one of the details."""
+    """Draw the title, the strategy with its changed knobs, the readings of free play with customers, and the clock."""
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, 1, palette.panel)
-    right = [
-        Span("‖ " if state.paused else "▸ ", palette.you, bold=True, meta=("key", "space")),
-        Span(format_clock(min(view.now, view.duration)), palette.text, bold=True),
-        Span(f" / {format_clock(view.duration, tenths=False)}  ", palette.muted),
-        Span(state.pause_reason or state.speed, palette.you, bold=True),
-    ]
-    if view.is_experiment:  # messages take milliseconds, and the shift is made longer as needed
-        speed = "" if state.speed == RenderState().speed else f"  {state.speed}"
-        right[1:] = [Span(f"{format_milliseconds(min(view.now, view.duration))} s{speed}", palette.muted)]
-        if state.playhead is not None:
-            right.append(Span(f"  {state.pause_reason}", palette.you, bold=True))
-    elif not state.scored:
-        right.append(Span("  " + tr("servers.stalled-tag"), palette.muted))
-    elif not view.is_simple:
-        right.append(Span(f"  {view.score}", palette.text, bold=True))
+    right = _clock_spans(canvas, view, state)
+    if not (view.is_experiment or view.has_budgets):
+        right = [*_reading_spans(canvas, view), *right]
     canvas.put_right(canvas.width - 2, 0, *right, bg=palette.panel)
     setting = " ".join((view.strategy, *(f"{knob.name}={knob.value}" for knob in view.changed_knobs)))
     title = clip(view.title, TITLE_WIDTH_MAX)
@@ -55,3 +43,43 @@ def draw_model(canvas: Canvas, x: int, y: int, view: ShiftView) -> None:
         Span(f" {label} ▾  ", palette.you, meta=("key", key)),
     ]
     canvas.put_spans(max(1, min(x, canvas.width - 1 - spans_width(spans))), y, *spans)
+
+
+def _clock_spans(canvas: Canvas, view: ShiftView, state: RenderState) -> list[Span]:
+    """Return the time and the speed. Only a level has an end to show, and its score is one of the details."""
+    palette = canvas.palette
+    now = min(view.now, view.duration)
+    spans = [Span("‖ " if state.paused else "▸ ", palette.you, bold=True, meta=("key", "space"))]
+    if view.is_experiment:  # messages take milliseconds
+        speed = "" if state.speed == RenderState().speed else f"  {state.speed}"
+        spans.append(Span(f"{format_milliseconds(now)} s{speed}", palette.muted))
+        if state.playhead is not None:
+            spans.append(Span(f"  {state.pause_reason}", palette.you, bold=True))
+        return spans
+    spans.append(Span(format_clock(now), palette.text, bold=True))
+    if view.has_budgets:
+        spans.append(Span(f" / {format_clock(view.duration, tenths=False)}", palette.muted))
+    spans.append(Span(f"  {state.pause_reason or state.speed}", palette.you, bold=True))
+    if not state.scored:
+        spans.append(Span("  " + tr("servers.stalled-tag"), palette.muted))
+    elif view.has_budgets and not view.is_simple:
+        spans.append(Span(f"  {view.score}", palette.text, bold=True))
+    return spans
+
+
+def _reading_spans(canvas: Canvas, view: ShiftView) -> list[Span]:
+    """Return how many requests have failed and how many answers were wrong. A click on those changes the model."""
+    palette = canvas.palette
+    totals = view.readings
+    failed = totals.late + totals.refused
+    if canvas.width >= WIDE_COLUMNS:
+        failed_text = tr("playground.failed-of", failed=failed, count=totals.offered)
+        wrong_text = tr("playground.wrong-answers", count=totals.wrong)
+    else:
+        failed_text = tr("playground.failed-brief", count=failed)
+        wrong_text = tr("playground.wrong-brief", count=totals.wrong)
+    model_target = ("key", canvas.key_labels.get(MODEL_KEY, MODEL_KEY))
+    return [
+        Span(f"{failed_text}   ", palette.unanswered if failed else palette.text, bold=True),
+        Span(f"{wrong_text}   ", palette.wrong if totals.wrong else palette.text, bold=True, meta=model_target),
+    ]

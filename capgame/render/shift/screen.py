@@ -2,7 +2,7 @@
 
 The two breakpoints are independent. Under 100 columns, a drawer over the map replaces the side panel. Under 32 rows,
 the timeline and the move bar become compact. The headline, both budgets, walls, clients, the playhead and
-the attention are always visible. Below 80x24 a notice is shown instead.
+the attention are always visible in a level. Below 80x24 a notice is shown instead.
 """
 
 from __future__ import annotations
@@ -15,12 +15,13 @@ from capgame.render.canvas import Canvas, Rect
 from capgame.render.copies.drawing import legend_spans
 from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import draw_map, map_layout
-from capgame.render.map.layout import min_map_height
+from capgame.render.replicas.table import draw_replica_table
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import MAX_TEXT_ROWS, draw_headline, headline_height, wants_spare_row
 from capgame.render.shift.meters import outlook_height
-from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
+from capgame.render.shift.move_bar import draw_move_bar, move_bar_height
+from capgame.render.shift.row_sharing import least_map_rows, share_rows
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.step_strip import draw_step_strip
 from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
@@ -29,7 +30,7 @@ from capgame.render.timeline.shift import draw_timeline
 from capgame.values.units import format_clock
 from capgame.views.shift.view import ShiftView
 
-MIN_MAP_HEIGHT = 8  # in fewer rows, chips overlap the clients
+PLAYGROUND_TIMELINE_ROWS = 3  # with and without customers, so that they move nothing on the screen
 SIDE_WIDTH, DRAWER_WIDTH = 39, 34  # the drawer must not cover the gutter, where walls are
 
 
@@ -42,12 +43,12 @@ class ShiftLayout:
     map: Rect
     side: Rect | None
     drawer: Rect | None
+    table: Rect | None  # of what the replicas store
     timeline: Rect | None
-    action_bar: Rect | None  # only in the playground
     moves: Rect | None
     command: Rect | None
     keys: Rect
-    strip: Rect | None = None  # only in an experiment that has steps
+    strip: Rect | None = None  # the steps of an experiment, in the timeline's place
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,26 +56,25 @@ class _ControlRows:
     """The height of each part below the map; 0 if the part is hidden."""
 
     timeline: int
-    action_bar: int
     moves: int
     command: int
 
     @property
     def total(self) -> int:
         """The height of them all, with the footer's row."""
-        return self.timeline + self.action_bar + self.moves + self.command + 1
+        return self.timeline + self.moves + self.command + 1
 
 
 def has_side_panel(width: int, view: ShiftView) -> bool:
     """Return whether there is a side panel. Without one, the pager and the inspector open as drawers."""
-    return width >= WIDE_COLUMNS and view.shows(ScreenDetail.PAGER) and not (view.is_experiment and view.is_simple)
+    return width >= WIDE_COLUMNS and view.shows(ScreenDetail.PAGER)
 
 
 def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -> ShiftLayout:
     """Divide the screen among its parts. The map gets the rows between the headline and the controls."""
     tall = height >= TALL_ROWS
     controls = _control_rows(width, view, state, tall=tall)
-    min_map_rows = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
+    min_map_rows = least_map_rows(view)
     map_top = _usual_map_top(view, height - controls.total - min_map_rows, tall=tall)
     top_rows, headline_rows = _share_top_rows(map_top, width, view, state)
 
@@ -93,25 +93,26 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         controls = replace(controls, timeline=controls.timeline - from_timeline)
 
     free_rows = max(0, height - controls.total - map_top)
-    strip_rows = _strip_height(view, free_rows - min_map_rows, tall=tall)
+    rows = share_rows(view, free_rows, controls.timeline, keeps_timeline=state.plan is not None)
     has_side = has_side_panel(width, view)
     map_width = width - SIDE_WIDTH if has_side else width
-    area = Rect(0, map_top, map_width, free_rows - strip_rows)
-    strip, timeline, action_bar, moves, command = _stack_parts(
-        area.bottom, width, (strip_rows, controls.timeline, controls.action_bar, controls.moves, controls.command)
+    area = Rect(0, map_top, map_width, rows.map)
+    table, timeline, moves, command = _stack_parts(
+        area.bottom, width, (rows.table, rows.timeline, controls.moves, controls.command)
     )
+    has_strip = _shows_step_strip(view, state)
     return ShiftLayout(
         top=Rect(0, 0, width, top_rows),
         headline=Rect(0, top_rows, width, headline_rows),
         map=area,
-        side=Rect(map_width, map_top, SIDE_WIDTH, area.height) if has_side else None,
+        side=Rect(map_width, map_top, SIDE_WIDTH, rows.map + rows.table) if has_side else None,
         drawer=_drawer_rect(area, view, state) if state.drawer and not has_side else None,
-        timeline=timeline,
-        action_bar=action_bar,
+        table=table and table._replace(width=map_width),
+        timeline=None if has_strip else timeline,
         moves=moves,
         command=command,
         keys=Rect(0, height - 1, width, 1),
-        strip=strip,
+        strip=timeline if has_strip else None,
     )
 
 
@@ -125,8 +126,7 @@ def _control_rows(width: int, view: ShiftView, state: RenderState, *, tall: bool
         else:
             command_rows = 0
     return _ControlRows(
-        timeline=_timeline_height(view, state, tall=tall),
-        action_bar=1 if state.actions else 0,
+        timeline=_timeline_height(view, tall=tall),
         moves=move_rows,
         command=command_rows,
     )
@@ -166,7 +166,7 @@ def _stack_parts(y: int, width: int, heights: tuple[int, ...]) -> list[Rect | No
 def _usual_map_top(view: ShiftView, lowest: int, *, tall: bool) -> int:
     """Return the map's first row, which no outlook or preview changes. Below `lowest` the map would be too small."""
     least = top_bar_height(view) + MAX_TEXT_ROWS
-    if view.is_experiment:
+    if not view.has_budgets:
         return least
     spare_rows = 2 if tall else 1  # for the outlook's note, and a move's row or the ledger
     return max(least, min(least + spare_rows, lowest))
@@ -185,20 +185,19 @@ def _share_top_rows(map_top: int, width: int, view: ShiftView, state: RenderStat
     return top_rows, max(headline_rows, map_top - top_rows)
 
 
-def _strip_height(view: ShiftView, spare_rows: int, *, tall: bool) -> int:
-    if view.requests is None or view.requests.strip is None:
-        return 0
-    return max(0, min(spare_rows, 2 if tall else 1))
-
-
-def _timeline_height(view: ShiftView, state: RenderState, *, tall: bool) -> int:
+def _shows_step_strip(view: ShiftView, state: RenderState) -> bool:
+    """Return whether an experiment's steps take the place of the timeline."""
     uses_timeline = state.playhead is not None or any(fault.selected for fault in state.script or ())
-    if view.is_experiment and view.is_simple and not uses_timeline:
-        return 0
+    return view.is_experiment and view.is_simple and not uses_timeline
+
+
+def _timeline_height(view: ShiftView, *, tall: bool) -> int:
+    if view.is_playground:
+        return PLAYGROUND_TIMELINE_ROWS
     crowd_count = len(view.forecast.crowds) if view.forecast else 0  # each gets a row, as far as the map can spare it
     if tall:
         return 5 + min(2, max(0, crowd_count - 2))
-    if len(view.regions) > 2 and not (view.has_forecast or view.is_playground):  # stacked regions need the axis's row
+    if len(view.regions) > 2 and not view.has_forecast:  # stacked regions need the axis's row
         return 2
     return 3 + (crowd_count > 1)
 
@@ -231,9 +230,9 @@ def draw_shift(size: tuple[int, int], view: ShiftView, state: RenderState) -> Ca
         (parts.map, draw_map),
         (parts.side, draw_side_panel),
         (parts.headline, draw_headline),
+        (parts.table, draw_replica_table),
         (parts.strip, draw_step_strip),
         (parts.timeline, draw_timeline),
-        (parts.action_bar, draw_action_bar),
         (parts.moves, draw_move_bar),
         (parts.command, draw_command_line),
     ):

@@ -14,12 +14,22 @@ from capgame.views.shift.view import ShiftView
 STEP_TARGET = "step"
 TEXT_WIDTH_MAX, UNWRAPPED_WIDTH = 32, 10
 GAP, COUNT_WIDTH = 3, 4
+STRIP_ROWS = 2
 
 
 def draw_step_strip(canvas: Canvas, view: ShiftView, state: RenderState) -> None:  # noqa: ARG001 (common signature)
     """Draw the steps that fit around the current one, and at each end the count of those that don't."""
     if view.requests is None or (strip := view.requests.strip) is None:
         return
+    if canvas.height > STRIP_ROWS:  # the spare rows set it off from the table above
+        lower = canvas.blank(canvas.width, STRIP_ROWS)
+        _draw_strip(lower, strip)
+        canvas.paste(0, canvas.height - STRIP_ROWS, lower)
+    else:
+        _draw_strip(canvas, strip)
+
+
+def _draw_strip(canvas: Canvas, strip: StripView) -> None:
     cells = {cell.position: cell for cell in strip.cells}
     rows = {position: _cell_rows(canvas, cell) for position, cell in cells.items()}
     widths = {position: max(map(spans_width, cell_rows)) + GAP for position, cell_rows in rows.items()}

@@ -22,14 +22,14 @@ _INITIAL_SCORE = 1_000
 
 def top_bar_height(view: ShiftView) -> int:
     """Return the rows that the bar always has."""
-    if view.is_experiment:
+    if not view.has_budgets:
         return 1 + bool(view.products)
     return 1 + METER_ROWS + view.shows_everything + bool(view.products)
 
 
 def has_optional_row(view: ShiftView) -> bool:
     """Return whether the bar has a last row, which gives way to the outlook and the headline."""
-    return not view.is_experiment and (view.ledger is not None or (view.is_playground and bool(view.model)))
+    return view.has_budgets and (view.ledger is not None or (view.is_playground and bool(view.model)))
 
 
 def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
@@ -42,7 +42,7 @@ def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if view.products:
         _draw_products_row(canvas, y, view, state)
         y += 1
-    if view.is_experiment:
+    if not view.has_budgets:
         return
     draw_meters(canvas, y, view, state)
     y += METER_ROWS + outlook_height(state)
@@ -146,7 +146,7 @@ def _draw_products_row(canvas: Canvas, y: int, view: ShiftView, state: RenderSta
         spans = []
         for index, product in enumerate(view.products):
             spans += _tab_spans(canvas, index + 1, product, key_disabled=bool(state.targets))
-            if with_offer and not view.is_experiment:
+            if with_offer and view.has_budgets:
                 spans.append(Span(f" {product.offer}", canvas.palette.muted))
             if news := _product_news(index, product, state):
                 spans.append(Span(f" {news[min(brevity, len(news) - 1)]}", canvas.palette.unanswered, bold=True))

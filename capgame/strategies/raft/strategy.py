@@ -105,7 +105,8 @@ class RaftInspector(LogInspector):
 
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
         disk = self.cluster.machines[name].disk
-        yield log_on_disk(disk, term=disk.get("term"))  # the commit index is not stored
+        log = log_on_disk(disk, term=disk.get("term"))
+        yield log._replace(committed=log.first - 1)  # the commit index is not stored, so it restarts at the snapshot
 
     def rejection(self, name: str, source: str, body: object) -> Rejection | None:
         server = self.component(name, RaftServer)

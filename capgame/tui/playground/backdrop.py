@@ -45,6 +45,6 @@ class Backdrop:
         appearance, state = self.shift.game.appearance, self.state
         return RenderState(
             appearance.palette, appearance.ink, appearance.key_labels, paused=not self.is_running,
-            speed=state.speed_name, script=state.script, actions=state.actions, scored=state.scored,
+            speed=state.speed_name, script=state.script, is_editable=state.is_editable, scored=state.scored,
             focus=self.focus or state.focused_node,
         )  # fmt: skip

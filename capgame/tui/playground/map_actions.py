@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import partial
 
 from capgame.errors import BadInput
-from capgame.i18n import as_sentence, tr, tr_lazy
+from capgame.i18n import as_sentence, tr
 from capgame.moves import VERBS, Verb
 from capgame.moves.verbs import MoveArgument
 from capgame.nemesis.kinds import FAULTS, FaultKind
@@ -26,19 +26,18 @@ from capgame.render.actions import INSPECT
 from capgame.render.canvas import ClickTarget
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
-from capgame.tui.playground.request_keys import CUT_KEY, HEAL_KEY, TAKEN_KEYS
+from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, TAKEN_KEYS
 from capgame.tui.preferences.keys import KeyHints, key_for_label
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.move_draft import effective_verb
 from capgame.tui.shift.screen_state import INSPECT_DRAWER
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.builder import with_messages, with_requests
-from capgame.views.requests import MESSAGE_KEY, RequestsView
+from capgame.views.requests import RequestsView
 from capgame.views.shift.view import NodeView, ShiftView
 
-PARTITION_KEY, ALL_ACTIONS_KEY = "H", "A"
+PARTITION_KEY = "H"
 TIME_OUT_KEY = "T"  # in a node's menu
-MORE_ACTION = (ALL_ACTIONS_KEY, tr_lazy("playground.more"))
 
 
 class MapActions:
@@ -56,11 +55,6 @@ class MapActions:
         return self._shift.live.session.nemesis.active
 
     @property
-    def _has_messages(self) -> bool:
-        pacer = self._shift.live.pacer
-        return pacer is not None and bool(pacer.activity.on_map)
-
-    @property
     def _is_idle(self) -> bool:
         return self._shift.move_input.state.mode is InputMode.IDLE
 
@@ -75,12 +69,6 @@ class MapActions:
             return with_messages(view, activity) if activity else view
         verbs = tuple(verb._replace(key=ALL_ACTIONS_KEY) if verb.key in TAKEN_KEYS else verb for verb in view.verbs)
         return with_requests(replace(view, verbs=verbs), self._shift.live.session, self._state.chosen_node, activity)
-
-    def common_actions(self, *others: tuple[str, str]) -> KeyHints:
-        """Return the action bar: the cut or the heal, the nodes or the messages, `others`, and the key for the rest."""
-        fault = (HEAL_KEY, tr("experiment.heal")) if self._active else (CUT_KEY, tr("experiment.cut"))
-        subject = (MESSAGE_KEY, tr("experiment.message")) if self._has_messages else ("tab", tr("playground.a-node"))
-        return fault, subject, *others, MORE_ACTION
 
     def send_by_key(self, key: str) -> None:
         if button := next((button for button in self._requests.buttons if button.key == key), None):

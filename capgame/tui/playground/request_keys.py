@@ -1,16 +1,14 @@
-"""The playground's keys for requests, and its hints. The moves that have these keys in a level are in the menus."""
+"""The playground's keys for requests. The moves that have these keys in a level are in the menus."""
 
 from __future__ import annotations
 
 from textual.binding import Binding
 
-from capgame.i18n import tr, tr_lazy
-from capgame.render.shift.playground_top import STRATEGY_KEY
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, KeyHints
+from capgame.i18n import tr_lazy
 from capgame.views.requests import MESSAGE_KEY, OTHER_UPDATE_KEY, READ_KEY, TRY_KEY, WRITE_KEY
-from capgame.views.shift.view import ShiftView
 
 CUT_KEY, HEAL_KEY, SHARE_KEY = "c", "h", "y"
+ALL_ACTIONS_KEY = "A"
 JUST_AFTER_KEY, FOLLOW_KEY, CLEAR_KEY = ",", "U", "0"
 TAKEN_KEYS = (WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY, CUT_KEY, HEAL_KEY, TRY_KEY, SHARE_KEY, MESSAGE_KEY)
 
@@ -23,24 +21,3 @@ REQUEST_BINDINGS = (
     Binding("tab", "next_node(1)", tr_lazy("experiment.key-node"), id="build.next_node"),
     Binding("shift+tab", "next_node(-1)", tr_lazy("keys.previous-focus"), id="build.previous_node"),
 )
-
-
-def own_actions(view: ShiftView) -> KeyHints:
-    """Return the simulated playground's part of the action bar."""
-    common = (STRATEGY_KEY, tr("playground.strategy")), ("V", tr("playground.compare"))
-    if view.is_experiment:
-        return (TRY_KEY, tr("experiment.try")), *common, ("G", tr("experiment.customers"))
-    return *common, ("G", tr("experiment.no-customers")), (TRY_KEY, tr("experiment.try"))
-
-
-def footer_keys(
-    view: ShiftView, *, running: bool, offers_drafts: bool, narrow: bool, goes_back: bool = False
-) -> KeyHints:
-    clock = ("space", tr("keys.pause" if running else "experiment.run"))
-    speed, step = ("-+", tr("keys.speed")), ("→", tr("experiment.step-key"))
-    menu = () if view.products else ((f"1–{min(9, len(view.nodes))}".removesuffix("–1"), tr("experiment.node-menu")),)
-    undo = ("E", tr("playground.earlier")) if offers_drafts else ("ctrl+z", tr("keys.undo"))
-    wide = () if narrow else (("W", tr("keys.the-cluster")), ("ctrl+s", tr("keys.save")))
-    leave = BACK_KEY if goes_back else HOME_KEY
-    share = SHARE_KEY, tr("experiment.key-share")
-    return clock, step if view.is_experiment else speed, *menu, undo, share, *wide, HELP_KEY, leave

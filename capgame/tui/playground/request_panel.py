@@ -92,7 +92,10 @@ class RequestPanel(CanvasWidget):
         fits_side = parts["side"].display and parts["side"].region.width >= min_panel_width(len(shift.view.nodes))
         covered = parts["side" if fits_side else "map"]
         in_use = state.drawer or (not fits_side and shift.move_input.state.mode is not InputMode.IDLE)
-        self.update(None if in_use or not covered.display else view, covered.region, shift.game.appearance)
+        region = covered.region
+        if not fits_side and parts["table"].display:
+            region = region.union(parts["table"].region)
+        self.update(None if in_use or not covered.display else view, region, shift.game.appearance)
 
     def update(self, view: RequestView | ChangeView | None, region: Region, appearance: Appearance) -> None:
         """Paint it over `region` if anything has changed; without a view, hide it."""

@@ -2,8 +2,8 @@
 
 Rules:
 1. After a change, the cluster is replayed from 0:00 to the same time on a new screen. Everything before the change
-   keeps its digest. Without traffic, a step at the end is added to the running session instead.
-2. Nothing is scored, and every change can be undone.
+   keeps its digest. A step at the present time is added to the running session instead, where that is possible.
+2. Nothing is scored, and every change can be undone. Free play has no budgets, and grows longer as it is played.
 3. The editing commands are carried out by `Workshop`, which is handed from screen to screen.
 """
 
@@ -21,11 +21,12 @@ from textual.message import Message
 from capgame.game.past import Moment
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import has_traffic
-from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.nemesis.kinds import FAULTS
 from capgame.playback.space_time import WINDOW_US
 from capgame.playground.drafts import DraftStore
+from capgame.playground.free_play import is_free_play
 from capgame.playground.opening import playground_text
+from capgame.playground.pacing import Pacer
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
@@ -34,18 +35,19 @@ from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.messages import GoHome, ShiftOver
 from capgame.tui.playground.banners import draft_restored_banner, replaying_banner
 from capgame.tui.playground.experiment_clock import ExperimentClock
-from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
+from capgame.tui.playground.growth import DurationGrowth
+from capgame.tui.playground.key_hints import HintContext, footer_keys
+from capgame.tui.playground.map_actions import PARTITION_KEY, MapActions
 from capgame.tui.playground.menus import drafts_menu, try_menu
 from capgame.tui.playground.message_actions import MESSAGE_BINDING, MessageActions
 from capgame.tui.playground.replaying import new_run_at, replay_draft
 from capgame.tui.playground.request_keys import (
+    ALL_ACTIONS_KEY,
     CLEAR_KEY,
     FOLLOW_KEY,
     JUST_AFTER_KEY,
     REQUEST_BINDINGS,
     SHARE_KEY,
-    footer_keys,
-    own_actions,
 )
 from capgame.tui.playground.request_panel import RequestPanel
 from capgame.tui.playground.sharing import share_playground
@@ -66,6 +68,8 @@ AUTOSAVE_INTERVAL_S = 5.0
 DRAFTS_PER_MENU = 9
 OWN_ACTIONS = (
     (TRY_KEY, tr_lazy("experiment.key-try")),
+    (STRATEGY_KEY, tr_lazy("playground.key-strategy")),
+    ("V", tr_lazy("playground.key-compare")),
     (SHARE_KEY, tr_lazy("experiment.key-share")),
     (MESSAGE_KEY, tr_lazy("experiment.key-message")),
     ("]", tr_lazy("experiment.key-details")),
@@ -80,6 +84,7 @@ OWN_ACTIONS = (
     ("g", tr_lazy("keys.pager")),
     ("←", tr_lazy("keys.go-back")),
     ("ctrl+r", tr_lazy("keys.again-from-0-00")),
+    ("ctrl+z", tr_lazy("keys.undo")),
     ("ctrl+y", tr_lazy("keys.redo")),
     ("ctrl+s", tr_lazy("keys.save-it-as-a-level")),
     ("E", tr_lazy("playground.key-drafts")),
@@ -149,7 +154,8 @@ class PlaygroundScreen(ShiftScreen):
         level = start.past.config.level
         waits = workshop.state.banner is not None or workshop.stays_paused or not has_traffic(level)
         super().__init__(level, start=start, running=not waits)
-        self._manual_clock, self._projects = True, has_traffic(level)
+        self._manual_clock = True
+        self._projects = has_traffic(level) and not is_free_play(level)  # only budgets need to know how it would end
         self.workshop, self.action_build = workshop, workshop.run_command
 
         def switch_to_run(start: ResumePoint) -> None:
@@ -157,6 +163,8 @@ class PlaygroundScreen(ShiftScreen):
 
         workshop.attach(self, switch_to_run)
         self._state = workshop.state
+        self._state.is_editable = True
+        self._growth = DurationGrowth(self, workshop)
         self._request_panel = RequestPanel()
         adder = StepAdder(self, workshop)
         self._messages = MessageActions(workshop, adder)
@@ -176,7 +184,7 @@ class PlaygroundScreen(ShiftScreen):
         yield self._request_panel
 
     def _decorate(self, view: ShiftView, is_new: bool) -> ShiftView:
-        """Return the view with the playground's messages and steps added, and update the action bar and the footer."""
+        """Return the view with the playground's messages and steps added, and update the footer."""
         if pacer := self._clock.attach():
             pacer.activity.shows_captions = self.config.level.offers[0] == self.workshop.first_offer
         view = self._map.decorate(view, is_new, pacer.activity if pacer else None)
@@ -184,15 +192,18 @@ class PlaygroundScreen(ShiftScreen):
             view = with_background(view, pacer.activity, heartbeats=pacer.is_playing)  # at rest they bring no news
         if is_new:
             view = self._steps.decorate(view, pacer)
-        self._state.actions = self._map.common_actions(*own_actions(view))
-        self._state.idle_keys = footer_keys(
-            view,
-            running=self.live.running,
-            offers_drafts=self._offers_drafts and not view.now,
-            narrow=self.renderer.picture.is_narrow,
-            goes_back=self._covers_a_screen,
-        )
+        self._state.idle_keys = footer_keys(view, self._hint_context(view, pacer))
         return view
+
+    def _hint_context(self, view: ShiftView, pacer: Pacer | None) -> HintContext:
+        return HintContext(
+            is_narrow=self.renderer.picture.is_narrow,
+            is_running=self.live.running,
+            has_faults=bool(self.live.session.nemesis.active),
+            is_mid_step=pacer is not None and (pacer.is_playing or bool(pacer.activity.on_map)),
+            has_acted=pacer is not None and pacer.last_action_us is not None,
+            offers_drafts=self._offers_drafts and not view.now,
+        )
 
     @property
     def _covers_a_screen(self) -> bool:
@@ -203,9 +214,8 @@ class PlaygroundScreen(ShiftScreen):
         self._clock.follow_moves()
         if self.workshop.is_replaying and self._state.settling:
             return
+        self._growth.lengthen_if_due()
         await super().frame(real_us)
-        if self._state.settling and self.view.is_experiment and self.view.duration < DURATION_MAX_US:
-            self.run_before_input(self.workshop.lengthen())
         self._show_request()
 
     def repaint(self) -> None:

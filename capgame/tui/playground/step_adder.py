@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
@@ -29,8 +30,8 @@ class StepAdder:
     async def add(self, step: NewStep) -> None:
         """Add a request or fault to the level at the present time, and play it.
 
-        An experiment, which has a `pacer`, goes on in the same run if it can. Otherwise the night is replayed with the
-        new step. A step at the end of the night makes the night longer.
+        The same run goes on if it can, so a step costs no more after ten minutes than after ten seconds. Otherwise
+        the night is replayed with the new step. A step at the end of the night makes the night longer.
         """
         workshop = self._workshop
         live = self._screen.live
@@ -43,14 +44,28 @@ class StepAdder:
         workshop.selected_fault = None
         if at >= DURATION_MAX_US:
             workshop.set_note(tr("experiment.out-of-time"), refused=True)
-        elif live.pacer is not None and not live.over and self.extend_run(step, at):
+        elif live.over or not self.extend_run(step, at):
+            await self._replay_with(step, at, was_running=was_running)
+        elif live.pacer is not None:
             await workshop.play_next_step()
         else:
-            await self._replay_with(step, at, was_running=was_running)
+            await self._go_on_with_traffic(step, at, was_running=was_running)
+
+    async def _go_on_with_traffic(self, step: NewStep, at: int, *, was_running: bool) -> None:
+        """A paused clock stays paused: at a request's answer, or where a fault can be seen."""
+        live = self._screen.live
+        if isinstance(step, ManualRequest) and not was_running:
+            self._workshop.requests.awaited = len(live.session.level.requests) - 1
+        elif not was_running:
+            await live.run(partial(live.session.advance, at))
+        self._screen.attempt.set_running(was_running or isinstance(step, ManualRequest))
+        self._workshop.set_note("")
 
     def extend_run(self, step: NewStep, at: int) -> bool:
         """Return False if the step needs a replay."""
         screen, stage = self._screen, self._workshop.stage
+        if self._workshop.has_pending_edits:
+            return False
         level = self._level if self._level is not None and self._level.source == stage.text else stage.level
         self._level = extended_level(level, step, at)
         if self._level is None:

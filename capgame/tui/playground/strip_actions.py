@@ -12,9 +12,7 @@ from capgame.playground.step_edits import without_steps
 from capgame.playground.step_messages import trace_step
 from capgame.render.shift.request_panel import ChangeView, RequestView
 from capgame.reruns.jobs import job
-from capgame.tui.playground.request_keys import CLEAR_KEY, FOLLOW_KEY, JUST_AFTER_KEY
 from capgame.tui.playground.workshop import Workshop
-from capgame.tui.preferences.keys import KeyHints
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.values.units import TENTH_US
 from capgame.views.experiment.strip import StepStrip
@@ -36,8 +34,8 @@ class StripActions:
             self._change = None
         self._workshop.requests.follow(self._screen.live.session)
         strip = self._strip.view(self._selected)
-        keys = self._keys(pacer) if strip else ()
-        return replace(view, requests=replace(view.requests, strip=strip, keys=keys, is_held=pacer.is_held))
+        requests = replace(view.requests, strip=strip, follower=self._follower(pacer), is_held=pacer.is_held)
+        return replace(view, requests=requests)
 
     def panel_view(self) -> RequestView | ChangeView | None:
         fate_of = self._strip.fate_of if self._strip else None
@@ -127,14 +125,6 @@ class StripActions:
             return None
         return next((position for position, own in enumerate(self._strip.entries) if own.request_index == index), None)
 
-    def _keys(self, pacer: Pacer) -> KeyHints:
-        """Return the most important first."""
-        service, keys = pacer.activity.service, []
-        if pacer.last_action_us is not None:
-            keys.append((JUST_AFTER_KEY, tr("experiment.just-after")))
-        keys += [(CLEAR_KEY, tr("experiment.clear")), ("[", tr("experiment.messages"))]
-        if client := following_client(service, self._workshop.state.request_client):
-            keys.append((FOLLOW_KEY, tr("experiment.follows", client=client.capitalize())))
-        elif service.requests.sent and not service.level.cluster.resource:
-            keys.append((FOLLOW_KEY, tr("experiment.follow", client=last_client(service).capitalize())))
-        return tuple(keys)
+    def _follower(self, pacer: Pacer) -> str:
+        """Return the name of the client who asks at every node, or "" if each region has its own."""
+        return following_client(pacer.activity.service, self._workshop.state.request_client).capitalize()

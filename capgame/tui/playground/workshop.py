@@ -32,7 +32,7 @@ from capgame.playground.state import (
     resume_time_after_edit,
     without_overruled_tuning,
 )
-from capgame.playground.step_edits import make_room, with_time_after
+from capgame.playground.step_edits import make_room
 from capgame.playground.traffic import with_traffic, without_traffic
 from capgame.render.animation import Animator
 from capgame.tui.engine.attempt import ResumePoint
@@ -134,6 +134,11 @@ class Workshop:
         return (draft for draft in self._drafts if draft[0] != self._drafts.number)
 
     @property
+    def has_pending_edits(self) -> bool:
+        """Whether the text has edits to future faults that the run on screen gets only when it resumes."""
+        return self._stale
+
+    @property
     def is_replaying(self) -> bool:
         """Whether the run on screen is about to be replaced."""
         return self._replaying
@@ -194,14 +199,13 @@ class Workshop:
         self._text = text
         self._update_script()
 
+    def amend(self, text: str) -> None:
+        """Take on a longer duration, which the run on screen already has. There is nothing in that to undo."""
+        self._text = text
+
     async def go_to(self, stage: PlaygroundState) -> None:
         """Continue from another state. Undo returns to this one."""
         await self._replay(stage, (*self._undo_stack, self.stage))
-
-    async def lengthen(self) -> None:
-        """Go on with an experiment that has reached the end of its shift."""
-        stage = self.stage
-        await self._replay(stage._replace(text=with_time_after(self._text, stage.at)), self._undo_stack)
 
     async def play_next_step(self) -> None:
         live = self._screen.live

@@ -10,7 +10,7 @@ from capgame.puzzles.attempt import PuzzleAttempt
 from capgame.render.canvas import Canvas
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.map.layout import min_map_height
-from capgame.render.shift.screen import MIN_MAP_HEIGHT
+from capgame.render.shift.row_sharing import MIN_MAP_HEIGHT
 from capgame.render.state import RenderState
 from capgame.reruns.jobs import job
 from capgame.tui.engine.scheduler import JobClient

@@ -29,15 +29,15 @@ from capgame.tui.playground.fault_form import fault_form
 from capgame.tui.playground.fault_script import timeline_faults
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
-from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
+from capgame.tui.playground.key_hints import LAST_KEYS, map_keys
+from capgame.tui.playground.map_actions import PARTITION_KEY, MapActions
 from capgame.tui.playground.request_form import RequestForm
-from capgame.tui.playground.request_keys import REQUEST_BINDINGS
+from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, REQUEST_BINDINGS
 from capgame.tui.playground.request_panel import RequestPanel, RequestSelection
 from capgame.tui.real.forms import FIRST_MANUAL_VALUE, ClusterForm, EventForm, time_for_now
 from capgame.tui.real.logs import LOG_KEY
 from capgame.tui.real.shift import RealShiftScreen
 from capgame.tui.real.starting import ScreenFactory, StartingScreen
-from capgame.tui.shift.footer_keys import TRAILING_KEYS
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.widgets.canvas_widget import click_target
 
@@ -46,6 +46,12 @@ OWN_ACTIONS = (
     (MODEL_KEY, tr_lazy("playground.key-model")),
     ("*", tr_lazy("playground.key-details")),
     ("g", tr_lazy("keys.pager")),
+    LOG_KEY,
+)
+FOOTER_KEYS = (
+    ("R", tr_lazy("requests.key-send-brief")),
+    ("F", tr_lazy("keys.a-fault")),
+    ("W", tr_lazy("keys.cluster")),
     LOG_KEY,
 )
 _FAULT_SPECS = tuple(spec for spec in FAULTS.values() if any(spec.word in each.faults for each in BACKENDS.values()))
@@ -82,7 +88,7 @@ class RealPlaygroundScreen(RealShiftScreen):
         super().__init__(run, again, running=True)
         self._requests, self._request_panel = RequestSelection(), RequestPanel()
         self._state.script = timeline_faults(self.session.level, None)
-        self._state.idle_keys = (("W", tr_lazy("keys.cluster")), LOG_KEY, *TRAILING_KEYS)
+        self._state.is_editable = True
         self._backdrop = Backdrop(self, self._state, self._refresh_view)
         self._map = actions = MapActions(self._backdrop, self.session.backend.faults, self._add_step)
         self.action_send, self.action_next_node = actions.send_by_key, actions.choose_next_node
@@ -94,7 +100,8 @@ class RealPlaygroundScreen(RealShiftScreen):
         yield self._request_panel
 
     async def frame(self, real_us: int) -> None:
-        self._state.actions = self._map.common_actions(("R", tr("requests.key-send-brief")), ("F", tr("keys.a-fault")))
+        on_map = map_keys(self.view, has_faults=bool(self.session.nemesis.active))
+        self._state.idle_keys = (*on_map, *FOOTER_KEYS, *LAST_KEYS)
         self._show_request()
         await super().frame(real_us)
 

@@ -14,10 +14,11 @@ from capgame.levels.sections.display import ScreenDetail
 from capgame.render.actions import HINT
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.map.cluster_map import CachedMap
+from capgame.render.replicas.table import draw_replica_table
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import draw_headline, headline_text, suggestions_fit
-from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
+from capgame.render.shift.move_bar import draw_move_bar, move_bar_height
 from capgame.render.shift.screen import ShiftLayout, draw_shift_footer, has_side_panel, shift_layout, with_risk_note
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.step_strip import draw_step_strip
@@ -60,10 +61,10 @@ from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.values.units import format_duration
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
-PART_NAMES = ("top", "map", "side", "headline", "strip", "timeline", "action_bar", "moves", "command", "keys", "small")
+PART_NAMES = ("top", "map", "side", "headline", "table", "strip", "timeline", "moves", "command", "keys", "small")
 _PAINTERS: dict[str, Callable[[Canvas, ShiftView, RenderState], None]] = {
     "top": draw_top_bar, "headline": draw_headline, "side": draw_side_panel, "timeline": draw_timeline,
-    "action_bar": draw_action_bar, "moves": draw_move_bar, "command": draw_command_line, "strip": draw_step_strip,
+    "table": draw_replica_table, "moves": draw_move_bar, "command": draw_command_line, "strip": draw_step_strip,
 }  # fmt: skip
 MIN_INPUT_WIDTH = 24  # in cells
 
@@ -217,7 +218,7 @@ class ShiftPicture:
             offers_more=input_state.mode is InputMode.IDLE and not state.settling,
             focus=state.focused_node,
             script=state.script,
-            actions=state.actions,
+            is_editable=state.is_editable,
             scored=state.scored,
             targets=input_state.targets,
             selected=input_state.selected,

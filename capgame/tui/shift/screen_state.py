@@ -21,7 +21,7 @@ class ShiftScreenState:
     new_details: frozenset[str] = frozenset()  # those of the full screen that the player has not met
     lesson: str = ""  # from the previous attempt's debrief
     script: tuple[PlannedFault, ...] | None = None  # the timeline's faults; set only in the playground
-    actions: KeyHints = ()  # the playground's common actions
+    is_editable: bool = False  # a click on a link or a border cuts it
     request_client: str | None = None  # see `following_client`
     request_node: str = ""  # where the playground's keys send a request
     tip: str = ""  # what a click would do where the pointer is

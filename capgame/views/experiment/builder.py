@@ -1,21 +1,19 @@
-"""Adds the buttons and answers to a playground's view and, in an experiment, the mechanism and its headline."""
+"""Adds the buttons, answers, timers and votes to a playground's view and, in an experiment, its headline."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.game.inspection import ask
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.strategies.progress import MessageKind
+from capgame.levels.level import has_traffic
 from capgame.values.sequential import READ_OPERATIONS, WITHDRAW
-from capgame.values.units import SECOND_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.answers import current_answer
 from capgame.views.experiment.headline import experiment_headline
+from capgame.views.experiment.mechanism import RECENT_US, with_mechanism
 from capgame.views.experiment.messages import label_messages, message_caption
-from capgame.views.experiment.quorums import acknowledgements, is_outdated, last_quorums, values_found
-from capgame.views.experiment.rejections import refused_votes
+from capgame.views.experiment.quorums import values_found
 from capgame.views.experiment.steps import describe_request
 from capgame.views.experiment.strip import StepStrip
 from capgame.views.requests import (
@@ -27,11 +25,8 @@ from capgame.views.requests import (
     RequestsView,
 )
 from capgame.views.shift.view import ReplicaStatus, ShiftView
-from capgame.views.wording.messages import message_label
 from capgame.views.wording.operation_labels import operation_verb
 from capgame.workloads.base import ArgumentKind, Workload
-
-RECENT_US = 5 * SECOND_US
 
 
 def with_requests(view: ShiftView, session: Session, target: str, activity: Activity | None = None) -> ShiftView:
@@ -53,6 +48,7 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
             continue
         label = describe_request(manual.request) + ("" if has_one_key else f" ({manual.request.key})")
         nodes[name] = NodeActivity(label, answer, is_recent, found=values_found(service, manual))
+    nodes = with_mechanism(nodes, service, activity)
     requests = RequestsView(list_buttons(service.workload), target if target in members else members[0], nodes)
     if activity is None:
         if sent and nodes[name := sent[-1].request.node].is_recent:  # its chip may be too small for the answer
@@ -61,7 +57,7 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
             )
         return replace(view, requests=requests)
     next_step = " + ".join(step.label for step in activity.next_steps)
-    requests = replace(requests, nodes=_with_mechanism(nodes, activity), is_experiment=True, next_step=next_step)
+    requests = replace(requests, is_experiment=True, next_step=next_step)
     view = replace(
         view,
         requests=requests,
@@ -72,8 +68,12 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
     return with_messages(view, activity)
 
 
-def as_past_experiment(view: ShiftView, session: Session) -> ShiftView:
+def as_past_playground(view: ShiftView, session: Session) -> ShiftView:
     """Return an earlier moment, in which nothing can be sent. Only the messages of requests have labels there."""
+    if has_traffic(session.level):
+        past = with_requests(view, session, "")
+        assert past.requests is not None
+        return replace(past, requests=replace(past.requests, buttons=(), target=""))
     activity = Activity(session)
     past = with_requests(view, session, "", activity)
     assert past.requests is not None
@@ -102,47 +102,3 @@ def list_buttons(workload: Workload) -> tuple[Button, ...]:
     keyed = [*zip((WRITE_KEY, OTHER_UPDATE_KEY), updates, strict=False)]
     keyed += [(READ_KEY, name) for name in simple if name in READ_OPERATIONS][:1]
     return tuple(Button(key, name, operation_verb(name)) for key, name in keyed)
-
-
-def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[str, NodeActivity]:
-    """Add the protocol's state to each node: its tally of votes or acks, its vote, its timer and its last quorums."""
-    service, inspector = activity.service, activity.service.inspector
-    voted = (name for name, status in service.statuses().items() if name == activity.new_leader or not status.leads)
-    tallies = {name: ask(inspector.votes, name) for name in voted}
-    recent = service.requests.recent
-    for sent in recent:
-        is_current = sent.operation.completion is None or (sent is recent[-1] and not activity.follows_change)
-        if is_current and (collected := acknowledgements(service, sent)):
-            collector, tally = collected
-            if not is_outdated(service, sent.operation, tally):
-                tallies[collector] = tally
-    votes = _describe_votes(activity)
-    write, read, *_ = last_quorums(service)
-    return {
-        name: node._replace(
-            tally=tallies.get(name),
-            vote=votes.get(name, ""),
-            timer=ask(inspector.timer, name),
-            quorums="W" * (name in write) + "R" * (name in read),
-        )
-        for name, node in nodes.items()
-    }
-
-
-def _describe_votes(activity: Activity) -> dict[str, str]:
-    """Return each voter's vote, or why it gave none. A vote from an earlier step goes once its term has a leader."""
-    service = activity.service
-    statuses = service.statuses()
-    since_us = activity.action_began_us
-    recent_voters = {vote.voter for vote in service.cluster.evidence.votes if vote.at >= since_us}
-    led_terms = {status.epoch for status in statuses.values() if status.leads}
-    votes = {}
-    for rejected in refused_votes(activity):
-        votes[rejected.node] = message_label(MessageKind.NO, "", rejected.rejection)
-    for name in statuses:
-        if not (candidate := ask(service.inspector.voted_for, name)):
-            continue
-        is_open = statuses[name].epoch not in led_terms and name not in votes
-        if name in recent_voters or is_open:
-            votes[name] = tr("rejections.label-voted", node=candidate)
-    return {name: vote for name, vote in votes.items() if name in statuses}

@@ -136,8 +136,7 @@ def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilt
         copies=copy_pictures(sight),
         customer=harmed_customer(session, groups, sight),
     )
-    has_begun = session.judge.history.operations or session.nemesis.begun
-    if (view.is_playground and has_begun) or view.shows(ScreenDetail.LOG):
+    if view.is_playground or view.shows(ScreenDetail.LOG):
         view = with_stores(view, session)
     return replace(view, headline=qualify_calm(view)) if view.headline.mood == "calm" else view
 

@@ -27,7 +27,9 @@ from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.session import Session
 from capgame.i18n import as_sentence, punctuate, region_name, tr, tr_term
 from capgame.levels.nights import with_all_causes
+from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import MoveKind
+from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.nemesis.descriptions import describe_cut, fault_clause, fault_label
 from capgame.nemesis.kinds import FaultKind, TargetKind
 from capgame.nemesis.runner import ActiveFault
@@ -334,10 +336,17 @@ def _loss(session: Session, status: BudgetStatus) -> ShiftLost | None:
     """Return how the product on screen has lost the shift, or would if it ended now. Return None if neither."""
     charged = status.live[session.shown]
     projected = status.tallies[session.shown]  # adds the losses that settling would reveal
-    if projected.holds:
+    if projected.holds or _is_free_play(session):
         return None
     what = _exceeded(projected if charged.holds else charged)
     return ShiftLost(session.service.name, session.now, what, projected=charged.holds, is_final=status.is_final)
+
+
+def _is_free_play(session: Session) -> bool:
+    """Return whether this is a playground that shows no budgets, and so can't be lost."""
+    level = session.level
+    is_playground = level.moves.budget == UNLIMITED_ATTENTION
+    return is_playground and level.show is not None and ScreenDetail.SCORE not in level.show.details
 
 
 def _exceeded(tally: Tally) -> str:

@@ -472,7 +472,7 @@ class ShiftView:
 
     @property
     def is_experiment(self) -> bool:
-        """Whether this is a playground without traffic, which has no budgets, customers or timeline."""
+        """Whether this is a playground without traffic, whose clock goes from step to step."""
         return self.requests is not None and self.requests.is_experiment
 
     def copy_at(self, node: str) -> CopyPicture | None:
@@ -495,6 +495,18 @@ class ShiftView:
     @property
     def is_playground(self) -> bool:
         return self.attention.most >= UNLIMITED_ATTENTION
+
+    @property
+    def has_budgets(self) -> bool:
+        """Whether the budgets are shown. A playground has them only with traffic, and if it holds a level."""
+        if not self.is_playground or self.display is None:
+            return True
+        return ScreenDetail.SCORE in self.display.details
+
+    @property
+    def readings(self) -> SecondView:
+        """The outcomes of all requests so far."""
+        return SecondView(*map(sum, zip(SecondView(0, 0, 0, 0, 0), *self.seconds, strict=True)))
 
     @property
     def has_forecast(self) -> bool:

@@ -66,7 +66,9 @@ def with_named_value(sight: Sight, picture: CopyPicture, key: str) -> CopyPictur
         is_elsewhere = not (sight.has_traffic or sight.probe.stores(picture.node, key))
         values = tr("experiment.not-stored", key=key), "–"
         return picture._replace(values=values, foreign_key=key) if is_elsewhere else picture
-    large = str(value) if picture.large and sight.keys == [key] else ""
+    # Only a playground names a key under traffic, and its cards look the same with and without customers.
+    is_large = type(value) is int if sight.has_traffic else bool(picture.large) and sight.keys == [key]
+    large = str(value) if is_large else ""
     return picture._replace(values=(f"{key} = {value}", str(value)), large=large, name=key)
 
 

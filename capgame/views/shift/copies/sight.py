@@ -95,10 +95,15 @@ class Sight:
 
     @cached_property
     def named_key(self) -> str:
-        """The register whose value each replica spells out, if the player is sending requests."""
-        is_playground = self._session.level.moves.budget == UNLIMITED_ATTENTION
-        is_followed = not self.has_traffic or (is_playground and self.service.requests.recent)
-        return followed_key(self.service) if is_followed and self.service.workload.reader.stores_argument else ""
+        """The register whose value each replica spells out: the player's, or in a playground the customers' first."""
+        service = self.service
+        if not service.workload.reader.stores_argument:
+            return ""
+        if not self.has_traffic:
+            return followed_key(service)
+        if self._session.level.moves.budget != UNLIMITED_ATTENTION:
+            return ""
+        return followed_key(service) if service.requests.recent else next(iter(stored_keys(service)), "")
 
     @property
     def is_readable(self) -> bool:

@@ -2,46 +2,50 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.level import has_traffic
 from capgame.runtime.user_errors import print_notice
 from capgame.strategies.inspector import ReplicaInspector
-from capgame.strategies.stored import Hint, Log, Stamped, Stored
+from capgame.strategies.stored import Amounts, Hint, Log, Stamped, Stored, Waiting
 from capgame.values.log import LogEntry
+from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import CopyPicture
 from capgame.views.shift.replica_data import watched_key
-from capgame.views.shift.stores.lines import disk_lines, store_lines
-from capgame.views.shift.stores.logs import UNNAMED_ENTRY, log_views
+from capgame.views.shift.stores.cells import amounts_cell, count_held_updates, key_cell
+from capgame.views.shift.stores.logs import describe_waiting_entries, log_views
 from capgame.views.shift.view import NodeState, NodeView, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
-from capgame.views.store_picture import StorePicture
-from capgame.views.wording.values import followed_key
+from capgame.views.store_picture import StoreCell, StorePicture
+from capgame.views.wording.values import followed_key, stored_keys
 
-FOLLOWED_KEYS = 3
+MAX_KEYS = 8  # a wide table has room for about this many
+RECENT_OVERWRITE_US = 10 * SECOND_US  # under traffic a log grows past an overwrite before anybody has seen that
+
+StoredByNode = Mapping[str, Sequence[Stored]]
 
 
 def with_stores(view: ShiftView, session: Session) -> ShiftView:
-    """Add pictures of what each visible replica stores, such as its log, versions and hints.
+    """Add a picture of what each visible replica stores, such as its log, versions and hints.
 
     The inspector may be the user's own. If its answer can't be drawn, print a notice and leave the view as it is.
     """
     visibility = VisibilityFilter(session)
     if view.stores or not visibility.shows_protocol:
         return view
-    inspector, keys = session.service.inspector, _followed_keys(session)
+    inspector = session.service.inspector
+    keys = _keys_of_interest(session)
     hides_times = any(active.fault.spec.shifts_clock for active in visibility.unseen_faults)
     nodes = [node for node in view.nodes if node.name in session.cluster.copies and not node.seen_us_ago]
-    down = [node.name for node in nodes if node.state == NodeState.DOWN]
     if not (view.is_playground or view.shows_everything):  # an operator can't read a dead machine
-        nodes = [node for node in nodes if node.name not in down]
-    named_key = next((copy.name for copy in view.copies if copy.name), "")
+        nodes = [node for node in nodes if node.state != NodeState.DOWN]
     try:
         stored = {node.name: _read_node(inspector, node, keys, hides_times=hides_times) for node in nodes}
-        stores = _pictures(stored, named_key, down, is_busy=has_traffic(session.level))
+        stores = _pictures(session, nodes, stored, keys)
     except Exception as error:
         print_notice(tr("stores.failed", name=type(inspector).__name__, why=repr(error)))
         return view
@@ -49,13 +53,26 @@ def with_stores(view: ShiftView, session: Session) -> ShiftView:
     return replace(view, stores=stores, copies=copies)
 
 
-def _followed_keys(session: Session) -> list[str]:
-    """Return the stored keys of the player's latest requests, or else of one key that customers use."""
+def _keys_of_interest(session: Session) -> list[str]:
+    """Return the stored keys of the player's latest requests, and then some that customers use."""
     service = session.service
-    keys = list(dict.fromkeys(sent.request.key for sent in reversed(service.requests.recent)))[:FOLLOWED_KEYS]
-    if not keys:
-        keys = [(has_traffic(session.level) and watched_key(session)) or followed_key(service)]
-    return [part for key in keys for part in service.workload.sequential.keys(service.workload.final, key, None)]
+    workload = service.workload
+    names = [sent.request.key for sent in reversed(service.requests.recent)]
+    customer_keys = []
+    if has_traffic(session.level):
+        customer_keys = stored_keys(service)[:MAX_KEYS] or _latest_fresh_keys(session)
+        if len(customer_keys) == MAX_KEYS and (watched := watched_key(session)):
+            names.append(watched)  # of many keys, the first few may never be written during a fault
+    if not (names or customer_keys):
+        names = [followed_key(service)]
+    keys = [part for name in names for part in workload.sequential.keys(workload.final, name, None)]
+    return list(dict.fromkeys((*keys, *customer_keys)))[:MAX_KEYS]
+
+
+def _latest_fresh_keys(session: Session) -> list[str]:
+    """Return the newest keys of a workload in which every write has a key of its own."""
+    latest = session.judge.history.operations[-MAX_KEYS:]
+    return list(dict.fromkeys(operation.key for operation in reversed(latest)))
 
 
 def _read_node(inspector: ReplicaInspector, node: NodeView, keys: Sequence[str], *, hides_times: bool) -> list[Stored]:
@@ -66,7 +83,7 @@ def _read_node(inspector: ReplicaInspector, node: NodeView, keys: Sequence[str],
         if not isinstance(item, Stored):
             raise TypeError(tr("stores.not-a-shape", item=repr(item)))
     if not items and node.tail and node.state != NodeState.DOWN:  # its `NodeStatus` has the terms, at least
-        entries = {term: LogEntry(term, UNNAMED_ENTRY) for term in dict.fromkeys(node.tail)}
+        entries = {term: LogEntry(term, None) for term in dict.fromkeys(node.tail)}
         return [Log([entries[term] for term in node.tail], node.committed or None, node.tail_from + 1)]
     if hides_times:
         return [item._replace(at_us=None, number=None) if isinstance(item, Stamped) else item for item in items]
@@ -74,18 +91,56 @@ def _read_node(inspector: ReplicaInspector, node: NodeView, keys: Sequence[str],
 
 
 def _pictures(
-    stored: Mapping[str, Sequence[Stored]], named_key: str, down: Collection[str], *, is_busy: bool
+    session: Session, nodes: Sequence[NodeView], stored: StoredByNode, keys: Sequence[str]
 ) -> dict[str, StorePicture]:
-    """Return a picture for each node that stores something: its log, and lines for the rest."""
-    logs = log_views(
-        {name: item for name, items in stored.items() for item in items if isinstance(item, Log)}, is_busy=is_busy
-    )
+    """Return a picture for every node, or for none if nothing is known of any."""
+    is_busy = has_traffic(session.level)
+    logs = {name: item for name, items in stored.items() for item in items if isinstance(item, Log)}
+    truncated_at = session.cluster.evidence.truncated_at
+    just_truncated = [name for name, at in truncated_at.items() if session.now - at < RECENT_OVERWRITE_US]
+    views = log_views(logs, just_truncated, is_busy=is_busy)
+    cells = _cells(session, stored, keys, has_logs=bool(logs))
+    if not logs and not any(cell.texts for row in cells.values() for cell in row.values()):
+        return {}
     pictures = {}
-    for name, items in stored.items():
-        if items:
-            lines = disk_lines(items) if name in down else store_lines(items, named_key)
-            pictures[name] = StorePicture(logs.get(name), tuple(lines), is_disk=name in down)
+    for node in nodes:
+        log = logs.get(node.name)
+        is_disk = node.state == NodeState.DOWN
+        notes = count_held_updates(stored[node.name], keys[0])
+        if log is not None and not is_busy:  # under traffic some entry is nearly always waiting
+            notes = notes or describe_waiting_entries(log)
+        pictures[node.name] = StorePicture(_term(node, log), views.get(node.name), cells[node.name], notes, is_disk)
     return pictures
+
+
+def _term(node: NodeView, log: Log | None) -> int | None:
+    if node.state == NodeState.DOWN:
+        return None if log is None else log.term
+    return node.epoch if node.epoch_letter else None
+
+
+def _cells(
+    session: Session, stored: StoredByNode, keys: Sequence[str], *, has_logs: bool
+) -> dict[str, dict[str, StoreCell]]:
+    """Return each node's cells: its amounts, and its versions of the keys.
+
+    Where the inspector reports no version, the replica's plain value is shown, unless a log or amounts stand for it.
+    """
+    everything = [item for items in stored.values() for item in items]
+    labels = list(dict.fromkeys(str(item.label) for item in everything if isinstance(item, Amounts)))
+    reported_keys = dict.fromkeys(item.key for item in everything if isinstance(item, Stamped | Hint | Waiting))
+    shows_plain_values = not (has_logs or labels)
+    columns = [key for key in keys if shows_plain_values or key in reported_keys]
+    columns += [key for key in reported_keys if key not in keys]
+    probe = ReplicaProbe(session.service)
+    cells = {}
+    for name, items in stored.items():
+        row = {label: amounts_cell(items, label) for label in labels}
+        for key in columns[:MAX_KEYS]:
+            has_value = shows_plain_values and name in probe.nodes and probe.stores(name, key)
+            row[str(key)] = key_cell(items, key, probe.value(name, key) if has_value else None)
+        cells[name] = row
+    return cells
 
 
 def _with_hint(copy: CopyPicture, items: Sequence[Stored]) -> CopyPicture:
