@@ -72,7 +72,7 @@ async def test_the_playground_pauses_to_show_the_rest(tmp_path, monkeypatch):
 
 
 async def test_a_night_of_the_week_shows_the_rest(tmp_path, monkeypatch):
-    monkeypatch.setattr("capgame.tui.week.night.NightView._headline", lambda *_: LONG)
+    monkeypatch.setattr("capgame.tui.week.night.NightView._headline", lambda *_: LONG._replace(mood="you"))
     async with playing(tmp_path, size=SMALL, first_screen=partial(opening_screen, "KIWI")) as player:
         await player.press("enter")
         await read_and_close(player)

@@ -160,6 +160,25 @@ async def test_dawn_measures_every_row_against_one_mark(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
+async def test_a_night_keeps_the_pager_and_the_knobs_behind_their_keys(tmp_path, monkeypatch):
+    monkeypatch.setattr(daily, "today", lambda: date(2027, 1, 2))
+    pager, knobs = tr("screens.pager"), tr("screens.knobs-of", product="ORDERS")
+    async with playing(tmp_path, size=(120, 40), first_screen=partial(opening_screen, "2026-12-28")) as player:
+        await player.press("enter")
+        assert tr("week.dusk.primary", primary="n4", seconds=14) in player.text
+        await to_the_next_stop(player)
+        assert (pager in player.text, knobs in player.text) == (False, False)
+        assert f"g {tr('keys.pager')}" in player.text.splitlines()[-1]
+        await player.press("g")
+        assert (pager in player.text, knobs in player.text) == (True, False)
+        await player.press("g", "t")
+        assert "orders.replication: semi-sync" in player.text
+        await player.press("escape", "asterisk")
+        assert (pager in player.text, knobs in player.text) == (True, True)
+        assert weeks.Desk(player.app.screen.week_attempt.week).look().display is None
+
+
+@pytest.mark.slow
 async def test_a_debt_names_no_move_for_as_long_as_it_is_refused(tmp_path, monkeypatch):
     save_monday_failover(tmp_path, monkeypatch)
     async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:

@@ -152,7 +152,8 @@ def _opening_headline(
 ) -> Headline | None:
     """Return what to say as a shift begins: an introduction, coaching, or how to start a clock that `waits`."""
     side_panel = has_side_panel(width, view)
-    if view.display is not None:
+    introduces_itself = waits and view.headline.mood == "you"  # as a week's night does
+    if view.display is not None and not introduces_itself:
         return introduction_headline(view, view.display.details, side_panel=side_panel, waits=waits)
     if coach:
         return _coach_headline(view, waits=waits)

@@ -10,8 +10,9 @@ from capgame.analyses.correctness import ANY_KIND
 from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS, Move, MoveKind
-from capgame.render.actions import SKIP
+from capgame.render.actions import PAGER, SKIP
 from capgame.render.week.top_bar import NightStatus
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.autopause import AutoPause
@@ -27,9 +28,12 @@ from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import advance_frame
 from capgame.views.shift.quiet import QUIET_AFTER_MOVE_US
-from capgame.views.shift.view import BudgetView, Headline, ShiftView
+from capgame.views.shift.view import BudgetView, DisplayOptions, Headline, ShiftView
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.week import Week, day_name
+
+# The week's level has no `show`, which would also change the views that policies get.
+NIGHT_DISPLAY = DisplayOptions(details=frozenset({ScreenDetail.ATTENTION}), knobs=())
 
 
 class NightAutoPause(AutoPause):
@@ -80,7 +84,10 @@ class NightAttempt(ShiftAttempt):
 
 
 class NightView(LiveView):
-    """Shows only tonight, with times counted from dusk. There are no projections; the morning audit replaces them."""
+    """Shows only tonight, on the simple screen and with times counted from dusk.
+
+    There are no projections; the morning audit replaces them.
+    """
 
     def __init__(self, projector: Projector, week: Week) -> None:
         projector.stop()
@@ -101,7 +108,7 @@ class NightView(LiveView):
             weather=" · ".join(_night_conditions(week)),
             can_act=not session.operator.too_soon(session.now),
         )
-        return replace(view, headline=self._headline(view), truth=_in_wrong_answers(view.truth))
+        return replace(view, display=NIGHT_DISPLAY, headline=self._headline(view), truth=_in_wrong_answers(view.truth))
 
     def _headline(self, view: ShiftView) -> Headline:
         week = self._week
@@ -170,6 +177,7 @@ class NightPicture(ShiftPicture):
             ("h", tr("week.key.runbook")),
             ("l", tr("week.key.loan")),
             *((("k", tr(f"week.key.{kit}")),) if (kit := self.usable_kit()) else ()),
+            PAGER,
             HELP_KEY,
             ("esc", tr("keys.leave") if self.is_narrow else tr("week.key.leave")),
         )
