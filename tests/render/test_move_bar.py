@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import pytest
 
 from capgame.levels.catalogue import find_level
-from capgame.render.shift.move_bar import draw_move_bar
+from capgame.render.shift.move_bar import draw_move_bar, move_bar_height
 from capgame.render.shift.screen import draw_shift
+from capgame.tui.week.night import NIGHT_DISPLAY
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.view import AttentionView
+from capgame.views.shift.view import AttentionView, VerbView
+from capgame.week import Week
 from tests.render.shift_views import first_cut, look
 from tests.support.every_verb import run_until
 from tests.support.quotes import QuotableText, quote
@@ -46,3 +49,34 @@ def test_the_smallest_screen_says_what_each_move_does(name):
     view = build_shift_view(run_until(find_level(name), 0))
     bar = "\n".join(draw_shift((80, 24), view, look()).text().split("\n")[-5:])
     assert [verb.verb for verb in view.verbs if verb.verb not in bar or verb.brief not in bar] == []
+
+
+def week_bar(width: int, *, fog: bool, attention: int = 3) -> tuple[list[str], tuple[VerbView, ...]]:
+    """Return the rows of the move bar on a week's night, and its moves. In fog there is one more."""
+    week = Week("KIWI", fair=False)
+    week.session.open_night(more=attention - 3, fog=fog)
+    view = replace(build_shift_view(week.session), display=NIGHT_DISPLAY)
+    canvas = look().canvas(width, move_bar_height(view, width))
+    draw_move_bar(canvas, view, look())
+    return canvas.text().splitlines(), view.verbs
+
+
+@pytest.mark.parametrize("width", [80, 90, 100, 120])
+@pytest.mark.parametrize(("fog", "attention"), [(False, 3), (True, 3), (True, 7)])
+def test_the_meanings_of_a_weeks_moves_do_not_run_together(width, fog, attention):
+    rows, verbs = week_bar(width, fog=fog, attention=attention)
+    phrases = [phrase for row in rows for phrase in re.split(r"  +|◆ ", row)]
+    assert len(verbs) == 7 + fog
+    assert [verb.brief for verb in verbs if verb.brief not in phrases] == []
+    assert len(rows) <= (2 if width >= 100 else 3)
+
+
+def test_wrapped_moves_stand_in_columns():
+    rows, verbs = week_bar(80, fog=True)
+    starts = {row.index(f" {verb.verb}") for row in rows for verb in verbs if f" {verb.verb}" in row}
+    assert (len(rows), len(starts)) == (3, 3)
+
+
+def test_a_move_names_its_product_only_if_that_costs_no_row():
+    named = ["(orders)" in week_bar(width, fog=True)[0][0] for width in (100, 120)]
+    assert named == [False, True]

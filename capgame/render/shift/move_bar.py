@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
+from itertools import accumulate
 from math import ceil
 from typing import NamedTuple
 
@@ -24,6 +25,7 @@ class _Button:
 
     verb: VerbView
     name: str
+    product: str  # the only one of several that has this move, if any
     meaning: str
     cost: int
     is_usable: bool
@@ -34,6 +36,8 @@ class _Style(NamedTuple):
     is_stacked: bool  # each meaning is under its move, instead of beside it
     names_attention: bool
     gap: int
+    names_product: bool = True  # if not, only the move's prompt does
+    is_aligned: bool = False  # in columns
 
 
 _STYLES = (
@@ -42,9 +46,15 @@ _STYLES = (
     _Style(is_stacked=True, names_attention=True, gap=3),
     _Style(is_stacked=True, names_attention=True, gap=1),
     _Style(is_stacked=True, names_attention=False, gap=1),
-    _Style(is_stacked=True, names_attention=False, gap=0),
+    _Style(is_stacked=True, names_attention=False, gap=1, names_product=False),
 )
-_WRAPPED_STYLE = _Style(is_stacked=False, names_attention=False, gap=1)
+_WRAPPED_STYLES = (
+    _Style(is_stacked=False, names_attention=False, gap=2, is_aligned=True),
+    _Style(is_stacked=False, names_attention=False, gap=2, is_aligned=True, names_product=False),
+    _Style(is_stacked=False, names_attention=False, gap=1, is_aligned=True, names_product=False),
+    _Style(is_stacked=False, names_attention=False, gap=1),
+    _Style(is_stacked=False, names_attention=False, gap=1, names_product=False),
+)
 
 
 class _Layout(NamedTuple):
@@ -61,7 +71,7 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     layout = _choose_layout(view, buttons, canvas.width)
     if layout.rows > canvas.height and not layout.style.is_stacked:
         buttons = [replace(button, meaning="") for button in buttons]
-        layout = _place(view, buttons, canvas.width, layout.style)
+        layout = _wrap(view, buttons, canvas.width)
     for y, spans in enumerate(_attention_rows(palette, view, layout.style)[: canvas.height]):
         canvas.put_spans(1, y, *spans, bg=palette.surface)
     if view.attention.most and not view.verbs:
@@ -92,7 +102,8 @@ def _buttons(view: ShiftView) -> list[_Button]:
             continue
         button = _Button(
             verb=verb,
-            name=punctuate("{} ({})", verb.verb, verb.of) if verb.of else verb.verb,
+            name=verb.verb,
+            product=verb.of,
             meaning=verb.brief,
             cost=verb.cost if shows_cost else 0,
             is_usable=verb.affordable and not (verb.closed or verb.futile),
@@ -114,22 +125,48 @@ def _choose_layout(view: ShiftView, buttons: Sequence[_Button], width: int) -> _
         layout = _place(view, buttons, width, style)
         if not any(y for _, y in layout.positions):
             return layout
-    return _place(view, buttons, width, _WRAPPED_STYLE)
+    return _wrap(view, buttons, width)
+
+
+def _wrap(view: ShiftView, buttons: Sequence[_Button], width: int) -> _Layout:
+    """Return the first of the wrapped layouts with the fewest rows."""
+    layouts = [_place(view, buttons, width, style) for style in _WRAPPED_STYLES]
+    return min(layouts, key=lambda layout: layout.rows)
 
 
 def _place(view: ShiftView, buttons: Sequence[_Button], width: int, style: _Style) -> _Layout:
     """Position the buttons from left to right after the attention points, wrapping at `width`."""
-    x = 1 + max(map(spans_width, _attention_rows(DARK_PALETTE, view, style))) + style.gap
+    left = 1 + max(map(spans_width, _attention_rows(DARK_PALETTE, view, style))) + style.gap
+    widths = [_button_width(button, style) for button in buttons]
+    arrange = _arrange_in_columns if style.is_aligned else _arrange_as_text
+    positions = arrange(widths, left, width, style.gap)
+    last_row = max((y for _, y in positions), default=0)
+    return _Layout(style, tuple(positions), last_row + 1 + style.is_stacked)
+
+
+def _arrange_as_text(widths: Sequence[int], left: int, right: int, gap: int) -> list[tuple[int, int]]:
+    """Return positions that fill each row. Only the first row is indented to `left`."""
+    x = left
     y = 0
     positions = []
-    for button in buttons:
-        button_width = _button_width(button, style)
-        if x + button_width > width:
+    for width in widths:
+        if x + width > right:
             x = 1
             y += 1
         positions.append((x, y))
-        x += button_width + style.gap
-    return _Layout(style, tuple(positions), y + 1 + style.is_stacked)
+        x += width + gap
+    return positions
+
+
+def _arrange_in_columns(widths: Sequence[int], left: int, right: int, gap: int) -> list[tuple[int, int]]:
+    """Return positions in as many columns as fit between `left` and `right`, and at least one."""
+    starts = [left]
+    for count in range(2, len(widths) + 1):
+        column_widths = [max(widths[column::count]) + gap for column in range(count)]
+        *edges, end = accumulate(column_widths, initial=left)
+        if end - gap <= right:
+            starts = edges
+    return [(starts[index % len(starts)], index // len(starts)) for index in range(len(widths))]
 
 
 @lru_cache(maxsize=256)  # every frame lays the bar out
@@ -176,7 +213,10 @@ def _button_rows(palette: Palette, button: _Button, key: str, style: _Style) -> 
         return Span(text, colour, False, palette.surface, meta)
 
     space = " " if style.gap > 1 else ""
-    name = f"{space}{button.name}{space if button.cost else ''}"
+    name = button.name
+    if button.product and style.names_product:
+        name = punctuate("{} ({})", name, button.product)
+    name = f"{space}{name}{space if button.cost else ''}"
     price = "◆" * button.cost
     if button.is_usable:
         chip = Span(f" {key} ", palette.background, True, palette.you, meta)
