@@ -8,6 +8,7 @@ from functools import partial
 import pytest
 
 from capgame import week as weeks
+from capgame.history.operation import OK
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves.parser import parse_immediate_move
@@ -18,6 +19,9 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.week.night import NightAutoPause
 from capgame.tui.week.screens import DayScreen, NightScreen, WeekListScreen, opening_screen
+from capgame.values.sequential import WRITE
+from capgame.views.copy_picture import Mark
+from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import no_decision_left
 from capgame.week import Week, WeekRecord
 from capgame.week.editions import EDITIONS
@@ -176,6 +180,21 @@ async def test_a_night_keeps_the_pager_and_the_knobs_behind_their_keys(tmp_path,
         await player.press("escape", "asterisk")
         assert (pager in player.text, knobs in player.text) == (True, True)
         assert weeks.Desk(player.app.screen.week_attempt.week).look().display is None
+
+
+@pytest.mark.slow
+def test_orders_that_monday_lost_are_off_the_map_on_tuesday():
+    week = Week(weeks.week_seed("2026-12-28"), fair=False)
+    week.begin_night()
+    week.play(((10_000_000, "promote n2"),), until=35_000_000)
+    on_monday = build_shift_view(week.session).copy_at("n2")
+    lost_orders = week.end_night().lost_orders
+    assert on_monday.number(Mark.LOST) == lost_orders == 6
+    week.begin_night()
+    on_tuesday = build_shift_view(week.session).copies
+    assert [picture.counts for picture in on_tuesday] == [()] * 4
+    writes = [op for op in week.session.orders.judge.history.operations if op.f == WRITE and op.completion is OK]
+    assert {sum(part.size for part in picture.parts) for picture in on_tuesday} == {len(writes) - lost_orders}
 
 
 @pytest.mark.slow

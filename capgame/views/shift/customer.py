@@ -68,7 +68,7 @@ def harmed_customer(session: Session, groups: Collection[str], sight: Sight | No
     ongoing = {item.likeness for item in recent}
     candidates = (item for item in incidents if item.likeness in ongoing)
     incident = min(candidates, key=lambda item: (item.rank, item.at, item.op.id), default=None)
-    if sight is not None and incident is None and (update := _lost_update(sight, session.night_began_us)):
+    if sight is not None and incident is None and (update := _lost_update(sight)):
         return _view(service, update, (_describe_loss(service, update),), is_wrong=True)
     if incident is None:
         return None
@@ -103,13 +103,13 @@ def _wrong_answers(service: Service, since_us: int) -> Iterator[_Incident]:
             yield _Incident(rank, anomaly.at, judge.history.operations[op_id - 1], anomaly)
 
 
-def _lost_update(sight: Sight, since_us: int) -> Operation | None:
-    """Return the oldest update since a time that is gone and not refunded, or None."""
+def _lost_update(sight: Sight) -> Operation | None:
+    """Return the oldest update that is gone and not refunded, or None."""
     gone = (by_key for standing, by_key in sight.groups.items() if standing.mark in (Mark.LOST, Mark.WAITING))
     ids = set[int]().union(*(ids for by_key in gone for ids in by_key.values()))
     judge = sight.service.judge
     updates = (judge.history.operations[op_id - 1] for op_id in sorted(ids.difference(judge.ticket_refunds)))
-    return next((update for update in updates if update.at >= since_us), None)
+    return next(updates, None)
 
 
 def _describe_failure(op: Operation) -> str:

@@ -7,10 +7,12 @@
    and a write that lost a race, while the next write spreads. Where replicas count their writes, this grace ends
    for all once one of them trails by more, so that "behind" is the difference between the totals beside it.
 3. An update is lost only if it can be nowhere else: not on a stopped disk, nor in a hint.
+4. In a week, the updates that an earlier night lost or recovered are left out. Its morning has accounted for them.
 """
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Iterator, Mapping, Sequence, Set
 from functools import cached_property
 from typing import NamedTuple
@@ -73,7 +75,8 @@ class Sight:
         self.has_traffic = has_traffic(session.level)
         self._recent = self.tracker.acknowledged_since(session.now - GRACE_US * self.has_traffic)
         groups: dict[Standing, dict[str, Set[int]]] = {}
-        for standing, key, ids in (*self._held_by_some(), *self._held_by_none(), *self._recovered()):
+        gone_or_recovered = self._tonight_only(*self._held_by_none(), *self._recovered())
+        for standing, key, ids in (*self._held_by_some(), *gone_or_recovered):
             if ids:
                 by_key = groups.setdefault(standing, {})
                 by_key[key] = by_key[key] | ids if key in by_key else ids
@@ -117,6 +120,13 @@ class Sight:
             return False
         holders_of_written_keys = [nodes for nodes, key_count in tracker.written.items() if key_count > 0]
         return not holders_of_written_keys or any(holders_of_written_keys)
+
+    def _tonight_only(self, *updates: tuple[Standing, str, Set[int]]) -> Iterator[tuple[Standing, str, Set[int]]]:
+        """Yield each (standing, key, ids) without the updates of earlier nights."""
+        operations = self.service.judge.history.operations
+        earlier_count = bisect_left(operations, self._session.night_began_us, key=lambda op: op.at)
+        for standing, key, ids in updates:
+            yield standing, key, {op_id for op_id in ids if op_id > earlier_count}
 
     def _is_overdue(self, gap: Gap) -> bool:
         """Return whether a replica still lacks these updates after the grace, although it hears a holder."""
