@@ -32,6 +32,7 @@ class ParRow:
 class ParTable:
     players: tuple[ParRow, ...]  # the player, and any rival
     runbook: tuple[ParRow, ...]
+    is_par_final: bool = True  # the runbook's plays may raise par, so until they are measured only costs are shown
 
 
 def par_table(night: NightResult, runbook: Sequence[tuple[str, NightCost]], rival: WeekStanding | None) -> ParTable:

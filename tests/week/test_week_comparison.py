@@ -12,7 +12,7 @@ from capgame.records.progress import Progress
 from capgame.render.flow import Flow
 from capgame.tui.messages import CodePasted
 from capgame.tui.week.comparison import describe_rival
-from capgame.tui.week.dawn import describe_night_details
+from capgame.tui.week.dawn import NightFindings, describe_night_details
 from capgame.tui.week.screens import DayScreen, opening_screen
 from capgame.values.units import SECOND_US
 from capgame.week import NightCost, Week, WeekRecord
@@ -73,7 +73,7 @@ def test_dawn_accounts_for_every_request_when_errors_cost_less_than_their_number
     week.begin_night()
     week.play(week.tonight.runbook_scripts[1])
     week.end_night()
-    text = Flow(describe_night_details(week.results[-1], [], [])).plain
+    text = Flow(describe_night_details(week.results[-1], NightFindings(is_par_final=True))).plain
     assert tr("week.requests", offered=503, served=440, uptime=45, answers=18) in text
     assert tr("week.priced", cost=17) in text
 

@@ -164,6 +164,39 @@ async def test_dawn_measures_every_row_against_one_mark(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
+async def test_dawn_shows_no_par_until_the_runbook_has_had_its_chance_to_raise_it(tmp_path, monkeypatch):
+    save_monday_failover(tmp_path, monkeypatch)
+    may_measure = asyncio.Event()
+    analyse = DayScreen._analyse_nights
+
+    async def analyse_later(screen):
+        await may_measure.wait()
+        await analyse(screen)
+
+    monkeypatch.setattr(DayScreen, "_analyse_nights", analyse_later)
+    async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
+        assert player.app.screen.week_attempt.week.results[-1].par[1][0] == 106
+        assert line_with(player, tr("week.row.you")).split() == [tr("week.row.you"), "178", "18"]
+        assert "106" not in player.text
+        await player.press("d")
+        assert tr("week.par-pending") in player.text
+        assert "106" not in player.text
+        may_measure.set()
+        await player.until(lambda: tr("week.cost", uptime=113, truth=34) in player.text)
+
+
+@pytest.mark.slow
+async def test_dawn_names_the_main_causes_on_the_smallest_screen(tmp_path, monkeypatch):
+    save_monday_failover(tmp_path, monkeypatch)
+    async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "2026-12-28")) as player:
+        await player.until(lambda: tr("week.account.pending") not in player.text)
+        assert "6 lost writes" in line_with(player, tr("week.label.causes"))
+        assert "“promote n2”" in player.text
+        assert "n3 and n4 down" in line_with(player, "61 failed requests")
+        assert player.app.screen.scroll_area.max_scroll_y == 0
+
+
+@pytest.mark.slow
 async def test_a_night_keeps_the_pager_and_the_knobs_behind_their_keys(tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2027, 1, 2))
     pager, knobs = tr("screens.pager"), tr("screens.knobs-of", product="ORDERS")

@@ -8,7 +8,7 @@ from capgame import week as weeks
 from capgame.i18n import tr
 from capgame.moves.parser import parse_immediate_move
 from capgame.render.flow import Flow
-from capgame.tui.week.dawn import describe_night_details
+from capgame.tui.week.dawn import NightFindings, describe_night_details
 from capgame.tui.week.reference import describe_runbook
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
@@ -38,7 +38,7 @@ def after_failover():
 
 
 def dawn_text(week):
-    return QuotableText(Flow(describe_night_details(week.results[-1], [], [])).plain)
+    return QuotableText(Flow(describe_night_details(week.results[-1], NightFindings(is_par_final=True))).plain)
 
 
 def preview_text(week, move):

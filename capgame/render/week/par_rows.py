@@ -29,13 +29,16 @@ def draw_par_rows(canvas: Canvas, table: ParTable) -> int:
     _draw_head(canvas, bar_width)
     y = 1
     for row in table.players:
-        _draw_row(canvas, y, row, bar_width)
+        _draw_cost(canvas, y, row)
+        if table.is_par_final:
+            _draw_share_of_par(canvas, y, row, bar_width)
         y += 1
     if table.runbook:
         canvas.put(_NAME_X, y, tr("week.row.runbook"), canvas.palette.muted)
         y += 1
     for row in table.runbook:
-        _draw_row(canvas, y, row, bar_width)
+        _draw_cost(canvas, y, row)
+        _draw_share_of_par(canvas, y, row, bar_width)
         y += 1
     return y
 
@@ -49,12 +52,15 @@ def _draw_head(canvas: Canvas, bar_width: int) -> None:
     canvas.put(_BAR_X + limit_offset(bar_width) - text_width(mark) // 2, 0, mark, palette.text, bold=True)
 
 
-def _draw_row(canvas: Canvas, y: int, row: ParRow, bar_width: int) -> None:
+def _draw_cost(canvas: Canvas, y: int, row: ParRow) -> None:
     palette = canvas.palette
     name_colour = palette.you if row.is_own else palette.text
     canvas.put(_NAME_X, y, clip(row.name, _NAME_WIDTH), name_colour, bold=row.is_own)
     canvas.put_right(_FAILED_END, y, Span(str(row.cost.uptime), palette.text))
     canvas.put_right(_WRONG_END, y, Span(str(row.cost.truth), palette.text))
-    colour = palette.fault if row.left_ppm < 0 else palette.ok
+
+
+def _draw_share_of_par(canvas: Canvas, y: int, row: ParRow, bar_width: int) -> None:
+    colour = canvas.palette.fault if row.left_ppm < 0 else canvas.palette.ok
     draw_bar(canvas, _BAR_X, y, bar_width, Gauge(row.left_ppm), colour)
     canvas.put(_BAR_X + bar_width + 2, y, row.verdict, colour, bold=row.is_own)

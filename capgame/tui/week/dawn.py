@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from enum import Enum, auto
 from functools import partial
 
 from textual.app import ComposeResult
@@ -17,33 +19,58 @@ from capgame.tui.week.status import mark_span
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, facts
 from capgame.values.units import WHOLE_PPM
+from capgame.views.account.items import ItemView, leading_items
 from capgame.week import NightCost, NightResult, Week, WeekRecord, day_name
 from capgame.week.lifecycle import REQUESTS_PER_WRONG_ANSWER
 from capgame.week.par_rows import par_limits, par_table, with_runbook_par
 from capgame.week.rival import WeekStanding
 
-RunbookCosts = Sequence[tuple[str, NightCost]]  # each play's moves and cost; empty until they are measured
+RunbookCosts = Sequence[tuple[str, NightCost]]  # each play's moves and cost
 _Note = tuple[str, str, str]  # a label, a text and its colour
 
 
-def compose_dawn(week: Week, record: WeekRecord, plays: RunbookCosts, rival: WeekStanding | None) -> ComposeResult:
+class CausesProgress(Enum):
+    PENDING = auto()
+    MEASURED = auto()
+    FAILED = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class NightFindings:
+    """What playing the last night again has shown so far."""
+
+    plays: RunbookCosts = ()
+    is_par_final: bool = False  # the plays may raise par, so it is not shown before they are measured
+    causes: Sequence[ItemView] = ()  # the items of the night's account
+    causes_progress: CausesProgress = CausesProgress.PENDING
+
+
+def compose_dawn(
+    week: Week, record: WeekRecord, findings: NightFindings, rival: WeekStanding | None, *, max_causes: int
+) -> ComposeResult:
     """Yield the widgets that report on the last night: its verdict, its cost against par, and the notes."""
+    plays = findings.plays
     night = with_runbook_par(week.results[-1], [cost for _, cost in plays])
     named = [(name, cost) for (name, _), (_, cost) in zip(play_labels(len(plays)), plays, strict=True)]
+    table = replace(par_table(night, named, rival), is_par_final=findings.is_par_final)
     yield Text(_verdict_tag(night), COLUMN, Span(weeks.describe_causes(night), bold=True), id="verdict")
-    yield Drawing(partial(draw_par_rows, table=par_table(night, named, rival)), id="rows")
-    yield Text(describe_dawn(week, record, plays))
+    yield Drawing(partial(draw_par_rows, table=table), id="rows")
+    yield Text(describe_dawn(week, record, findings, max_causes))
 
 
-def describe_dawn(week: Week, record: WeekRecord, plays: RunbookCosts) -> StyledText:
-    """Describe the last night's par, and what it leaves behind."""
+def describe_dawn(week: Week, record: WeekRecord, findings: NightFindings, max_causes: int) -> StyledText:
+    """Describe the last night's par, the main causes of its cost, and what it leaves behind."""
+    plays = findings.plays
     night = with_runbook_par(week.results[-1], [cost for _, cost in plays])
     could_do_better = bool(plays) and not night.won and (night.cost.split or not _is_out_of_reach(night, plays))
     evidence = night.split_brain_evidence
     debts = tr("words.semicolon").join(debt.description for debt in night.debts)
+    leading = leading_items(findings.causes)[:max_causes]
+    causes = [view.brief_heading if view.is_formula else view.heading for view in leading]
     return _notes(
-        (tr("week.label.par"), _describe_par(night), "text"),
+        (tr("week.label.par"), _describe_par(night) if findings.is_par_final else tr("week.par-pending"), "text"),
         *(_runbook_moves(plays) if night.won else ()),
+        *_cause_notes(causes, findings.causes_progress),
         (tr("week.label.never"), evidence and tr("week.order-gone", sentence=evidence), "wrong"),
         (tr("week.label.called"), weeks.describe_called_debt(night), "fault"),
         (tr("week.label.budgets"), _describe_budgets(week), "data" if night.budgets_hold else "unanswered"),
@@ -52,22 +79,22 @@ def describe_dawn(week: Week, record: WeekRecord, plays: RunbookCosts) -> Styled
     )
 
 
-def describe_night_details(night: NightResult, plays: RunbookCosts, causes: Sequence[str]) -> StyledText:
-    """Return labelled paragraphs on a night's moves, par, cost, causes and debts.
-
-    `causes` has a paragraph for each item of the night's account, or one that says why there are none yet.
-    """
+def describe_night_details(night: NightResult, findings: NightFindings) -> StyledText:
+    """Return labelled paragraphs on a night's moves, par, cost, causes and debts."""
+    plays = findings.plays
     night = with_runbook_par(night, [cost for _, cost in plays])
     debts = tr("words.semicolon").join(punctuate("{} ({})", debt.description, debt.fix) for debt in night.debts)
     helped = (tr(f"week.acts.{name}") for name in night.helped if name not in weeks.KIT_FIELDS)
     out_of_reach = tr("week.out-of-reach") if _is_out_of_reach(night, plays) else ""
+    par = join_sentences(_describe_par(night), _describe_missed_par(night), out_of_reach)
+    causes = [view.text for view in findings.causes]
     return _notes(
         (tr("week.label.you"), weeks.describe_night_moves(night.moves), "you"),
         *_runbook_moves(plays),
         (tr("week.label.helped"), join_sentences(*helped), "ok"),
-        (tr("week.label.par"), join_sentences(_describe_par(night), _describe_missed_par(night), out_of_reach), "text"),
+        (tr("week.label.par"), par if findings.is_par_final else tr("week.par-pending"), "text"),
         (tr("week.label.cost"), _explain_cost(night), "text"),
-        *_cause_notes(causes),
+        *_cause_notes(causes, findings.causes_progress),
         (tr("week.label.debts"), debts, "data"),
         separator="\n\n",
     )
@@ -88,7 +115,12 @@ def _runbook_moves(plays: RunbookCosts) -> Iterator[_Note]:
         yield name, moves or tr("week.no-moves"), "data"
 
 
-def _cause_notes(causes: Sequence[str]) -> Iterator[_Note]:
+def _cause_notes(causes: Sequence[str], progress: CausesProgress) -> Iterator[_Note]:
+    """Yield a note for each cause, or one that says why they are not known."""
+    if progress is CausesProgress.PENDING:
+        causes = [tr("week.account.pending")]
+    elif progress is CausesProgress.FAILED:
+        causes = [tr("week.account.failed")]
     for index, text in enumerate(causes):
         label = "" if index else tr("week.label.causes")
         yield label, text, "text"

@@ -47,7 +47,7 @@ from capgame.tui.week.between_nights import (
     describe_end,
 )
 from capgame.tui.week.comparison import compose_standings, describe_rival
-from capgame.tui.week.dawn import compose_dawn, describe_night_details
+from capgame.tui.week.dawn import CausesProgress, NightFindings, compose_dawn, describe_night_details
 from capgame.tui.week.night import NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.tui.week.reference import compose_briefing, describe_rules, describe_runbook
 from capgame.tui.week.status import compose_budgets, compose_status, mark_span
@@ -61,15 +61,17 @@ from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.text_page import TextPageScreen
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.seed import pronounceable_seed
+from capgame.views.account.items import MAX_LEADING_ITEMS
 from capgame.views.share_code import CodeState, CodeView
 from capgame.views.shift.view import Headline, KeySuggestion
-from capgame.week import ImprovementEffect, NightCost, Week, WeekRecord, day_name
+from capgame.week import ImprovementEffect, Week, WeekRecord, day_name
 from capgame.week.codes import ReplayedWeekView
 from capgame.week.night_account import measure_night, night_item_views
 from capgame.week.policy import SHIPPED_POLICIES, policy_standing
 from capgame.week.rival import WeekStanding, load_rival, save_rival
 
 WEEK_NAME_WIDTH = 20
+MAX_CAUSES_IF_SHORT = 2  # at dawn, on a screen with few rows
 
 
 class WeekRow(NamedTuple):
@@ -344,7 +346,7 @@ class DayScreen(WidgetScreen):
         self._details: TextPageScreen | None = None
         self._policies: list[WeekStanding | None] = []
         self._improvement_effects: list[ImprovementEffect | None] = []
-        self._runbook_costs: list[tuple[str, NightCost]] = []  # costs of the runbook's plays last night, once computed
+        self._findings = NightFindings()
 
     @property
     def _night_is_open(self) -> bool:
@@ -365,11 +367,9 @@ class DayScreen(WidgetScreen):
     async def _analyse_nights(self) -> None:
         week = self.week_attempt.week
         past = week.seed, tuple(week.results)
-        self._runbook_costs = await self.jobs.run(job(weeks.runbook_costs, *past)) or []
-        if self._shows_dawn:
-            self.repaint()
-        if self._details is not None and self._details.is_attached:
-            self._details.repaint()
+        plays = await self.jobs.run(job(weeks.runbook_costs, *past))
+        self._show_findings(replace(self._findings, plays=plays or (), is_par_final=True))
+        self.run_worker(self._find_causes(), exit_on_error=False)
         for name in SHIPPED_POLICIES if week.over else ():
             self._policies.append(await self.jobs.run(job(policy_standing, week.seed, name)))
             self.repaint()
@@ -377,6 +377,22 @@ class DayScreen(WidgetScreen):
             effect = await self.jobs.run(job(weeks.measure_improvement, *past, night))
             self._improvement_effects.append(effect)
             self.repaint()
+
+    async def _find_causes(self) -> None:
+        week = self.week_attempt.week
+        measured = await self.jobs.run(job(measure_night, week.seed, tuple(week.results)))
+        findings = replace(self._findings, causes_progress=CausesProgress.FAILED)
+        if measured is not None:
+            with contain_errors(Extra.ANALYSIS):
+                findings = replace(findings, causes=night_item_views(measured), causes_progress=CausesProgress.MEASURED)
+        self._show_findings(findings)
+
+    def _show_findings(self, findings: NightFindings) -> None:
+        self._findings = findings
+        if self._shows_dawn:
+            self.repaint()
+        if self._details is not None and self._details.is_attached:
+            self._details.repaint()
 
     def page_title(self) -> str:
         record = self.week_attempt.record
@@ -429,7 +445,8 @@ class DayScreen(WidgetScreen):
         if self._rival and not self._shows_offers:
             yield Text(describe_rival(week, self._rival))
         if self._shows_dawn and (last_night := self._last_night):
-            yield from compose_dawn(week, record, self._runbook_costs, self._rival)
+            max_causes = MAX_LEADING_ITEMS if self.is_tall else MAX_CAUSES_IF_SHORT
+            yield from compose_dawn(week, record, self._findings, self._rival, max_causes=max_causes)
             yield Drawing(lambda canvas: draw_night_chart(canvas, last_night, self.render_state()), id="timeline")
         elif week.over:
             yield Text(describe_end(week), classes="section")
@@ -492,25 +509,9 @@ class DayScreen(WidgetScreen):
         self._show_page(dawn=bool(self.week_attempt.week.results))
 
     def action_details(self) -> None:
-        """Open a page with the last night's details, whose causes are measured in the background."""
-        week = self.week_attempt.week
-        night = week.results[-1]
-        past = week.seed, tuple(week.results)
-        causes = [tr("week.account.pending")]
-
-        async def find_causes(page: TextPageScreen) -> None:
-            nonlocal causes
-            measured = await page.jobs.run(job(measure_night, *past))
-            causes = [tr("week.account.failed")]
-            if measured is not None:
-                with contain_errors(Extra.ANALYSIS):
-                    causes = [view.text for view in night_item_views(measured)]
-            page.repaint()
-
+        night = self.week_attempt.week.results[-1]
         title = f"{self.page_title()} · {day_name(night.day)}"
-        self._details = TextPageScreen(
-            "night-details", title, lambda: describe_night_details(night, self._runbook_costs, causes), find_causes
-        )
+        self._details = TextPageScreen("night-details", title, lambda: describe_night_details(night, self._findings))
         self.app.push_screen(self._details)
 
     def action_coffee(self) -> None:
