@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from capgame.i18n import tr
 from capgame.records import daily as of
 from capgame.records.daily import daily_best, shift_for_date, today
 from capgame.tui.briefing.screen import BriefingScreen
@@ -32,17 +33,19 @@ def test_daily_shift_is_played_from_home_without_affecting_the_campaign(tmp_path
             assert isinstance(app.screen, BriefingScreen)
             drawn = shift_for_date(today())
             assert (app.campaign.level.id, drawn.seed in player.text) == (drawn.level, True)
+            assert tr("week.daily-tag") in player.text.splitlines()[0]
             await player.press("1", "enter")
             assert isinstance(app.screen, ShiftScreen)
             assert player.shift.config.seed == drawn.seed
             await player.end_with(idle_result())
+            assert tr("week.daily-tag") in player.text.splitlines()[0]
             assert daily_best(app.progress, today()).tries == 1
             assert app.progress._levels == levels
             await player.press("s")
             assert player.shift.config.seed == drawn.seed
             await player.press("escape", "y")
             await player.until(lambda: isinstance(app.screen, HomeScreen))
-            assert app.campaign.level == chosen
+            assert (app.campaign.level, app.campaign.level_tag) == (chosen, "")
 
     asyncio.run(play())
 

@@ -597,7 +597,7 @@ class Navigator:
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
             went_back=message.went_back, earlier=earlier, last_try=last_try,
             abandoned=abandoned.choices if abandoned else None,
-            designs=self._attempts.designs(campaign.level, result.seed),
+            designs=self._attempts.designs(campaign.level, result.seed), level_tag=campaign.level_tag,
             opponent=opponent if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
         )  # fmt: skip
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once

@@ -61,7 +61,8 @@ class DebriefAnalysis:
     `best` is the best earlier win, and `unlocked` names the offers to show. If the player `left` early, `result` is
     what the run would have come to. `earlier` are the player's previous attempts, and `opponent` is a shared run of
     this night that they tried to beat. Without one, the rival is the `last_try` at this night, or else the run that
-    they `abandoned` by rewinding. `designs` has their best result with each design on this night.
+    they `abandoned` by rewinding. `designs` has their best result with each design on this night. A `level_tag`
+    takes the place of the level's number.
     """
 
     def __init__(
@@ -80,12 +81,14 @@ class DebriefAnalysis:
         last_try: RunResult | None = None,
         abandoned: RunChoices | None = None,
         designs: Sequence[RunResult] = (),
+        level_tag: str = "",
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
         self._best, self._unlocked, self._left = best, unlocked, left
         self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
         self._went_back, self.last_score = went_back, last_try.score if last_try else None
         self._abandoned = abandoned
+        self._level_tag = level_tag
         # Whether the lesson and better plays may be shown: they spoil nothing after three stars, or on request.
         self.is_revealed = is_solved(level, max(result.stars if result.won else 0, best.stars if best else 0))
         self._product = weakest_product(result)
@@ -284,11 +287,12 @@ class DebriefAnalysis:
         self.report = self._build_report()
 
     def _build_report(self) -> DebriefView:
-        return debrief_view(
+        report = debrief_view(
             self.result, self.level, self._best, self._unlocked, watched=self.watched,
             left=self._left, account=self.account, luck=self._luck, deeds=self._achievements,
             went_back=self._went_back,
         )  # fmt: skip
+        return replace(report, level_number=self._level_tag or report.level_number)
 
     @property
     def cause_start_us(self) -> int:

@@ -438,7 +438,12 @@ class Campaign:
             new=self._introduced,
             tried=self.progress.best(self.key).played > 0,
         )
-        return replace(view, level_number=tr("saving.own-tag")) if self.is_senders_own_level else view
+        return replace(view, level_number=self.level_tag or view.level_number)
+
+    @property
+    def level_tag(self) -> str:
+        """What the briefing and the result say in place of the level's number; empty if they give the number."""
+        return tr("saving.own-tag") if self.is_senders_own_level else ""
 
     def mark_received(self, opponent: Opponent | None, *, is_visiting: bool = True) -> None:
         """Note that the selected level came from another player, and keep a copy if it is a new level of their own.

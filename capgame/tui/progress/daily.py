@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from capgame.game.results.schema import RunResult
+from capgame.i18n import tr
 from capgame.records.best_run import ScoreSample
 from capgame.records.daily import load_daily_level, record_daily_result, shift_for_date
 from capgame.records.progress import Progress, TemporaryProgress
@@ -21,6 +22,10 @@ class DailyCampaign(Campaign):
         level = load_daily_level(daily)
         super().__init__(level, TemporaryProgress(player_progress))
         self._nights = FixedNightPicker(daily.seed)
+
+    @property
+    def level_tag(self) -> str:
+        return tr("week.daily-tag")
 
     def record_result(
         self, result: RunResult, course: Sequence[ScoreSample] | None, *, went_back: bool = False
