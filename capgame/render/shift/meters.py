@@ -112,8 +112,7 @@ def _draw_heading(canvas: Canvas, y: int, column: Column, label: MeterLabel) -> 
     headings = tuple(tr("harm.count", used=label.used, unit=unit.upper()) for unit in units)
     heading = first_that_fits(column.width - text_width(link), *headings) or _fit(headings, column.width)
     x = canvas.put(column.x, y, heading, column.colour, bold=True)
-    link = first_that_fits(column.x + column.width - x, link, f" {column.budget.name.lower()}")
-    canvas.put(x, y, link, canvas.palette.muted)
+    canvas.put(x, y, first_that_fits(column.x + column.width - x, link), canvas.palette.muted)
 
 
 def _spent_left_ppm(budget: BudgetView) -> int:

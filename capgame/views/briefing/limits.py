@@ -11,7 +11,7 @@ from capgame.game.config import configure_run
 from capgame.i18n import join_names, tr, tr_term
 from capgame.levels.level import Level
 from capgame.values.units import WHOLE_PPM
-from capgame.views.shift.budget_usage import uptime_units, weighted_operations
+from capgame.views.shift.budget_usage import is_apart_from_contracts, uptime_units, weighted_operations
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import format_cost, format_limit
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
@@ -38,7 +38,10 @@ def limits_view(level: Level, product: int, budgets: Sequence[tuple[Decimal, Dec
     wordings: tuple[str, ...] = (limit,)
     if names := [tr_term(name.replace("-", " ")) for name in part.level.score.contracts]:
         contracts = join_names(names)
-        wordings = tr("chooser.beside-contracts", contracts=contracts, limit=limit), contracts
+        wordings = (tr("chooser.beside-contracts", contracts=contracts, limit=limit),)
+        if is_apart_from_contracts(usages[0].unit):
+            wordings += (tr("display.both", first=limit, second=contracts),)
+        wordings += (contracts,)
         if len(names) > 1:
             wordings += (join_names(names, ""),)
     return LimitsView(

@@ -8,7 +8,7 @@ from functools import partial
 from heapq import merge
 from math import ceil
 
-from capgame.analyses.correctness import CorrectnessUsage, HarmUnit, displayed_budget, measure_correctness
+from capgame.analyses.correctness import ANY_KIND, CorrectnessUsage, HarmUnit, displayed_budget, measure_correctness
 from capgame.game.scoring.budgets import ErrorBudget, Tally, parse_amounts
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -88,14 +88,21 @@ def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> 
         usage = CorrectnessUsage(budget.spent / unit.price, budget.size // unit.price, unit, ())
         at_risk = Decimal(ceil(at_risk / unit.price))
     limit = format_limit(usage.allowed)
-    status = _correctness_status(tally, projected, limit, at_risk)
+    status = _correctness_status(tally, projected, limit, at_risk, unit)
     singular = anomaly_name(unit.kind, 1) if unit else tr("outlook.one-point")
     units = (anomaly_name(unit.kind, 2),) if unit else unit_names(usage)
     limits = (tr("outlook.limit-and-promise", limit=limit), limit) if tally.contracts else (limit,)
     return MeterLabel(format_total(usage.used), units, singular, limits, status)
 
 
-def _correctness_status(tally: Tally, projected: Tally, limit: str, at_risk: Decimal) -> tuple[str, ...]:
+def is_apart_from_contracts(unit: HarmUnit | None) -> bool:
+    """Return whether a meter names a harm of its own, so that its limit can't be taken for a contract's."""
+    return unit is not None and unit.kind != ANY_KIND
+
+
+def _correctness_status(
+    tally: Tally, projected: Tally, limit: str, at_risk: Decimal, unit: HarmUnit | None
+) -> tuple[str, ...]:
     """Word the worst news: a broken contract, a threatened one, harm at risk, or else what holds."""
     if broken := _name_contracts(tally, kept=False):
         return (
@@ -112,7 +119,7 @@ def _correctness_status(tally: Tally, projected: Tally, limit: str, at_risk: Dec
     if not contracts:
         return (limit,)
     kept = tr("display.contract-kept-short", contracts=contracts)
-    if tally.truth.spent:
+    if tally.truth.spent or is_apart_from_contracts(unit):
         return tr("display.both", first=limit, second=kept), tr("outlook.limit-and-promise", limit=limit), limit
     return kept, tr("display.kept-short")  # "max 5" would suggest that the contract may be broken five times
 
