@@ -143,11 +143,12 @@ class CutOff(Claim):
 
 @dataclass(frozen=True, slots=True)
 class NoMajority(Claim):
-    """At `at`, the node and the running voters whose messages can reach it are at most half of its voters."""
+    """At `at`, the node and the running voters whose messages can reach it are at most half of its `voters`."""
 
     product: str
     node: str
     at: int
+    voters: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ If the path looks clear there is no cause: the headline then states only the sym
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from capgame.analyses.account.obstacles import (
@@ -86,6 +86,12 @@ def is_blocked(state: ObservedState, group: str, name: str) -> bool:
     return any(blockages(_visible_cluster(state), group, name))
 
 
+def count_heard_voters(name: str, voters: Sequence[str], nodes: Mapping[str, NodeView]) -> int:
+    """Return how many voters a node hears, counting itself and any that is out of sight and so may well be heard."""
+    heard = (name, *nodes[name].hears)
+    return sum(1 for voter in voters if voter in heard or nodes[voter].seen_us_ago)
+
+
 def stoppage(state: ObservedState, name: str) -> NodeDown | None:
     node = state.nodes[name]
     return NodeDown(name, state.now, node.state == "paused") if node.state in STOPPED_STATES else None
@@ -147,14 +153,12 @@ def _visible_node(state: ObservedState, name: str) -> NodeCondition:
     replica = state.replicas[name]
     leader = state.nodes.get(replica.leader)
     has_stepped_down = leader is not None and not leader.leads and leader.state == "ok"
-    # A voter that the player can't see (`seen_us_ago`) may well be heard, so it is counted.
-    heard = [voter for voter in replica.voters if voter in (name, *node.hears) or state.nodes[voter].seen_us_ago]
     return NodeCondition(
         outage=_outage(node),
         slowness=_slowness(node),
         forwards_to="" if has_stepped_down else replica.leader,
         voters=replica.voters,
-        heard_voters=len(heard),
+        heard_voters=count_heard_voters(name, replica.voters, state.nodes),
         waits_for=replica.waits_for,
         enough=replica.enough,
     )
@@ -203,7 +207,7 @@ def _describe_obstacle(state: ObservedState, group: str, obstacle: Obstacle) -> 
             return _cut(state, asked, last), tr("trouble.leader-out-of-reach", node=asked, leader=last, role=role)
         case ObstacleKind.NO_MAJORITY:
             text = tr("trouble.no-majority", who=_subject(state, obstacle.path))
-            return NoMajority(state.product, last, state.now), text
+            return NoMajority(state.product, last, state.now, state.replicas[last].voters), text
         case ObstacleKind.LEADER_CHANGES:
             changes = LeaderChanges(state.product, state.now - LEADER_CHANGE_WINDOW_US, state.now, state.leader_changes)
             seconds = LEADER_CHANGE_WINDOW_US // SECOND_US

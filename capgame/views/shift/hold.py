@@ -6,7 +6,8 @@ from dataclasses import dataclass
 
 from capgame.i18n import mask_numbers
 from capgame.views.claims import Healthy
-from capgame.views.shift.view import Headline
+from capgame.views.shift.contradictions import is_contradicted
+from capgame.views.shift.view import Headline, ShiftView
 
 READING_US_PER_BYTE = 45_000  # of UTF-8, in which a Chinese character takes as much room as it takes longer to read
 MIN_READING_US, MAX_READING_US = 2_500_000, 4_000_000
@@ -18,7 +19,7 @@ class HeadlineHold:
 
     Numbers are updated at once. A headline that has been superseded stays with its age, and loses its colour.
     Nothing waits if it is urgent or answers a move, or if the current headline says that requests are served and that
-    is no longer true.
+    is no longer true. Call `release_if_contradicted` before `show`, so that a headline never outlasts its facts.
     """
 
     _shown: Headline | None = None
@@ -35,6 +36,11 @@ class HeadlineHold:
             self._shown_real_us = real_us
         self._shown, self._true_at = latest, now
         return latest
+
+    def release_if_contradicted(self, view: ShiftView) -> None:
+        """Let the next headline through if the view's map contradicts the current one, as after a heal."""
+        if self._shown is not None and any(is_contradicted(claim, view) for claim in self._shown.claims):
+            self.release()
 
     def release(self) -> None:
         """Let the next headline through at once, as after a pause or a change of product."""
