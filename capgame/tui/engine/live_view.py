@@ -124,6 +124,7 @@ class LiveView:
         self._held_product = self.view.product
         # The headline for 0:00 was read before the clock started.
         if running and self.view.now and not self.view.is_experiment:
+            self._hold.release_if_contradicted(self.view)
             self.view = replace(self.view, headline=self._hold.show(self.view.headline, self.view.now, real_us))
 
     def _view_with_forecast(self, session: Session) -> ShiftView:
