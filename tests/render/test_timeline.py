@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from capgame.nemesis.variation import TimeRange
-from capgame.render.state import RenderState
+from capgame.render.state import PlannedFault, RenderState
 from capgame.render.timeline.axis import TimeAxis, draw_axis
 from capgame.render.timeline.faults import FaultBar, draw_fault_lane
 from capgame.render.timeline.moves import Mark, draw_move_lane, split_into_lanes
@@ -120,3 +120,50 @@ def test_a_covered_fault_passes_over_a_cover_that_has_no_room_for_its_name():
     canvas = RenderState().canvas(61, 1)
     draw_fault_lane(canvas, 0, AXIS, [FaultBar((name,) * 3, xs, is_coming=True) for name, xs in spans.items()])
     assert " EU; n1 down " in canvas.text()
+
+
+def played_lane(now, spans, script=()):
+    view = replace(first_cut(), now=now * S, duration=60 * S, faults=spans, moves=(), forecast=None)
+    canvas = RenderState().canvas(63, 3)
+    draw_timeline(canvas, view, RenderState(script=script))
+    return canvas.text().splitlines()[0][1:]
+
+
+@pytest.mark.parametrize("cut_ends", [9, 60])
+@pytest.mark.parametrize("now", [9, 10, 14, 22, 40])
+def test_a_fault_that_is_over_is_not_named_after_the_playhead(now, cut_ends):
+    cut = FaultSpan("EU cut off", "cut", 3 * S, cut_ends * S if cut_ends <= now else None, "cut")
+    lane = played_lane(now, (cut, FaultSpan("n1 down", "crash", 6 * S, 9 * S, "crash")))
+    assert not re.search("down|crash", lane[now:])
+    assert lane[now] == "▼"
+    if now == 40 and cut_ends == 9:
+        assert "EU cut off; n1 down" in lane
+
+
+@pytest.mark.parametrize(
+    ("now", "expected"), [(23, "· n1 down ✕╲╱▼·"), (31, "· n1 down ✕╲╱········▼"), (32, "·✕╲╱ n1 down ▼")]
+)
+def test_a_short_fault_is_named_before_its_bar_until_there_is_room_after_it(now, expected):
+    lane = played_lane(now, (FaultSpan("n1 down", "crash", 20 * S, 23 * S),))
+    assert expected in lane
+
+
+@pytest.mark.parametrize("now", [2, 8, 25, 50])
+@pytest.mark.parametrize("selected", [0, 1])
+def test_two_faults_at_one_instant_have_whole_labels(now, selected):
+    spans = FaultSpan("EU cut", "cut", S, S + 1000), FaultSpan("n1 and n2 down", "crash", S + 1000, None)
+    script = tuple(PlannedFault(span.label, span.begins, span.ends, span is spans[selected]) for span in spans)
+    labels = [text.strip() for text in re.split("[·╱╲▼✕;]|  ", played_lane(now, spans, script)) if text.strip()]
+    assert spans[selected].label in labels
+    assert set(labels) <= {span.label for span in spans}
+
+
+@given(st.lists(st.tuples(st.integers(0, 59), st.integers(1, 30)), min_size=1, max_size=5), st.integers(-1, 4))
+def test_no_fault_label_covers_a_part_of_another(periods, selected):
+    bars = [
+        FaultBar((f"<fault {n}>",) * 3, range(at, min(60, at + length)), is_over=True, selected=n == selected)
+        for n, (at, length) in enumerate(periods)
+    ]
+    canvas = RenderState().canvas(61, 1)
+    draw_fault_lane(canvas, 0, AXIS, bars, cursor_x=60)
+    assert re.fullmatch(r"(<fault \d>|[·╱╲▼; ])*", canvas.text())

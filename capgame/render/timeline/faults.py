@@ -3,14 +3,15 @@
     ···╱ cut east | west ╱╲╱▼╱╲╱····✕ n2 down ····???╱ NORTH ╱╱╱???···
 
 A fault that has begun is jagged, one to come is hatched, and `?` is where it is only possible. Where faults overlap,
-the later one is on top, and its label also names those that have no room for their own.
+the later one is on top, and its label also names those that have no room for their own. No two labels overlap,
+and a fault that is over is never named beyond the cursor, where it would seem yet to come.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
-from itertools import groupby
+from itertools import groupby, product
 from typing import NamedTuple
 
 from capgame.i18n import tr
@@ -42,6 +43,7 @@ class FaultBar(NamedTuple):
     is_coming: bool = False
     certain: range | None = None  # if only some of the columns are
     is_growing: bool = False  # it ends at the present, so its label goes ahead of it
+    is_over: bool = False  # it ended before the cursor, so its label stays behind that
     selected: bool = False
     target: ClickTarget | None = None
     expands: bool = True  # when it is selected, it has its whole label
@@ -52,6 +54,7 @@ class _Stretch(NamedTuple):
 
     bar: FaultBar
     columns: range
+    free_before: range  # the empty columns since the previous bar
     free_after: range  # the empty columns before the next bar
 
 
@@ -110,39 +113,49 @@ def _place_labels(
 
     A fault that is mostly covered shares the label of the first one that covers it.
     """
-    stretches = _find_stretches(axis, bars)
-    covers = {bar: _first_cover(bar, stretches, separator) for bar in bars}
-    unnamed, placed = list(bars), []
+    placed = [(*_place_selected(axis, bar), bar) for bar in bars if bar.selected and bar.expands]
+    on_top = {x: bar for bar in _bottom_first(bars) for x in bar.columns}
+    on_top |= {column: bar for x, label, bar in placed for column in _label_columns(x, label)}
+    stretches = _find_stretches(axis, on_top)
+    covers = {bar: _first_cover(bar, stretches, cursor_x, separator) for bar in bars}
+    unnamed = list(bars)
     for stretch in sorted(stretches, key=lambda stretch: (stretch.bar.selected, -len(stretch.columns))):
         bar = stretch.bar
         if bar.selected and bar.expands:
-            placed.append((*_place_selected(axis, bar), bar))
             continue
         if bar not in unnamed and not bar.selected:
             continue
+        taken = {column for x, label, _ in placed for column in _label_columns(x, label)}
         sharing = [other for other in unnamed if other is bar or covers[other] == stretch]
         for named in (sharing or [bar], [bar]):
-            if place := next(_places(stretch, _joint_labels(named, separator), cursor_x), None):
+            places = _places(stretch, named, cursor_x, separator)
+            if place := next((place for place in places if taken.isdisjoint(_label_columns(*place))), None):
                 placed.append((*place, bar))
                 unnamed = [other for other in unnamed if other not in named]
                 break
     return tuple(placed)
 
 
-def _find_stretches(axis: TimeAxis, bars: Sequence[FaultBar]) -> list[_Stretch]:
-    on_top = {x: bar for bar in _bottom_first(bars) for x in bar.columns}
+def _label_columns(x: int, label: str) -> range:
+    return range(x, x + text_width(label))
+
+
+def _find_stretches(axis: TimeAxis, on_top: Mapping[int, FaultBar]) -> list[_Stretch]:
     stretches = []
+    previous_stop = axis.left
     for bar, group in groupby(range(axis.left, axis.right), on_top.get):
         if bar is None:
             continue
         columns = list(group)
+        start = columns[0]
         stop = columns[-1] + 1
         next_start = next((x for x in range(stop, axis.right) if x in on_top), axis.right)
-        stretches.append(_Stretch(bar, range(columns[0], stop), range(stop, next_start)))
+        stretches.append(_Stretch(bar, range(start, stop), range(previous_stop, start), range(stop, next_start)))
+        previous_stop = stop
     return stretches
 
 
-def _first_cover(bar: FaultBar, stretches: Sequence[_Stretch], separator: str) -> _Stretch | None:
+def _first_cover(bar: FaultBar, stretches: Sequence[_Stretch], cursor_x: int, separator: str) -> _Stretch | None:
     """Return the first stretch over a bar that has room to name both; None if the bar has room for its own label."""
     needed = text_width(bar.labels[1]) + _LABEL_MARGIN
     if any(stretch.bar is bar and len(stretch.columns) >= needed for stretch in stretches):
@@ -151,7 +164,7 @@ def _first_cover(bar: FaultBar, stretches: Sequence[_Stretch], separator: str) -
         middle = stretch.columns[len(stretch.columns) // 2]
         if stretch.bar is bar or stretch.bar.selected or middle not in bar.columns:
             continue
-        if any(_places(stretch, _joint_labels([bar, stretch.bar], separator), cursor_x=-1)):
+        if any(_places(stretch, [bar, stretch.bar], cursor_x, separator)):
             return stretch
     return None
 
@@ -162,25 +175,39 @@ def _joint_labels(bars: Sequence[FaultBar], separator: str) -> list[str]:
     return [separator.join(dict.fromkeys(labels)) for labels in by_length]
 
 
-def _places(stretch: _Stretch, names: Sequence[str], cursor_x: int) -> Iterator[tuple[int, str]]:
-    """Yield the column and text of each label that fits, the best first."""
-    bar, run, after = stretch
-    inside, padded = run[1:-1], [f" {name} " for name in names]
-    if bar.is_growing:
-        options = [(room, label) for label in padded for room in (inside, after[1:])]
-    else:
-        certain = bar.certain or run  # leave the uncertain ends in sight
-        core = range(max(run.start, certain.start) + 1, min(run.stop, certain.stop) - 1)
-        options = [(room, label) for room in (core, inside) for label in padded]
-        options += [(run[1:], names[-1]), *((after[:-1], label) for label in padded)]
-    for room, label in options:
-        if (width := text_width(label)) <= len(room):
-            steps_aside = cursor_x in room[:width] and cursor_x + width < room.stop
+def _places(stretch: _Stretch, named: Sequence[FaultBar], cursor_x: int, separator: str) -> Iterator[tuple[int, str]]:
+    """Yield the column and text of each label for the `named` bars that fits, the best first."""
+    is_past = any(bar.is_over for bar in named)
+    for room, label in _rooms(stretch, _joint_labels(named, separator), is_past=is_past):
+        stop = min(room.stop, cursor_x) if is_past else room.stop
+        width = text_width(label)
+        if room.start + width <= stop:
+            steps_aside = cursor_x in room[:width] and cursor_x + width < stop
             yield cursor_x + 1 if steps_aside else room.start, label
 
 
+def _rooms(stretch: _Stretch, names: Sequence[str], *, is_past: bool) -> Iterator[tuple[range, str]]:
+    """Yield each label with the columns that it may start in and must fit in, the best first."""
+    bar, run, before, after = stretch
+    inside = run[1:-1]
+    padded = [f" {name} " for name in names]
+    if not bar.is_growing:
+        certain = bar.certain or run  # leave the uncertain ends in sight
+        core = range(max(run.start, certain.start) + 1, min(run.stop, certain.stop) - 1)
+        yield from product((core, inside), padded)
+        yield run[1:], names[-1]
+    for label in padded:
+        if bar.is_growing:
+            yield inside, label
+            yield after[1:], label
+        else:
+            yield after[:-1], label
+        if is_past:
+            yield before[-text_width(label) :], label
+
+
 def _place_selected(axis: TimeAxis, bar: FaultBar) -> tuple[int, str]:
-    """The selected fault has its whole label, even if that covers its neighbours."""
+    """The selected fault has its whole label, even if that covers its neighbours' bars."""
     label = clip(f" {bar.labels[0]} ", axis.columns)
     width, columns = text_width(label), bar.columns
     if width + 2 <= len(columns):

@@ -41,7 +41,8 @@ def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if canvas.width < _WIDTH_MIN:
         return
     axis = screen_axis(view.duration, canvas.width)
-    cursor_x = axis.column(view.now if state.playhead is None else state.playhead)
+    cursor_us = view.now if state.playhead is None else state.playhead
+    cursor_x = axis.column(cursor_us)
     view = state.latest_view or view
     forecast = None if state.script else view.forecast  # the playground draws its whole script instead
     has_move_lane = canvas.height >= (5 if state.plan is None else 3)
@@ -49,7 +50,7 @@ def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     outcome_rows = range(1, axis_y)
 
     set_time_targets(canvas, axis, outcome_rows)
-    bars = [*_fault_bars(axis, view, forecast.faults if forecast else ())]
+    bars = [*_fault_bars(axis, view, forecast.faults if forecast else (), cursor_us)]
     _draw_faults(canvas, axis, bars, state.script or (), view.now, cursor_x)
     draw_outcome_lane(canvas, outcome_rows, axis, view.seconds, view.now)
     if forecast and forecast.crowds:
@@ -85,7 +86,9 @@ def _set_time_targets_everywhere(canvas: Canvas, duration_us: int) -> None:
         canvas.set_click_targets(0, y, times)
 
 
-def _fault_bars(axis: TimeAxis, view: ShiftView, announced: Sequence[ComingFault]) -> Iterator[FaultBar]:
+def _fault_bars(
+    axis: TimeAxis, view: ShiftView, announced: Sequence[ComingFault], cursor_us: int
+) -> Iterator[FaultBar]:
     """Yield one bar for each fault, also for one that is both announced and running, or warned of."""
     spans, now_x = fit_faults_in_one_lane(view.faults, view.duration), axis.column(view.now)
     for fault in announced:
@@ -104,7 +107,7 @@ def _fault_bars(axis: TimeAxis, view: ShiftView, announced: Sequence[ComingFault
         if span.begins <= view.now and (span.ends is None or span.ends > view.now):
             yield span_bar(axis, span._replace(ends=view.now))._replace(is_growing=True)
         elif span.begins <= view.now or span.kind == FaultStyle.WARNING:
-            yield span_bar(axis, span)
+            yield span_bar(axis, span)._replace(is_over=span.ends is not None and span.ends <= cursor_us)
 
 
 def _span_of(fault: ComingFault, spans: Sequence[FaultSpan], now: int) -> FaultSpan | None:
