@@ -13,15 +13,15 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
 from capgame.checkers.registers.durability import stored_value
 from capgame.game.inspection import message_kind
-from capgame.history.operation import FAIL, Operation
+from capgame.history.operation import FAIL, OK, Operation
 from capgame.sim.auditor import AUDITOR_ENDPOINT
 from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
-from capgame.sim.requests import CLIENT_PREFIX, Read, Write
+from capgame.sim.requests import CLIENT_PREFIX, Ok, Read, Write
 from capgame.sim.stream import StreamAck
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import MessageKind
@@ -35,6 +35,14 @@ from capgame.workloads.copies import reader_for
 REPAIR_WINDOW_US = 5 * SECOND_US  # a read's repair follows its last reply, or the timeout of a lost one
 REPAIR_KINDS = MessageKind.REPAIR, MessageKind.READ_REPAIR
 MAX_LOSSES = 20  # of one type on one link; a partition repeats large batches, which are slow to search
+EPOCH_FIELDS = "term", "epoch"
+
+
+class MessageEpoch(NamedTuple):
+    """The term or the epoch that a message carries."""
+
+    word: str  # one of `EPOCH_FIELDS`
+    number: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +60,7 @@ class RequestHop:
     kind: MessageKind = field(default=MessageKind.OTHER, compare=False)
     held: bool = field(default=False, compare=False)  # by a fault, which has not let it go yet
     rejection: Rejection | None = field(default=None, compare=False)  # why it turns down the message that it answers
+    epoch: MessageEpoch | None = field(default=None, compare=False)
 
 
 class RequestPath:
@@ -84,6 +93,8 @@ class RequestPath:
         spreads = op.f not in READ_OPERATIONS and op.completion is not FAIL and not op.no
         if spreads and not all(self._has_update(name, now) for name in self._cluster.copies):
             return False
+        if op.completion is not OK and self._awaits_answer():
+            return False
         to_nodes = [message for message in self.messages if message.target in self._cluster.machines]
         awaits_replies = any(
             not message.received or message.received[0] == now for message in (*to_nodes, *self._late_replies)
@@ -94,10 +105,16 @@ class RequestPath:
 
     @property
     def hops(self) -> list[RequestHop]:
-        """The path in short: without local calls and retransmissions, and after the answer only its replication."""
+        """The path in short: without local calls and retransmissions, and after the answer only its replication.
+
+        The messages that made the operation succeed are always in it, even if its client had given up by then.
+        """
+        decisive = self._decisive_messages()
         hops: list[RequestHop] = []
         for message in sorted(self.messages, key=lambda message: message.sent_us):
-            if self.is_advanced_by(message):
+            if message in decisive:
+                hops.append(self._hop(message))
+            elif self.is_advanced_by(message):
                 hop = self._hop(message)
                 if not any(_is_retransmission(hop, earlier) for earlier in hops):
                     hops.append(hop)
@@ -147,6 +164,25 @@ class RequestPath:
         self._losses[route] += message.dropped
         if carries and not message.dropped:
             self._deliveries.setdefault(message.target, []).append(message)
+
+    def _decisive_messages(self) -> set[SentMessage]:
+        """Return the first `Ok` of any node, the chain of messages that led to it, and those that passed it on."""
+        answers = [message for message in self.messages if type(message.body) is Ok]
+        chain = answers[:1]
+        if not chain:
+            return set()
+        while (cause := chain[0].trigger) is not None and cause in self.messages:
+            chain.insert(0, cause)
+        for answer in answers:
+            if answer.trigger is chain[-1]:
+                chain.append(answer)
+        return {message for message in chain if message.source != message.target}
+
+    def _awaits_answer(self) -> bool:
+        """Return whether a node has taken the request from a client or a peer, and has yet to answer."""
+        answered = {message.call for message in self.messages}
+        taken = (message for message in self.messages if message.received and type(message.body) in (Read, Write))
+        return not answered.issuperset(taken)
 
     def _is_attempt(self, message: SentMessage) -> bool:
         if message.body.identity <= 0 and not self._is_open(message):
@@ -233,6 +269,7 @@ class RequestPath:
             kind=kind,
             held=message.is_held,
             rejection=message.rejection,
+            epoch=message_epoch(message.payload),
         )
 
 
@@ -255,6 +292,14 @@ def find_operation(attempt: SentMessage, operations: Sequence[Operation]) -> Ope
 def names_key(body: Any, key: str) -> bool:
     """Return whether a message mentions the key, alone or as a suffix: a feed stores `u3` under `posts.u3`."""
     return any(isinstance(part, str) and key in (part, part.rpartition(".")[2]) for part in walk_message(body))
+
+
+def message_epoch(body: object) -> MessageEpoch | None:
+    """Return the term or the epoch in a message, or None if it has neither."""
+    for word in EPOCH_FIELDS:
+        if isinstance(number := getattr(body, word, None), int):
+            return MessageEpoch(word, number)
+    return None
 
 
 def _find_inspector(cluster: Cluster) -> ReplicaInspector | None:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
 from capgame.game.request_path import RequestHop
 from capgame.game.requests import Fate, RequestReport
@@ -15,11 +16,25 @@ from capgame.values.units import SECOND_US, format_ms, format_seconds
 from capgame.views.experiment.answers import describe_answer
 from capgame.views.experiment.steps import describe_request
 from capgame.views.requests import Answer
-from capgame.views.wording.messages import message_label
+from capgame.views.wording.messages import message_label, with_epoch
 
 IDLE_LANES_MAX = 5  # a larger cluster has lanes only for the nodes that took part
 TIME_WIDTH = 7
 LANE_WIDTH_MAX = 22
+
+
+class _Arrow(NamedTuple):
+    """A message's columns, and the room that its label has."""
+
+    start: int
+    end: int
+    stop: str  # the mark that replaces the head of a lost or held message
+    room: int  # on the arrow or behind its sender
+    room_ahead: int  # past its head
+
+    @property
+    def label_width_max(self) -> int:
+        return max(self.room, self.room_ahead) - 2  # a space on each side
 
 
 def explain_answer(report: RequestReport, verdict: str) -> Span:
@@ -83,20 +98,41 @@ def _draw_names(canvas: Canvas, names: Sequence[str | None], client: str) -> Non
 def _draw_hops(
     canvas: Canvas, top: int, names: Sequence[str | None], hops: Sequence[tuple[RequestHop, str]], since_us: int
 ) -> None:
-    lanes, width = _lanes(names, canvas)
-    for y, (hop, label) in enumerate(hops, top):
+    lanes, lane_width = _lanes(names, canvas)
+    arrows = [_lay_out_arrow(hop, lanes, lane_width, canvas.width) for hop, _ in hops]
+    labels = _labels_with_epochs(hops, arrows)
+    for y, ((hop, _), arrow, label) in enumerate(zip(hops, arrows, labels, strict=True), top):
         canvas.put_right(TIME_WIDTH - 1, y, Span(_format_time(hop.sent_us - since_us), canvas.palette.muted))
         for x in lanes.values():
             canvas.put(x, y, "│", canvas.palette.dim)
-        start, end = lanes[hop.source], lanes[hop.target]
-        stop = "✕" if hop.lost else "‖" if hop.held else ""
-        if stop:
-            end += width // 6 * (1 if end < start else -1)
-        behind = start - TIME_WIDTH if start < end else canvas.width - start - 1
-        ahead = canvas.width - end - 1 if start < end else end - TIME_WIDTH
-        room = max(abs(end - start) - 3, behind)
-        is_ahead = text_width(label) + 2 > room and ahead > room
-        _draw_arrow(canvas, y, start, end, clip(label, max(room, ahead) - 2), stop=stop, label_ahead=is_ahead)
+        is_ahead = text_width(label) + 2 > arrow.room and arrow.room_ahead > arrow.room
+        text = clip(label, arrow.label_width_max)
+        _draw_arrow(canvas, y, arrow.start, arrow.end, text, stop=arrow.stop, label_ahead=is_ahead)
+
+
+def _lay_out_arrow(hop: RequestHop, lanes: Mapping[str | None, int], lane_width: int, width: int) -> _Arrow:
+    start, end = lanes[hop.source], lanes[hop.target]
+    stop = "✕" if hop.lost else "‖" if hop.held else ""
+    if stop:
+        end += lane_width // 6 * (1 if end < start else -1)
+    behind = start - TIME_WIDTH if start < end else width - start - 1
+    ahead = width - end - 1 if start < end else end - TIME_WIDTH
+    return _Arrow(start, end, stop, max(abs(end - start) - 3, behind), ahead)
+
+
+def _labels_with_epochs(hops: Sequence[tuple[RequestHop, str]], arrows: Sequence[_Arrow]) -> list[str]:
+    """Return labels such as `copy (term 2)` if all of them fit, and else `copy t2` wherever that does."""
+    long_labels = []
+    short_labels = []
+    all_fit = True
+    for (hop, label), arrow in zip(hops, arrows, strict=True):
+        long = with_epoch(label, hop.epoch)
+        short = with_epoch(label, hop.epoch, short=True)
+        if hop.epoch is not None and text_width(long) > arrow.label_width_max:
+            all_fit = False
+        long_labels.append(long)
+        short_labels.append(short if text_width(short) <= arrow.label_width_max else label)
+    return long_labels if all_fit else short_labels
 
 
 def _nodes_with_lanes(nodes: Sequence[str], hops: Sequence[RequestHop]) -> list[str | None]:
@@ -121,10 +157,12 @@ def _hop_label(report: RequestReport, hop: RequestHop) -> str:
     """Return the label of a message's arrow: the client's request, the final answer, or else the kind of message.
 
     A retry or a job under a lock has several exchanges with the client, of which only the last has the answer.
+    A reply that comes after the client has given up is not its answer.
     """
     if hop.source is None:
         return describe_request(report.request)
-    replies = [other for other in report.path if other.target is None]
+    ended = report.operation.ended
+    replies = [other for other in report.path if other.target is None and (ended is None or other.sent_us <= ended)]
     has_answer = not (hop.lost or hop.held) and hop in replies[-1:] and report.operation.completion is not None
     return _answer(report).text if has_answer else message_label(hop.kind, hop.class_name, hop.rejection)
 

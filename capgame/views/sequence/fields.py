@@ -7,11 +7,12 @@ from itertools import islice
 from typing import Any
 
 from capgame.errors import sanitize
+from capgame.game.request_path import message_epoch
 from capgame.i18n import Reason, punctuate, tr_reason, tr_term
 from capgame.sim.requests import Ok, Read, Refused, Unsure, Write
 from capgame.strategies.progress import MessageKind
 from capgame.values.sequential import WRITE
-from capgame.views.wording.messages import message_label
+from capgame.views.wording.messages import message_label, with_epoch
 
 MAX_ITEMS = 6  # of a list or a plain tuple; a snapshot may have thousands
 MAX_UPDATES = 3  # of a batch, in plain words
@@ -38,10 +39,7 @@ def describe_body(body: Any, kind: MessageKind, *, is_forwarded: bool = False) -
     if len(contents) > MAX_UPDATES:
         contents[-1] = "…"
     text = f"{label} {', '.join(contents)}".strip()
-    for name in ("term", "epoch"):
-        if hasattr(body, name):
-            text = punctuate("{} ({})", text, f"{tr_term(name)} {getattr(body, name)}")
-    return _one_line(text)
+    return _one_line(with_epoch(text, message_epoch(body)))
 
 
 def failure_word(body: Refused | Unsure) -> str:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.i18n import join_names, punctuate, tr
+from capgame.game.request_path import MessageEpoch
+from capgame.i18n import join_names, punctuate, tr, tr_term
 from capgame.strategies.progress import MessageKind
 from capgame.values.rejection import Rejection
 
@@ -14,6 +15,15 @@ def message_label(kind: MessageKind, class_name: str, rejection: Rejection | Non
     if rejection is not None:
         return punctuate("{}: {}", message_label(MessageKind.NO, ""), rejection.label)
     return class_name if kind is MessageKind.OTHER else tr(f"messages.label.{kind}")
+
+
+def with_epoch(label: str, epoch: MessageEpoch | None, *, short: bool = False) -> str:
+    """Return `copy (term 2)` or, as on a narrow node, `copy t2`."""
+    if epoch is None:
+        return label
+    if short:
+        return f"{label} {epoch.word[0]}{epoch.number}"
+    return punctuate("{} ({})", label, f"{tr_term(epoch.word)} {epoch.number}")
 
 
 def describe_sending(kind: MessageKind, class_name: str, source: str, targets: Sequence[str]) -> str:
