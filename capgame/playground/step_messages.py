@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from capgame.game.request_path import RequestHop, hop_end
+from capgame.game.request_path import RequestHop, hop_end, message_epoch
 from capgame.playground.state import PlaygroundState
 from capgame.reruns.rerun import Rerun
 from capgame.values.wire import wire_name
@@ -37,6 +37,17 @@ def play_steps(state: PlaygroundState) -> None:
 
 def _hop(message: ShownMessage, is_lost: bool) -> RequestHop:
     sent = message.sent
-    route = hop_end(sent.source), hop_end(sent.target), sent.sent_us, sent.arrives_us
-    name = wire_name(type(sent.payload))
-    return RequestHop(*route, name, is_lost, False, message.class_name, message.kind, sent.is_held, sent.rejection)
+    return RequestHop(
+        hop_end(sent.source),
+        hop_end(sent.target),
+        sent.sent_us,
+        sent.arrives_us,
+        wire_name(type(sent.payload)),
+        lost=is_lost,
+        carries_request=False,
+        class_name=message.class_name,
+        kind=message.kind,
+        held=sent.is_held,
+        rejection=sent.rejection,
+        epoch=message_epoch(sent.payload),
+    )
