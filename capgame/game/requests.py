@@ -78,6 +78,7 @@ class RequestReport:
     sender: str = ""  # "Ann"
     fate: Fate = field(default=Fate.UNKNOWN, compare=False)  # only the playground looks for it
     unmet: tuple[Fault, ...] = ()  # in the table of steps: the faults of its column that met no message
+    explanation: str = field(default="", compare=False)  # what the strategy adds to a refusal; only for screens
 
 
 class SentRequest(NamedTuple):

@@ -73,6 +73,7 @@ class Evidence:
     # Only while messages are traced:
     rejections: deque[RejectedMessage] = field(default_factory=lambda: deque(maxlen=MAX_REJECTIONS))
     read_states: dict[int, Any] = field(default_factory=dict)  # by a read's identity: what its answer was chosen from
+    failed_reads: dict[int, int] = field(default_factory=dict)  # by an update's identity: the replies its read needed
 
     def operation_id(self, identity: int) -> int:
         return self.attempts.get(identity, identity)

@@ -109,6 +109,10 @@ class ReplicaInspector:
         """Return a sentence on why an entry that has enough copies is not committed, or "" if there is none."""
         return ""
 
+    def explain_refusal(self, op: Operation) -> str:
+        """Return a sentence that adds to the reason for which `op` was refused, or "" if the reason says it all."""
+        return ""
+
     def change_since_refusal(self, op: Operation) -> str:
         """Return a sentence if what is drawn now contradicts the reason for which `op` was refused, else ""."""
         return ""

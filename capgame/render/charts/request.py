@@ -53,6 +53,7 @@ def explain_answer(report: RequestReport, verdict: str) -> Span:
     if operation.why:
         message_id = "requests.outcome-refused" if operation.completion is FAIL else "compare.gave-up"
         reason = tr(message_id, took=took, why=tr_reason(operation.why))
+        reason = join_sentences(reason, report.explanation)
     else:
         reason = tr("requests.outcome-no-answer", took=took)
     if report.fate is not Fate.UNKNOWN:

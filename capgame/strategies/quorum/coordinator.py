@@ -90,6 +90,8 @@ class Coordinator(NodeComponent):
             polls = {key: self.polls.get(key) for key in touched}
             if not await self.polls.enough_answer(*polls.values()):
                 del self.begun[write.identity]  # nothing was stored, so a retry is safe
+                if self.node.cluster.observer is not None:
+                    self.node.cluster.evidence.failed_reads[write.identity] = polls[touched[0]].need
                 return Refused(TOO_FEW_REPLICAS)
             seen = {key: self.store.merge(poll.got.values()) for key, poll in polls.items()}
         new_states, answer = spec.step(write.f, write.value, *[visible_state(cell, spec) for cell in seen.values()])

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from functools import cached_property
 
 from capgame.history.operation import OK, Operation
+from capgame.i18n import ReasonCode, reason_code, tr
 from capgame.sim.causality import SentMessage
 from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import ReplicaInspector
@@ -59,6 +60,16 @@ class QuorumInspector(ReplicaInspector):
         # The knob may have been tuned since the answer.
         needed = len(replied) if exchange.has_succeeded(first) else min(knob.of(cluster.knobs), homes)
         return first.source, Tally(name, tuple(node for node in cluster.copies if node in asked), replied, needed)
+
+    def explain_refusal(self, op: Operation) -> str:
+        """Return a sentence if an update was refused because the read before it failed, which W has no part in."""
+        if reason_code(op.why) is not ReasonCode.TOO_FEW_REPLICAS:
+            return ""
+        evidence = self.cluster.evidence
+        for identity, needed in reversed(evidence.failed_reads.items()):
+            if evidence.operation_id(identity) == op.id:
+                return tr("rejections.reads-first", needed=needed)
+        return ""
 
     def repaired_by(self, op: Operation) -> Sequence[str]:
         if op.node is None or op.f not in READ_OPERATIONS or op.completion is not OK:

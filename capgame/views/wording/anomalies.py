@@ -17,6 +17,7 @@ from capgame.history.operation import Operation
 from capgame.i18n import join_names, punctuate, region_name, tr, tr_term
 from capgame.levels.level import Level, WorkloadSpec
 from capgame.values import sequential
+from capgame.views.wording.refusals import explain_refusal
 from capgame.views.wording.values import format_value, value_subject
 from capgame.workloads import WORKLOADS
 
@@ -42,11 +43,13 @@ def as_shown(service: Service, anomaly: Anomaly) -> Anomaly:
 
 
 def shown_report(session: Session, index: int) -> RequestReport | None:
-    """Like `Session.request_report`, with its anomaly `as_shown`."""
+    """Like `Session.request_report`, with its anomaly `as_shown` and the strategy's explanation of a refusal."""
     report = session.request_report(index)
-    if report is None or report.anomaly is None:
-        return report
+    if report is None:
+        return None
     service = next(service for service in session.services if service.name == report.request.product)
+    if report.anomaly is None:
+        return replace(report, explanation=explain_refusal(service, report.operation))
     return replace(report, anomaly=as_shown(service, report.anomaly))
 
 
