@@ -48,3 +48,7 @@ def test_no_other_outcome_is_blamed_on_a_read_before_the_write(old, new, complet
     experiment = played(LEVEL.replace(old, new))
     assert experiment.session.request_report(0).operation.completion == completion
     assert "first reads" not in panel_text(experiment)
+
+
+def test_the_headline_says_that_a_refused_write_first_reads():
+    assert "first reads from R=2 " in played(LEVEL).view.headline.sentence

@@ -25,6 +25,7 @@ from capgame.views.experiment.rejections import (
 from capgame.views.experiment.remarks import remark_on, remark_on_lost_sibling
 from capgame.views.requests import TRY_KEY, NodeActivity, RequestsView
 from capgame.views.shift.view import Headline, KeySuggestion, PagerKind, ShiftView
+from capgame.views.wording.refusals import explain_refusal
 
 BUTTONS_WITH_KEYS_MAX = 2  # with more, a node has no room for their keys at 80 columns
 MAX_QUESTION_LENGTH = 67  # a longer story is shown only before the first step
@@ -113,6 +114,8 @@ def _explain(activity: Activity) -> str:
         return ""
     if change := ask(service.inspector.change_since_refusal, sent.operation):
         return str(change)
+    if explanation := explain_refusal(service, sent.operation):
+        return explanation
     bodies = [message.payload for message in sent.path.messages]
     return describe_rejections(rejected for rejected in recent_rejections(activity) if rejected.body in bodies)
 
