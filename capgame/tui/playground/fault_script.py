@@ -34,11 +34,19 @@ def _end_time_us(fault: Fault) -> int | None:
 
 def selected_fault_banner(fault: PlannedFault) -> Headline:
     """Describe the selected fault and the keys that edit it."""
-    begins, ends = format_clock(fault.begins), format_clock(fault.ends or 0)
-    description = (
-        tr("sandbox.from-on", begins=begins) if fault.ends is None else tr("sandbox.from-to", begins=begins, ends=ends)
-    )
-    return Headline(fault.label.upper(), "you", description, MARKER_SUGGESTIONS)
+    return Headline(fault.label.upper(), "you", _describe_period(fault), MARKER_SUGGESTIONS)
+
+
+def _describe_period(fault: PlannedFault) -> str:
+    begins = format_clock(fault.begins)
+    if fault.ends is None:
+        return tr("sandbox.from-on", begins=begins)
+    if fault.ends == fault.begins:
+        return tr("sandbox.instant", begins=begins)
+    ends = format_clock(fault.ends)
+    if ends == begins:  # the clock shows only tenths
+        return tr("sandbox.briefly", begins=begins, duration=format_duration(fault.ends - fault.begins))
+    return tr("sandbox.from-to", begins=begins, ends=ends)
 
 
 def adjacent_fault(level: Level, selected: int | None, delta: int) -> int | None:
