@@ -36,6 +36,10 @@ class _Arrow(NamedTuple):
     def label_width_max(self) -> int:
         return max(self.room, self.room_ahead) - 2  # a space on each side
 
+    def can_carry(self, label: str) -> bool:
+        """Return whether the label fits on the arrow itself, between a stroke and its head."""
+        return text_width(label) + 5 <= abs(self.end - self.start)
+
 
 def explain_answer(report: RequestReport, verdict: str) -> Span:
     """Return what came of the request. `verdict` says why its answer is wrong, if it is."""
@@ -122,14 +126,14 @@ def _lay_out_arrow(hop: RequestHop, lanes: Mapping[str | None, int], lane_width:
 
 
 def _labels_with_epochs(hops: Sequence[tuple[RequestHop, str]], arrows: Sequence[_Arrow]) -> list[str]:
-    """Return labels such as `copy (term 2)` if all of them fit, and else `copy t2` wherever that does."""
+    """Return labels such as `copy (term 2)` if each fits on its arrow, and else `copy t2` wherever there is room."""
     long_labels = []
     short_labels = []
     all_fit = True
     for (hop, label), arrow in zip(hops, arrows, strict=True):
         long = with_epoch(label, hop.epoch)
         short = with_epoch(label, hop.epoch, short=True)
-        if hop.epoch is not None and text_width(long) > arrow.label_width_max:
+        if hop.epoch is not None and not arrow.can_carry(long):
             all_fit = False
         long_labels.append(long)
         short_labels.append(short if text_width(short) <= arrow.label_width_max else label)
