@@ -1,4 +1,4 @@
-"""The choice page's map in a level with placement. The links are drawn only if there is room.
+"""The map on which machines are placed, before a level or in the playground. The links are drawn only if there is room.
 
 ╭ ASIA ───────────────╮ ╱╲ ╭▸EU ─────────────────╮    ╭ US ─────────────────╮
 │ ♙ n1  ♙ n2          │ ╲╱ │ no machines         │    │ ♛ n3  ♙ n4  ♙ n5    │
@@ -27,14 +27,16 @@ from capgame.views.briefing.design import DesignRegion, DesignView, PlacedMachin
 
 # The kinds of click target. Each has a region's name.
 SELECT, ADD, REMOVE, LEAD = "place-select", "place-add", "place-remove", "place-lead"
-MACHINE = "place-machine"
+MACHINE = "place-machine"  # its region, and its position there: `eu:0`
 
 _FRAME_ROWS = 4  # of a region: its name, its customers, its side and its buttons
 _MACHINE_ROWS_MAX = 6
 _WALL_WIDTH = 2
 _CARD_WIDTH, _CARD_HEIGHT = 8, 3
 _NAMED_WIDTH = len("♙n1 ")  # the least in which a machine has its name
-_CELL_SIZES = ((_CARD_WIDTH, _CARD_HEIGHT), (len("♙ n1  "), 1), (_NAMED_WIDTH, 1), (len("♙ "), 1))
+_SHORT_NAME_WIDTH = len("n1")
+_CELL_SIZES = ((_CARD_WIDTH, _CARD_HEIGHT), (len("♙ n1  "), 1), (_NAMED_WIDTH, 1))  # for a short name
+_UNNAMED_WIDTH = len("♙ ")
 
 
 class DesignCursor(NamedTuple):
@@ -42,19 +44,31 @@ class DesignCursor(NamedTuple):
     has_focus: bool  # the arrows move it, and not a slider
     donor: str  # the region from which `+` takes a machine if none is unplaced; "" if there is none
     problem: str  # why the last key or click did nothing
+    machine: str = ""  # the one that `-` picks up, where that makes a difference
+
+
+def parse_place(name: str) -> tuple[str, int | None]:
+    """Return a click target's region, and the position of its machine if it has one."""
+    region, _, index = name.partition(":")
+    return region, int(index) if index else None
 
 
 def draw_design_map(canvas: Canvas, view: DesignView, cursor: DesignCursor) -> None:
     """Draw a line on what to do or on the selected fault, the regions side by side, and the links below them."""
+    top = draw_regions(canvas, view, cursor, view.machines)
+    _draw_heading(canvas, top, view, cursor)
+
+
+def draw_regions(canvas: Canvas, view: DesignView, cursor: DesignCursor, capacity: int) -> int:
+    """Draw regions with room for `capacity` machines each, and their links. Return the free row above them."""
     link_rows = _link_rows(view.links)
     spare_rows = canvas.height - 1 - _FRAME_ROWS
     pitch = (canvas.width + _WALL_WIDTH) // len(view.regions)
     names_per_row = max(1, (pitch - _WALL_WIDTH - 3) // _NAMED_WIDTH)
-    if spare_rows < len(link_rows) + ceil(view.machines / names_per_row):  # the machines' names come first
+    if spare_rows < len(link_rows) + ceil(capacity / names_per_row):  # the machines' names come first
         link_rows = []
     machine_rows = max(1, min(_MACHINE_ROWS_MAX, spare_rows - len(link_rows)))
     top = max(0, spare_rows - machine_rows - len(link_rows)) // 2
-    _draw_heading(canvas, top, view, cursor)
     height = _FRAME_ROWS + machine_rows
     boxes = [Rect(index * pitch, top + 1, pitch - _WALL_WIDTH, height) for index in range(len(view.regions))]
     for region, box in zip(view.regions, boxes, strict=True):
@@ -65,10 +79,13 @@ def draw_design_map(canvas: Canvas, view: DesignView, cursor: DesignCursor) -> N
     for row, links in reversed(list(enumerate(link_rows))):
         for link in links:
             _draw_link(canvas, boxes, row, link)
-    if not link_rows and not view.fault:
-        _draw_distances(canvas, boxes, view)
-    elif not link_rows:
+    if link_rows or not view.links:
+        return top
+    if view.fault:
         _draw_cut_marks(canvas, boxes, view)
+    else:
+        _draw_distances(canvas, boxes, view)
+    return top
 
 
 def _draw_heading(canvas: Canvas, y: int, view: DesignView, cursor: DesignCursor) -> None:
@@ -102,7 +119,7 @@ def _draw_region(canvas: Canvas, box: Rect, region: DesignRegion, view: DesignVi
     machines = region.machines
     if view.unplaced:  # the numbers depend on where the others go
         machines = tuple(replace(machine, name="") for machine in machines)
-    cells = _draw_machines(canvas, inside, machines)
+    cells = _draw_machines(canvas, inside, machines, cursor.machine)
     canvas.put_spans(inside.x, inside.bottom, *_customer_spans(canvas, region, inside.width, bool(view.fault)))
     if region.side is not None:
         side = tr(
@@ -112,12 +129,12 @@ def _draw_region(canvas: Canvas, box: Rect, region: DesignRegion, view: DesignVi
         text = first_that_fits(inside.width, side, brief, f"♙ {region.side}/{view.machines}")
         canvas.put(inside.x, inside.bottom + 1, text, palette.text, bold=True)
     canvas.set_click_target(box, (SELECT, region.name))
-    for cell in cells:
-        canvas.set_click_target(cell, (MACHINE, region.name))
+    for index, cell in enumerate(cells):
+        canvas.set_click_target(cell, (MACHINE, f"{region.name}:{index}"))
     _draw_buttons(canvas, Rect(inside.x - 1, box.bottom - 1, inside.width + 1, 1), region, view.has_leader, colour)
 
 
-def _draw_machines(canvas: Canvas, area: Rect, machines: Sequence[PlacedMachine]) -> list[Rect]:
+def _draw_machines(canvas: Canvas, area: Rect, machines: Sequence[PlacedMachine], selected: str) -> list[Rect]:
     """Draw each machine as a card, or else as its glyph and name, or else as its glyph alone. Return where."""
     palette = canvas.palette
     if not machines:
@@ -128,27 +145,29 @@ def _draw_machines(canvas: Canvas, area: Rect, machines: Sequence[PlacedMachine]
             palette.muted,
         )
         return []
-    width, height = _cell_size(area, len(machines))
+    width, height = _cell_size(area, machines)
     columns = area.width // width
     top = area.y + (area.height - height * ceil(len(machines) / columns)) // 2
     cells = []
     for index, machine in enumerate(machines):
         row, column = divmod(index, columns)
         cell = Rect(area.x + column * width, top + row * height, width, height)
-        _draw_machine(canvas, cell, machine)
+        _draw_machine(canvas, cell, machine, is_selected=bool(selected) and machine.name == selected)
         cells.append(cell)
     return cells
 
 
-def _cell_size(area: Rect, count: int) -> tuple[int, int]:
-    """Return the largest width and height at which this many machines fit."""
-    for width, height in _CELL_SIZES:
-        if (area.width // width) * (area.height // height) >= count:
+def _cell_size(area: Rect, machines: Sequence[PlacedMachine]) -> tuple[int, int]:
+    """Return the largest width and height at which the machines fit."""
+    extra = max(0, *(text_width(machine.name) - _SHORT_NAME_WIDTH for machine in machines))
+    named_sizes = [(width + extra, height) for width, height in _CELL_SIZES]
+    for width, height in (*named_sizes, (_UNNAMED_WIDTH, 1)):
+        if (area.width // width) * (area.height // height) >= len(machines):
             return width, height
     return 1, 1
 
 
-def _draw_machine(canvas: Canvas, cell: Rect, machine: PlacedMachine) -> None:
+def _draw_machine(canvas: Canvas, cell: Rect, machine: PlacedMachine, *, is_selected: bool) -> None:
     palette = canvas.palette
     glyph = Span("♛", palette.ok, True) if machine.leads else Span("♙", palette.data, True)
     if machine.fault is not None:
@@ -158,7 +177,10 @@ def _draw_machine(canvas: Canvas, cell: Rect, machine: PlacedMachine) -> None:
         canvas.soft_box(*cell, colour)
         cell = Rect(cell.x + 2, cell.y + 1, cell.width - 2, 1)
     name = first_that_fits(cell.width - 2, f" {machine.name}", machine.name)
-    canvas.put_spans(cell.x, cell.y, glyph, Span(name, palette.text, True), bg=colour)
+    label = Span(name, palette.text, True)
+    if is_selected:
+        label = Span(name.replace(" ", "▸"), palette.background, True, palette.you)
+    canvas.put_spans(cell.x, cell.y, glyph, label, bg=colour)
 
 
 def _customer_spans(canvas: Canvas, region: DesignRegion, width: int, is_during_fault: bool) -> list[Span]:

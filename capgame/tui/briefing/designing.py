@@ -5,7 +5,7 @@ from __future__ import annotations
 from capgame.game.config import RunConfig
 from capgame.i18n import region_name, tr
 from capgame.levels.placement import role_knob_names
-from capgame.render.briefing.design_map import ADD, LEAD, MACHINE, REMOVE, SELECT, DesignCursor
+from capgame.render.briefing.design_map import LEAD, DesignCursor
 from capgame.tui.briefing.placing import PlacementDraft
 from capgame.tui.briefing.planning import MAP_ROW, PlanEditor
 from capgame.tui.progress.campaign import Campaign
@@ -50,16 +50,11 @@ class DesignEditor:
             return None
         return scenes[self._scene_index]
 
-    def edit(self, action: str, region: str = "") -> None:
-        """Select a region, if one is given, and do what one of its click targets stands for."""
+    def edit(self, action: str, place: str = "") -> None:
+        """Do what a key or a click target of the map stands for."""
         self._plan.knob_index = MAP_ROW
-        self.draft.select(region or self.draft.region)
-        puts_down = action in (SELECT, MACHINE) and self.draft.unplaced > 0
-        if action == ADD or puts_down:
-            self.draft.add()
-        elif action in (REMOVE, MACHINE):
-            self.draft.remove()
-        elif action == LEAD:
+        self.draft.edit(action, place)
+        if action == LEAD:
             self._move_leader()
         if not self.draft.unplaced and self.draft.placement != self._campaign.placement:
             self._commit_placement()

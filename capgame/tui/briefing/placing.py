@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from capgame.i18n import region_name, tr
 from capgame.levels.placement import Placement, PlacementRules
+from capgame.tui.widgets.map_draft import MapDraft
 
 
-class PlacementDraft:
-    """An edit that is not possible changes nothing, and leaves its reason in `problem`."""
+class PlacementDraft(MapDraft):
+    """The draft of a level with placement, which has a fixed number of machines."""
 
     def __init__(self, rules: PlacementRules, placement: Placement) -> None:
+        super().__init__(rules.regions[0])
         self._rules = rules
         self._counts = dict(placement)
         self._filled: set[str] = set()  # the regions in which the player has put a machine down
-        self.region = rules.regions[0]
-        self.problem = ""
 
     @property
     def placement(self) -> Placement:
@@ -39,16 +39,7 @@ class PlacementDraft:
         self._counts = dict(placement)
         self.problem = ""
 
-    def select(self, region: str) -> None:
-        self.region = region
-        self.problem = ""
-
-    def select_next(self, delta: int) -> None:
-        regions = self._rules.regions
-        self.select(regions[(regions.index(self.region) + delta) % len(regions)])
-
-    def remove(self) -> None:
-        """Take a machine off the selected region."""
+    def remove(self, index: int | None = None) -> None:  # noqa: ARG002 (the machines are all alike)
         if self.check_has_machine():
             self._counts[self.region] -= 1
 
@@ -65,11 +56,6 @@ class PlacementDraft:
             self._counts[self.region] += 1
             self._filled.add(self.region)
             self.problem = ""
-
-    def check_has_machine(self) -> bool:
-        """Return whether the selected region has a machine."""
-        self.problem = "" if self._counts[self.region] else tr("placement.is-empty", region=region_name(self.region))
-        return not self.problem
 
     def check_complete(self) -> bool:
         """Return whether every machine is placed."""
