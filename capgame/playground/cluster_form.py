@@ -1,25 +1,27 @@
-"""The playground's cluster form, and its conversion to and from level text.
+"""The playground's form, and its conversion to and from level text.
 
 A form maps field names to strings, and every field has a default. Only changed fields are written, so a file keeps the
 keys that the form cannot express. Choices come from the declarations of strategies and workloads, so adding one needs
-no change here.
+no change here. `machines` lays out a new level only; `reshaping` changes the layout of an existing one.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Set
+from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
 from itertools import combinations
-from typing import Any
+from typing import Any, cast
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
+from capgame.levels.placement import number_nodes
 from capgame.levels.schema.diagnostics import DiagnosticCollector
+from capgame.levels.sections.cluster import INSIDE_REGION
 from capgame.levels.sections.workload import try_read_workload
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.validation.cross_checks import sequential_model_of
@@ -34,7 +36,7 @@ from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.tickets import TicketsWorkload
 
-REGION_NAMES = ("us", "eu", "asia", "africa")
+REGION_NAMES = ("us", "eu", "asia", "africa", "oceania")
 FORM_DEFAULTS = {
     "strategy": "raft", "machines": "2+1", "apart": "80ms", "customers": "20/s", "workload": "register",
     "model": "", "length": "90s", "night": "KIWI",
@@ -42,7 +44,6 @@ FORM_DEFAULTS = {
 NEW_PLAYGROUND = {"customers": "0/s"}
 # What a newly chosen strategy gets instead of its defaults. A sloppy quorum has stale reads although R + W > N.
 STARTING_KNOBS = {"quorum": {"sloppy": "off"}}
-CLUSTER_FIELDS = ("machines", "apart", "customers")
 RESOURCE_NODE = "shop"  # the node that the lock workload's jobs run on
 _MACHINE_COUNTS = re.compile(r"(?=.*[1-9])[0-9](\+[0-9]){0,3}")  # some region has a machine
 DEFAULT_PARAMETER_VALUE = "8"  # for required parameters, such as the number of keys
@@ -74,7 +75,8 @@ def level_text_from_form(form: Mapping[str, str]) -> str:
         "deadline": _default_deadline(form),
         "score": InlineMapping({**_model_keys(form), "uptime": "90%", "correctness": "99%"}),
     }
-    return with_fitting_workload("\n".join([*format_block({**head, **_keys_for_changes(form, {}), **rest}), ""]))
+    keys = _keys_for_changes(form, {}, _new_cluster(form["machines"]))
+    return with_fitting_workload("\n".join([*format_block({**head, **keys, **rest}), ""]))
 
 
 def with_fitting_workload(text: str) -> str:
@@ -133,7 +135,7 @@ def apply_form(text: str, before: Mapping[str, str], form: Mapping[str, str]) ->
     """
     tree = read_level_tree(text.encode(), "level")
     form = {**_surviving_fields(before, form), **form}
-    keys = _keys_for_changes(form, before, tree.get("cluster"))
+    keys = _keys_for_changes(form, before, cast("Mapping[str, Any]", tree["cluster"]))
     offers = tree.get("strategies")
     written_score = tree.get("score")
     score: dict[str, Any] = dict(written_score) if isinstance(written_score, Mapping) else {}
@@ -164,9 +166,8 @@ def _surviving_fields(before: Mapping[str, str], form: Mapping[str, str]) -> dic
 
 
 def node_names(machines: str) -> tuple[str, ...]:
-    """Return the nodes of a new cluster such as `3+2`; none if the text is not of that form."""
-    count = sum(map(int, machines.split("+"))) if _MACHINE_COUNTS.fullmatch(machines) else 0
-    return tuple(f"n{number}" for number in range(1, count + 1))
+    """Return the nodes of a new cluster such as `3+2`. Raises BadInput."""
+    return tuple(_node_names_in(_new_cluster(machines)))
 
 
 def supported_workloads(strategy: str) -> tuple[str, ...]:
@@ -209,16 +210,22 @@ def initial_knob_texts(strategy: str, first_node: str = "n1") -> dict[str, str]:
     return texts | STARTING_KNOBS.get(strategy, {})
 
 
-def _keys_for_changes(form: Mapping[str, str], before: Mapping[str, str], cluster: Any = None) -> dict[str, Any]:
+def _keys_for_changes(form: Mapping[str, str], before: Mapping[str, str], cluster: Mapping[str, Any]) -> dict[str, Any]:
     """Return the level keys for the fields that differ from `before`. `cluster` is the file's current section."""
     changed = {name for name in form if form[name] != before.get(name)}
     keys: dict[str, Any] = {}
+    edited = cluster
     if _uses_locks(form) != _uses_locks(before):
-        changed.add("machines")  # the resource node must be added or removed
-    if changed & {*CLUSTER_FIELDS}:
-        keys["cluster"] = _cluster_section(form, changed, cluster if isinstance(cluster, Mapping) else {})
+        edited = _with_resource(edited) if _uses_locks(form) else _without_resource(edited)
+    if "customers" in changed:
+        edited = _with_rate(edited, form["customers"])
+    if "apart" in changed:
+        edited = _with_round_trip(edited, form["apart"])
+    if edited is not cluster:
+        keys["cluster"] = inline_cluster(edited)
     if changed - {*FORM_DEFAULTS} or "strategy" in changed:
-        declared, knobs = STRATEGIES[form["strategy"]].knobs, initial_knob_texts(form["strategy"])
+        declared = STRATEGIES[form["strategy"]].knobs
+        knobs = initial_knob_texts(form["strategy"], _node_names_in(edited)[0])
         values = {name: form.get(name, initial) for name, initial in knobs.items()}
         preset = {name: text for name, text in values.items() if text != declared[name].default}
         keys["strategies"] = {form["strategy"]: InlineMapping(preset)}
@@ -231,34 +238,63 @@ def _uses_locks(form: Mapping[str, str]) -> bool:
     return issubclass(WORKLOADS[form.get("workload", FORM_DEFAULTS["workload"])], LockWorkload)
 
 
-def _cluster_section(form: Mapping[str, str], changed: Set[str], previous: Mapping[str, Any]) -> dict[str, Any]:
-    """Build the `cluster` section, with the same round-trip time between all regions.
+def _new_cluster(machines: str) -> dict[str, Any]:
+    """Return the `cluster` section for machine counts such as `3+2`. Raises BadInput."""
+    if not _MACHINE_COUNTS.fullmatch(machines):
+        raise BadInput(Problem("machines", machines, tr("building.per-region"), tr("moves.for-example", example="3+2")))
+    counts = map(int, machines.split("+"))
+    nodes = number_nodes(tuple(zip(REGION_NAMES, counts, strict=False)))
+    return {
+        "regions": {region: {"nodes": " ".join(names)} for region, names in nodes.items()},
+        "rtt": {"inside": "2ms"},
+    }
 
-    Keys that the `changed` fields do not affect keep their `previous` values. So do region names, which faults refer
-    to.
-    """
-    if not _MACHINE_COUNTS.fullmatch(form["machines"]):
-        problem = Problem(
-            "machines", form["machines"], tr("building.per-region"), tr("moves.for-example", example="3+2")
-        )
-        raise BadInput(problem)
-    counts = [int(count) for count in form["machines"].split("+")]
-    regions: dict[str, Any] = {}
-    next_number = 1
-    for name, count in zip(dict.fromkeys((*previous.get("regions", ()), *REGION_NAMES)), counts, strict=False):
-        nodes = [f"n{number}" for number in range(next_number, next_number + count)]
-        resource_nodes = [RESOURCE_NODE] if _uses_locks(form) and not regions else []
-        regions[name] = {"nodes": " ".join([*nodes, *resource_nodes]), "clients": form["customers"]}
-        next_number += count
-    round_trips = {f"{source}~{target}": form["apart"] for source, target in combinations(regions, 2)}
-    kept = {key: value for key, value in previous.items() if key != "resource"}
-    if not changed.isdisjoint(("machines", "customers")):
-        kept.pop("regions", None)
-    if not changed.isdisjoint(("machines", "apart")):
-        kept.pop("rtt", None)
-    cluster = {"regions": regions, "rtt": {"inside": "2ms", **round_trips}, **kept}
-    resource = {"resource": [RESOURCE_NODE]} if _uses_locks(form) else {}
-    return {**_inline_mappings(cluster), "regions": _inline_mappings(cluster["regions"]), **resource}
+
+def _with_rate(cluster: Mapping[str, Any], rate: str) -> dict[str, Any]:
+    regions = {name: {**keys, "clients": rate} for name, keys in written_regions(cluster).items()}
+    return {**cluster, "regions": regions}
+
+
+def _with_round_trip(cluster: Mapping[str, Any], time: str) -> dict[str, Any]:
+    """Return the section with the same round-trip time between all regions."""
+    inside = {pair: written for pair, written in cluster.get("rtt", {}).items() if pair == INSIDE_REGION}
+    between = {f"{source}~{target}": time for source, target in combinations(cluster["regions"], 2)}
+    return {**cluster, "rtt": inside | between}
+
+
+def _with_resource(cluster: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the section with a server for the locks to protect, by default in the first region."""
+    if cluster.get("resource"):
+        return cluster
+    regions = written_regions(cluster)
+    first = next(iter(regions.values()))
+    first["nodes"] = " ".join([*first.get("nodes", "").split(), RESOURCE_NODE])
+    return {**cluster, "regions": regions, "resource": [RESOURCE_NODE]}
+
+
+def _without_resource(cluster: Mapping[str, Any]) -> dict[str, Any]:
+    regions = written_regions(cluster)
+    for keys in regions.values():
+        if "nodes" in keys:
+            keys["nodes"] = " ".join(node for node in keys["nodes"].split() if node not in cluster["resource"])
+    others = {key: value for key, value in cluster.items() if key != "resource"}
+    return {**others, "regions": regions}
+
+
+def _node_names_in(cluster: Mapping[str, Any]) -> list[str]:
+    """Return the section's nodes, except the server that locks protect."""
+    nodes = (node for keys in written_regions(cluster).values() for node in keys.get("nodes", "").split())
+    return [node for node in nodes if node not in cluster.get("resource", ())]
+
+
+def written_regions(cluster: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+    """Return a copy of each region's keys in a `cluster` section."""
+    return {name: dict(keys or {}) for name, keys in cluster["regions"].items()}
+
+
+def inline_cluster(cluster: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a `cluster` section that is written with a line for each region and for each other key."""
+    return {**_inline_mappings(cluster), "regions": _inline_mappings(cluster["regions"])}
 
 
 def _inline_mappings(keys: Mapping[str, Any]) -> dict[str, Any]:

@@ -264,9 +264,9 @@ def test_playground_and_its_forms_are_not_clipped(tour: Tour) -> None:
         await reach(player, PlaygroundScreen, "b")
         await player.until(lambda: not player.shift.live.busy)
         await player.frames(2, SECOND_US)
-        for keys in ("?",), ("W", *["down"] * 16), ("F", *["right"] * 14, *["down"] * 6), ("ctrl+s",):
+        for keys in ("?",), ("N", *["down"] * 16), ("F", *["right"] * 14, *["down"] * 6), ("ctrl+s",):
             await look_at(player, *keys)
-        for keys in ("4", *["down"] * 6), ("M", *["down"] * 4), ("A", *["down"] * 11), ("N",), ("V",):
+        for keys in ("4", *["down"] * 6), ("M", *["down"] * 4), ("A", *["down"] * 11), ("W", "minus", "a", "x"), ("V",):
             await look_at(player, *keys)
         await player.press("C")
         await player.frames(1)

@@ -25,6 +25,7 @@ TITLES = {
     "DebriefScreen": "The result",
     "WhatIfScreen": "What if",
     "PlaygroundScreen": "The playground, beside the keys of a shift",
+    "ShapeScreen": "Shaping the playground's cluster",
     "CandidatesScreen": "Comparing strategies",
     "PuzzleScreen": "Puzzles",
     "DayScreen": "A week's morning",

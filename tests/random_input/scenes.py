@@ -63,6 +63,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "manual": ("ManualScreen", "r"),
     "tuning": ("PlaygroundScreen", "b", 8, "t"),
     "form": ("FormScreen", "b", 8, "F"),
+    "cluster map": ("ShapeScreen", "b", 8, "W"),
     "moves": ("ShiftScreen", OpenBriefing("shoot-the-other-node"), "1", "enter", "j", 12),
     "design": ("BriefingScreen", OpenBriefing("moving-day"), "2", "left", "plus", "f"),
     "balance": ("ShiftScreen", OpenBriefing("payday"), "3", "enter", "j", 4),

@@ -39,7 +39,8 @@ TOURS = {
     "tuning": (("PlaygroundScreen", "b", "G", 8, "space"), "t right enter tab enter space wait space G G"),
     "node-menu": (("MenuScreen", "b", 8, "3"), "down down up up up escape"),
     "fault-form": (("FormScreen", "b", 8, "F"), "right right right right right left down down down 5 up"),
-    "cluster-form": (("FormScreen", "b", 8, "W"), "right down right down space down enter down left"),
+    "cluster-form": (("FormScreen", "b", 8, "N"), "right down right down space down enter down left"),
+    "cluster-map": (("ShapeScreen", "b", 8, "W"), "plus up minus right plus c a x"),
     "request-form": (("FormScreen", "b", 8, "R"), "right down right down right up"),
     "history": (
         ("HistoryScreen",),

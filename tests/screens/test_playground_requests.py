@@ -92,7 +92,7 @@ async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, m
         await open_playground(player, with_request(with_request(CUT, WRITE), READ))
         await player.press("enter", "enter", "enter", "enter", "right_square_bracket")
         assert "Refused after" in player.text
-        await form(player, "W", "c", "r")
+        await form(player, "N", "c", "r")
         for words in ("✕ n3", "─ 0 ─", "n1=7  n2=7  n3=0"):
             assert words in player.text
         await player.press("ctrl+r")
@@ -162,9 +162,7 @@ def test_the_form_proposes_a_valid_request_for_every_operation(workload):
         assert session.request_report(len(session.level.requests) - 1).operation.completion is OK
 
 
-@pytest.mark.parametrize(
-    ("change", "left"), [({"machines": "1+1"}, 1), ({"workload": "cart"}, 0), ({"length": "3s"}, 1)]
-)
+@pytest.mark.parametrize(("change", "left"), [({"workload": "cart"}, 0), ({"length": "3s"}, 1)])
 def test_requests_that_no_longer_fit_are_removed_with_a_notice(change, left):
     text = with_request(with_request(QUIET, WRITE), READ)
     before = form_from_level(load_text(text))

@@ -396,13 +396,11 @@ async def test_one_key_cuts_and_heals_real_servers_and_the_level_records_it(tmp_
 
 async def test_cluster_form_rejects_unsupported_values_and_starts_the_chosen_cluster(tmp_path, servers, clock):
     async with opened(tmp_path, playground("redis")) as player:
-        await player.press("W")
-        screen = player.app.screen
-        form = screen.form_state
+        await player.press("N")
+        form = player.app.screen.form_state
         assert not {"strategy", "workload", "failover"} & form.answers.keys()
         assert "reads=confirmed" in form.form.validate(form.answers | {"reads": "confirmed"})
-        form.set("machines", "1+1")
-        screen.action_submit()
+        await player.press("escape", "W", "minus", "enter")
         await player.until(lambda: isinstance(player.app.screen, RealPlaygroundScreen) and servers.running == 2)
         assert len(player.shift.view.nodes) == 2
 

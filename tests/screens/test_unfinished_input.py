@@ -106,7 +106,7 @@ async def test_every_prefix_of_a_move(tmp_path, strategy):
 
 
 @pytest.mark.parametrize(
-    "key", soak_except(("W", "N", "R", "ctrl+s", *(spec.key for spec in FAULTS.values() if spec.key)), "R")
+    "key", soak_except(("N", "R", "ctrl+s", *(spec.key for spec in FAULTS.values() if spec.key)), "R")
 )
 async def test_every_prefix_in_a_forms_fields(tmp_path, monkeypatch, key):
     monkeypatch.chdir(tmp_path)

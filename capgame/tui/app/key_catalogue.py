@@ -38,6 +38,7 @@ SCREEN_MODULES = (
     "week.tonight_screen",
     "home.tutorial_screen",
     "playground.screen",
+    "playground.shape_screen",
     "playground.menu_screen",
     "playground.comparison_screen",
     "playground.step_comparison",

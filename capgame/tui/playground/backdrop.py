@@ -26,6 +26,7 @@ class Backdrop:
     focus: str = ""  # a node to mark, instead of the focused one
     timeline: bool = False  # keep the timeline visible on a narrow screen too
     panel_widths: tuple[int, int] = (SIDE_WIDTH, SIDE_WIDTH)  # the least and the most, beside the map
+    panel_rows: int = 0  # on a narrow screen, the panel covers the map if it needs more than the map leaves
 
     @property
     def is_running(self) -> bool:
@@ -33,7 +34,10 @@ class Backdrop:
 
     def panel_area(self, size: ScreenSize) -> Rect:
         width = clamp(size[0] * 3 // 8, *self.panel_widths)
-        return panel_area(size, self.shift.view, self._render_state, width, timeline=self.timeline)
+        area = panel_area(size, self.shift.view, self._render_state, width, timeline=self.timeline)
+        if area.x or area.height >= self.panel_rows:
+            return area
+        return Rect(0, 1, area.width, area.bottom - 1)
 
     def paint(self, size: ScreenSize) -> Canvas:
         if self.refresh is not None:

@@ -23,11 +23,12 @@ def draft_restored_banner(at: int) -> Headline:
 
 def plays_removed_banner(lost: str) -> Headline | None:
     """Report the plays that were removed along with their faults; None if `lost` is empty."""
-    return (
-        _banner(PLAYS_REMOVED_TAG, punctuate("{}.", lost), ("ctrl+z", tr_lazy("keys.undo")), RESUME_KEY)
-        if lost
-        else None
-    )
+    return edit_notice_banner(punctuate("{}.", lost)) if lost else None
+
+
+def edit_notice_banner(sentences: str) -> Headline:
+    """Report what else an edit has changed."""
+    return _banner(PLAYS_REMOVED_TAG, sentences, ("ctrl+z", tr_lazy("keys.undo")), RESUME_KEY)
 
 
 def is_plays_removed_banner(banner: Headline | None) -> bool:

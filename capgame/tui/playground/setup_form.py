@@ -1,4 +1,4 @@
-"""The playground's form for the cluster: its strategy, workload, machines and knobs."""
+"""The playground's form for all but the cluster's shape: the strategy, its knobs, the workload and the traffic."""
 
 from __future__ import annotations
 
@@ -13,7 +13,6 @@ from capgame.playground.cluster_form import (
     FORM_DEFAULTS,
     apply_form,
     initial_knob_texts,
-    node_names,
     preserves_updates,
     supported_workloads,
 )
@@ -26,18 +25,17 @@ from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 
 SETUP_CHOICES = {
-    "machines": ("1+1", "2+1", "3", "5", "3+2", "1+1+1", "2+2+1", "3+2+2"),
     "apart": ("10ms", "40ms", "80ms", "150ms", "300ms"),
     "customers": ("0/s", "5/s", "10/s", "20/s", "40/s", "80/s"),
     "length": ("30s", "45s", "1m", "1m30s", "2m", "3m", "5m"),
 }
 _DIGITS = tuple("123456789")
+_WORKLOAD_ROWS = ("workload", "model")
 SETUP_HELP = {
-    "machines": tr_lazy("sandbox.count-help"),
-    "apart": tr_lazy("sandbox.apart-help"),
     "customers": tr_lazy("sandbox.customers-help"),
-    "length": tr_lazy("sandbox.length-help"),
+    "apart": tr_lazy("sandbox.apart-help"),
     "night": tr_lazy("sandbox.night-help"),
+    "length": tr_lazy("sandbox.length-help"),
 }
 
 
@@ -45,9 +43,10 @@ KnobsByStrategy = Mapping[str, Mapping[str, str]]
 
 
 class SetupForm:
-    """Changes the cluster in the level's `text`. `initial_answers` describe it as it is now.
+    """Changes the level in `text`. `initial_answers` describe it as it is now.
 
     A strategy that is chosen again gets back its knobs: those it last had in this form, or else in `earlier_knobs`.
+    The workload and the model come back too, after a strategy that could not serve them.
     `strategy` is the one that the form opens on, if that is not the level's.
     """
 
@@ -57,7 +56,9 @@ class SetupForm:
     ) -> None:  # fmt: skip
         self.title, self.submit_label = title, does
         self._text, self._initial_answers = text, initial_answers
-        self._nodes = load_text(text, UNNAMED_LEVEL_ID).cluster.nodes
+        self._cluster = load_text(text, UNNAMED_LEVEL_ID).cluster
+        self._nodes = [node for node in self._cluster.nodes if node not in self._cluster.resource]
+        self._wanted = {name: initial_answers[name] for name in _WORKLOAD_ROWS}  # as the player last chose them
         self._knobs = dict(earlier_knobs or {})
         self._strategy = strategy or initial_answers["strategy"]  # the one whose knobs are on show
 
@@ -68,23 +69,20 @@ class SetupForm:
         warning = "" if preserves_updates(name, kind) else tr("sandbox.not-for", name=name) + " "
         workload_help = tr("sandbox.workload-help", loses=warning, kind=_describe_wrong_answers(kind))
         models = WORKLOADS[kind].models
+        model_help = describe_model(answers.get("model", models[0]))
+        able = _strategies_for(self._initial_answers["workload"])  # the others would cost the requests, so they go last
         return (
-            self._strategy_row(answers, tuple(STRATEGIES)),
-            FormRow("workload", workload_help, kinds[0], kinds, choices_only=True),
-            *(
-                FormRow(row_name, SETUP_HELP[row_name], FORM_DEFAULTS[row_name], SETUP_CHOICES.get(row_name, ()))
-                for row_name in SETUP_HELP
-            ),
-            FormRow(
-                "model",
-                describe_model(answers.get("model", models[0])),
-                models[0],
-                models,
-                choices_only=True,
-                label=tr("playground.judged-by"),
-            ),
+            self._strategy_row(answers, tuple(dict.fromkeys((*able, *STRATEGIES)))),
             *self._knob_rows(answers, name, kind),
+            FormRow("workload", workload_help, kinds[0], kinds, choices_only=True),
+            FormRow("model", model_help, models[0], models, choices_only=True, label=tr("playground.judged-by")),
+            *self._scenario_rows(),
         )
+
+    def _scenario_rows(self) -> Iterator[FormRow]:
+        for name, description in SETUP_HELP.items():
+            if name != "apart" or len(self._cluster.regions) > 1:
+                yield FormRow(name, description, FORM_DEFAULTS[name], SETUP_CHOICES.get(name, ()))
 
     def _strategy_row(self, answers: Mapping[str, str], choices: tuple[str, ...]) -> FormRow:
         name = answers.get("strategy", FORM_DEFAULTS["strategy"])
@@ -95,9 +93,7 @@ class SetupForm:
         return FormRow("strategy", description, name, choices, choices_only=True)
 
     def _knob_rows(self, answers: Mapping[str, str], name: str, workload: str) -> Iterator[FormRow]:
-        machines = answers.get("machines", self._initial_answers["machines"])
-        nodes = self._nodes if machines == self._initial_answers["machines"] else node_names(machines) or self._nodes
-        defaults = initial_knob_texts(name, nodes[0])
+        defaults = initial_knob_texts(name, self._nodes[0])
         for row_name, default in defaults.items():
             knob = STRATEGIES[name].knobs[row_name]
             if knob.needs in ("", "monitor") or (
@@ -107,17 +103,20 @@ class SetupForm:
                 if isinstance(knob, Count) and cap in _DIGITS:
                     knob = replace(knob, high=max(knob.low, min(knob.high, int(cap))))
                 description = tr("sandbox.knob-help", help=knob.help, takes=knob.takes)
-                yield FormRow(row_name, description, default, knob.steps(nodes))
+                yield FormRow(row_name, description, default, knob.steps(self._nodes))
 
     def reset_dependents(self, answers: dict[str, str], name: str) -> dict[str, str]:
         """A new workload brings its own model. A new strategy brings its own knobs, and a workload only if it must."""
         if name == "workload":
-            return {row_name: text for row_name, text in answers.items() if row_name != "model"}
+            answers = {row_name: text for row_name, text in answers.items() if row_name != "model"}
+        if name in _WORKLOAD_ROWS:
+            kind = answers.get("workload", supported_workloads(self._strategy)[0])
+            self._wanted = {"workload": kind, "model": answers.get("model", WORKLOADS[kind].models[0])}
         if name != "strategy":
             return answers
         self._knobs[self._strategy] = {row: text for row, text in answers.items() if row not in FORM_DEFAULTS}
         self._strategy = answers["strategy"]
-        kept = {row_name: text for row_name, text in answers.items() if row_name in FORM_DEFAULTS}
+        kept = {row_name: text for row_name, text in answers.items() if row_name in FORM_DEFAULTS} | self._wanted
         kinds = supported_workloads(self._strategy)
         if kept.get("workload") not in kinds:
             kept.pop("workload", None)
@@ -142,12 +141,16 @@ class SetupForm:
 
 
 class StrategyForm(SetupForm):
-    """The rows for the strategy and its knobs alone. It offers the strategies that can serve the present workload."""
+    """Asks for a point to pin in the comparison: a strategy that can serve the present workload, and its knobs."""
 
     def rows(self, answers: Mapping[str, str]) -> tuple[FormRow, ...]:
         workload = self._initial_answers["workload"]
-        able = tuple(name for name in STRATEGIES if workload in supported_workloads(name))
+        able = _strategies_for(workload)
         return self._strategy_row(answers, able), *self._knob_rows(answers, answers["strategy"], workload)
+
+
+def _strategies_for(workload: str) -> tuple[str, ...]:
+    return tuple(name for name in STRATEGIES if workload in supported_workloads(name))
 
 
 def _describe_wrong_answers(kind: str) -> str:

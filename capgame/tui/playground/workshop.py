@@ -9,7 +9,7 @@ from functools import partial
 from capgame.errors import BadInput
 from capgame.game.results.schema import RunResult
 from capgame.game.script import TimedMoves
-from capgame.i18n import tr
+from capgame.i18n import join_sentences, tr
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.playground.cleanup import (
@@ -26,6 +26,7 @@ from capgame.playground.message_edits import follow_causes
 from capgame.playground.own_levels import register_own_level
 from capgame.playground.quick_faults import apply_change, toggle_partition
 from capgame.playground.request_list import without_requests
+from capgame.playground.reshaping import Reshaping
 from capgame.playground.settings import StrategySetting, with_setting
 from capgame.playground.state import (
     PlaygroundState,
@@ -57,7 +58,8 @@ from capgame.tui.playground.replaying import prepare_rewind
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_panel import RequestSelection
 from capgame.tui.playground.saving import LevelSaver
-from capgame.tui.playground.setup_form import SetupForm, StrategyForm
+from capgame.tui.playground.setup_form import SetupForm
+from capgame.tui.playground.shape_screen import ShapeScreen
 from capgame.tui.playground.step_comparison import StepComparisonScreen
 from capgame.tui.shift.markers import NUDGES_US
 from capgame.tui.shift.screen import ShiftScreen
@@ -416,17 +418,32 @@ class Workshop:
                     self.state.request_client,
                 )
                 self._show_form(request, preset, lambda answers: self._send_request(request.updated_text(answers)))
-            case "setup" | "strategy":
-                self._open_setup_form(SetupForm if command == "setup" else StrategyForm, row)
+            case "setup":
+                self._open_shape_screen()
+            case "strategy":
+                self._open_setup_form(row)
             case "save":
                 self._show_form(*self._saver.form(self.stage.level, web=not screen.game.platform.desktop), self._save)
 
-    def _open_setup_form(self, kind: type[SetupForm], row: str) -> None:
+    def _open_shape_screen(self) -> None:
+        screen = self._screen
+
+        def apply(reshaping: Reshaping) -> None:
+            self.selected_fault = None  # its index may now be another fault's
+            self.requests.index = None
+            self.state.clear_focus()
+            self.state.request_node = ""
+            screen.run_before_input(self.apply_text(reshaping.text, notice=join_sentences(*reshaping.notes)))
+
+        screen.app.push_screen(ShapeScreen(self.stage, apply, partial(screen.attempt.set_running, self._was_running)))
+
+    def _open_setup_form(self, row: str) -> None:
         answers = form_from_level(self.stage.level)
         earlier = (form_from_level(stage.level) for stage in self._undo_stack)
         knobs = {form["strategy"]: {name: form[name] for name in form if name not in FORM_DEFAULTS} for form in earlier}
-        title = tr("playground.strategy-title" if kind is StrategyForm else "sandbox.cluster")
-        form = kind(self._text, answers, title=title, does=tr("playground.apply"), earlier_knobs=knobs)
+        form = SetupForm(
+            self._text, answers, title=tr("sandbox.setup"), does=tr("playground.apply"), earlier_knobs=knobs
+        )
         self._show_form(form, dict(answers), lambda answers: self.apply_text(form.updated_text(answers)), row)
 
     def _show_form(
@@ -489,8 +506,11 @@ class Workshop:
         self._screen.move_input.set_note(note, refused=refused)
         self._screen.repaint()
 
-    async def apply_text(self, text: str, at: int | None = None) -> None:
-        """Continue with another text. `at` defaults to now or, with traffic, to where the change is visible."""
+    async def apply_text(self, text: str, at: int | None = None, *, notice: str = "") -> None:
+        """Continue with another text. `at` defaults to now or, with traffic, to where the change is visible.
+
+        A `notice` takes the place of the usual report on what the edit has removed.
+        """
         if not self.check_text(text):
             return
         text = follow_causes(self._text, text)
@@ -498,6 +518,8 @@ class Workshop:
             self.state.banner if banners.is_plays_removed_banner(self.state.banner) else None
         )  # keep a warning that may not have been read yet
         stage, banner = self.stage, banners.plays_removed_banner(describe_dropped(self._text, text)) or unread
+        if notice:
+            banner = banners.edit_notice_banner(notice)
         if has_traffic(self._screen.config.level):
             self._text_with_traffic = self._text
         if at is None:

@@ -30,7 +30,7 @@ FIRST_MANUAL_VALUE = 100_001  # the traffic counts up from 1 while the form is o
 
 
 class ClusterForm(SetupForm):
-    """Changes the cluster of the level in `text`. The backend determines the strategy, and few workloads suit it."""
+    """Changes the settings of the level in `text`. The backend determines the strategy, and few workloads suit it."""
 
     def __init__(self, text: str, backend: str) -> None:
         self.initial_answers = form_from_level(PlaygroundState(text).level)

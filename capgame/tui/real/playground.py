@@ -18,9 +18,10 @@ from capgame.levels.sections.requests import ManualRequest
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.extension import extend_session
+from capgame.playground.reshaping import Reshaping
 from capgame.playground.state import PlaygroundState
 from capgame.playground.step_edits import NewStep, insert_step
-from capgame.real import BACKENDS
+from capgame.real import BACKENDS, check_supported
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
 from capgame.tui.engine.server_run import ServerRun
@@ -34,6 +35,7 @@ from capgame.tui.playground.map_actions import PARTITION_KEY, MapActions
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, REQUEST_BINDINGS
 from capgame.tui.playground.request_panel import RequestPanel, RequestSelection
+from capgame.tui.playground.shape_screen import ShapeScreen
 from capgame.tui.real.forms import FIRST_MANUAL_VALUE, ClusterForm, EventForm, time_for_now
 from capgame.tui.real.logs import LOG_KEY
 from capgame.tui.real.shift import RealShiftScreen
@@ -77,7 +79,7 @@ class RealPlaygroundScreen(RealShiftScreen):
             "left_square_bracket", "show_request(-1)", tr_lazy("requests.key-previous"), id="build.previous_request"
         ),
         Binding("right_square_bracket", "show_request(1)", tr_lazy("requests.key-next"), id="build.next_request"),
-        Binding("W", "cluster", tr_lazy("keys.the-cluster"), tooltip=tr_lazy("servers.help-cluster"), id="build.setup"),
+        Binding("W", "shape", tr_lazy("keys.the-cluster"), tooltip=tr_lazy("servers.help-cluster"), id="build.setup"),
         Binding(STRATEGY_KEY, "cluster", tr_lazy("playground.key-strategy"), id="build.strategy"),
         Binding(MODEL_KEY, "cluster('model')", tr_lazy("playground.key-model"), id="build.model"),
         Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
@@ -125,12 +127,22 @@ class RealPlaygroundScreen(RealShiftScreen):
         form = RequestForm(self.session.level.source, self.session, self._state.chosen_node)
         self._open_form(EventForm(form, self.session), {}, self._add_event)
 
-    def action_cluster(self, row: str = "") -> None:
-        def restart(config: RunConfig) -> None:
-            self.app.switch_screen(start_playground(config, self.server_run.backend))
+    def action_shape(self) -> None:
+        def check(text: str) -> None:
+            check_supported(PlaygroundState(text).config, self.server_run.backend)
 
+        def apply(reshaping: Reshaping) -> None:
+            self._restart(PlaygroundState(reshaping.text).config)
+
+        state = PlaygroundState(self.server_run.config.level.source)
+        self.app.push_screen(ShapeScreen(state, apply, check=check, apply_label=tr("servers.start-servers")))
+
+    def _restart(self, config: RunConfig) -> None:
+        self.app.switch_screen(start_playground(config, self.server_run.backend))
+
+    def action_cluster(self, row: str = "") -> None:
         form = ClusterForm(self.server_run.config.level.source, self.server_run.backend)
-        self._open_form(form, dict(form.initial_answers), restart, row)
+        self._open_form(form, dict(form.initial_answers), self._restart, row)
 
     def _add_event(self, config: RunConfig) -> None:
         self.session.extend(config)
