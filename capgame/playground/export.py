@@ -66,6 +66,13 @@ def export_level_text(state: PlaygroundState, name: str, title: str, story: str,
     return replace_keys(text, keys)
 
 
+def with_targets_of(text: str, other_text: str) -> str:
+    """Return the level's text with the `score` section of another."""
+    if load_text(text).score == load_text(other_text).score:
+        return text
+    return replace_keys(text, {"score": InlineMapping(read_yaml(other_text.encode(), "level")["score"])})
+
+
 def add_offers(text: str, settings: Sequence[StrategySetting]) -> str:
     """Return the level's text with these settings as further offers, except those that don't fit its cluster."""
     level = load_text(text)

@@ -210,6 +210,12 @@ class Canvas:
             for row in range(max(rect.y, 0), min(rect.bottom, self.height)):
                 self._meta[row][left:right] = [meta] * (right - left)
 
+    def set_path_target(self, cells: Iterable[tuple[int, int, int]], meta: ClickTarget) -> None:
+        """Make the cells of a line clickable, as `rasterize_line` gives them."""
+        for x, y, _ in cells:
+            if 0 <= x < self.width and 0 <= y < self.height:
+                self._meta[y][x] = meta
+
     def set_click_targets(self, x: int, y: int, metas: Sequence[ClickTarget]) -> None:
         """Set one click target per cell, from (x, y) rightwards."""
         left, right = max(x, 0), min(x + len(metas), self.width)

@@ -1,4 +1,4 @@
-"""The logs, stamps and hints on the screen are those on the nodes' disks."""
+"""The logs, stamps and hints in the table of replicas are those on the nodes' disks."""
 
 import random
 import re
@@ -17,10 +17,11 @@ from capgame.strategies.raft.strategy import RaftInspector
 from capgame.strategies.stored import Amounts, Hint, Log, Stamped
 from capgame.values.vector import Dot
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.stores.lines import store_lines
+from capgame.views.shift.stores.cells import key_cell
 from capgame.views.shift.stores.pictures import with_stores
 from capgame.views.wording.versions import format_vector
 from tests.support.experiments import Experiment
+from tests.support.replica_table import drawn_logs, table_rows
 
 CUT = "cut eu | us"
 SMALL, LARGE = (80, 24), (200, 60)
@@ -49,11 +50,15 @@ score: {{uptime: 90%}}
 
 def chips(experiment, size=SMALL):
     """Return the text inside each chip, in ASCII."""
-    view, state = experiment.view, RenderState(mode=RenderMode.ASCII, actions=(("A", "more"),))
+    view, state = experiment.view, RenderState(mode=RenderMode.ASCII, is_editable=True)
     area = shift_layout(*size, view, state).map
     rows = draw_shift(size, view, state).text().splitlines()[area.y :]
     rects = {name: chip_inside(rect) for name, rect in map_layout(area.width, area.height, view).chips.items()}
     return {name: "\n".join(row[own.x : own.right] for row in rows[own.y : own.bottom]) for name, own in rects.items()}
+
+
+def rows(experiment, size=SMALL):
+    return table_rows(experiment.view, size)
 
 
 def random_steps(strategy, seed):
@@ -66,71 +71,74 @@ def random_steps(strategy, seed):
 @pytest.mark.parametrize("strategy", [STUBBORN_RAFT, "chain: {}", "primary-backup: {}"])
 def test_drawn_logs_equal_the_disks_and_share_their_columns(strategy, seed):
     for experiment in random_steps(strategy, seed):
-        columns = {}
-        for name, text in chips(experiment, LARGE).items():
+        for name, drawn in drawn_logs(experiment.view, LARGE).items():
             machine = experiment.session.cluster.machines[name]
-            row = re.search("^log.*", text, re.MULTILINE)[0]
-            drawn = list(re.finditer(r"\d+:[^ |]+", row))
-            stored = machine.disk.log("log").slice(0, 99)
-            assert [own[0] for own in drawn] == [f"{t}:x={w.value}" if w else f"{t}:." for t, w in stored]
             start = machine.disk.get("start", (0, 0))[0]
-            assert all(columns.setdefault(at, own.start()) == own.start() for at, own in enumerate(drawn, start))
-            if stored and "primary" not in strategy:
-                assert start + row[: row.index("|")].count(":") == machine.node.log.commit
+            stored = dict(enumerate(machine.disk.log("log").slice(0, 99), start + 1))
+            assert {index: cell.term for index, cell in drawn.items()} == {at: own[0] for at, own in stored.items()}
+            for index, (_, write) in stored.items():
+                assert drawn[index].command == (f"x={write.value}" if write else "")
+                if "primary" not in strategy:
+                    assert drawn[index].is_committed == (index <= machine.node.log.commit)
 
 
 @pytest.mark.parametrize("seed", range(4))
 def test_drawn_stamps_and_hints_equal_the_disks(seed):
     for experiment in random_steps("quorum: {sloppy: on}", seed):
         machines = experiment.session.cluster.machines
-        for name, text in chips(experiment).items():
+        for name, text in rows(experiment, LARGE).items():
             disk = machines[name].disk
             hints = {(home, str(cell.versions[0].value)) for home in machines if (cell := disk.get((home, "x")))}
-            assert set(re.findall(r"hint for (\w+): x=(\d+)", text)) == hints
-            assert not (hints and "doesn't store" in text)
+            assert set(re.findall(r"hint for (\w+): (\d+)", text)) == hints
+            assert not (hints and "doesn't store" in chips(experiment)[name])
             versions = disk["x"].versions if "x" in disk else ()
             stamps = [(float(at), node) for at, node in re.findall(r"stamped (\S+) s by (\w+)", text)]
             assert stamps == [(pytest.approx(own.at / 1e6, abs=6e-4), own.dot.actor[:2]) for own in versions]
 
 
-def test_overwritten_entries_are_struck_out_where_they_stood_and_again_in_a_replay():
+def test_overwritten_entries_are_marked_where_they_stood_and_again_in_a_replay():
     experiment = Experiment(level_text(STUBBORN_RAFT)).do(*FORK)
-    before = chips(experiment)
-    assert "leader t1" in before["n1"]
-    after = chips(experiment.do("heal"))
+    before = drawn_logs(experiment.view, LARGE)
+    after = drawn_logs(experiment.do("heal").view, LARGE)
     for name in ("n1", "n2"):
-        assert before[name].splitlines()[1].index("|1:x=1 1:x=2") == after[name].splitlines()[2].index("~1:x=1~1:x=2~")
-    assert "~" not in after["n3"]
+        unconfirmed = [index for index, cell in before[name].items() if not cell.is_committed]
+        assert [index for index, cell in after[name].items() if cell.is_overwritten] == unconfirmed == [2, 3]
+        assert "* replaced (1 x=1) (1 x=2)" in rows(experiment, LARGE)[name]
+    assert "*" not in rows(experiment, LARGE)["n4"]
     replayed = run_level(load_text(experiment.level.source, "replay"), until_us=experiment.session.now).session
     assert with_stores(build_shift_view(replayed), replayed).stores == experiment.view.stores
 
 
 def test_the_end_of_a_short_log_stays_in_sight_beside_a_long_one():
-    drawn = chips(Experiment(level_text(STUBBORN_RAFT)).do(*FORK, *["write n3"] * 6))
-    assert re.search(r"\|.*1:x=2", drawn["n1"])
-    assert re.search(r"\.\. \d:x=9\|", drawn["n3"])
+    experiment = Experiment(level_text(STUBBORN_RAFT)).do(*FORK, *["write n3"] * 20)
+    drawn = drawn_logs(experiment.view, SMALL)
+    assert max(drawn["n1"]) == 3
+    assert max(drawn["n3"]) == experiment.session.cluster.machines["n3"].node.log.entries.last > 20
+    assert drawn["n1"][1].term == drawn["n3"][1].term
+    assert drawn["n1"][2].term != drawn["n3"][2].term
 
 
 @pytest.mark.parametrize(
     ("strategy", "workload", "actions", "node", "pattern"),
     [
-        ("majority: {}", "register", ["write n1", "write n3"], "n2", "version 2 by n3 "),
+        ("majority: {}", "register", ["write n1", "write n3"], "n2", "2 version 2 by n3"),
         ("crdt: {register: mv}", "register", [*FORK, "heal"], "n5", r"2 \[n1:2] \| 3 \[n3:1]"),
         ("quorum: {n: 5, conflict: siblings}", "register", [*FORK, "heal"], "n5", r"2 \[n1:2] \| 3 \[n3:1]"),
-        ("quorum: {sloppy: on}", "register", [CUT, "write n1"], "n2", r"hint for n\d: x=1"),
-        ("crdt: {}", "counter, add: 100%", ["add n1", CUT, "add n3"], "n2", r"totals  n1:1 *\n"),
-        ("escrow: {}", "tickets, seats: 10, reserve: 100%", [CUT, "reserve n3"], "n4", "shares 2/2/1/2/2"),
-        ("escrow: {}", "tickets, seats: 10, reserve: 100%", [CUT, "reserve n3"], "n1", "shares 2/2/2/2/2"),
+        ("quorum: {sloppy: on}", "register", [CUT, "write n1"], "n2", r"hint for n\d: 1"),
+        ("crdt: {}", "counter, add: 100%", ["add n1", CUT, "add n3"], "n2", r" n1:1$"),
+        ("escrow: {}", "tickets, seats: 10, reserve: 100%", [CUT, "reserve n3"], "n4", "n1:2 n2:2 n3:1 n4:2 n5:2"),
+        ("escrow: {}", "tickets, seats: 10, reserve: 100%", [CUT, "reserve n3"], "n1", "n1:2 n2:2 n3:2 n4:2 n5:2"),
     ],
 )
 def test_a_node_shows_what_it_has_heard(strategy, workload, actions, node, pattern):
-    assert re.search(pattern, chips(Experiment(level_text(strategy, workload)).do(*actions))[node])
+    assert re.search(pattern, rows(Experiment(level_text(strategy, workload)).do(*actions))[node])
 
 
 def test_a_stamp_is_the_time_on_the_writers_clock():
     more = "faults: [{at: 1s, clock: n3, skew: +18s}]\nrequests: [{at: 7s, to: n3, op: write, key: x, value: 1}]"
-    drawn = chips(Experiment(level_text("crdt: {}", more=more)).do("next", "next"))
-    assert "clock +18 s" in drawn["n3"]
+    experiment = Experiment(level_text("crdt: {}", more=more)).do("next", "next")
+    drawn = rows(experiment)
+    assert "clock +18 s" in chips(experiment)["n3"]
     assert all(re.search(r"stamped (25\.0|24\.9)\d+ s by n3", text) for text in drawn.values())
 
 
@@ -140,12 +148,14 @@ def test_an_update_waits_while_the_owner_of_its_cause_is_down():
     more = f"""faults: [{{at: 1s, for: 20s, crash: {placement.here("x")}}}]
 requests: [{{at: 7s, to: n1, op: write, key: x, value: 1}}, {{at: 9s, to: n1, op: write, key: {key}, value: 2}}]"""
     experiment = Experiment(level_text("causal: {}", more=more)).do("next", "next", "next")
-    assert f"{key}=2 waits for x" in chips(experiment)[placement.here(key)]
-    assert "waits" not in chips(experiment.do("next"))[placement.here(key)]
+    assert "2 waits for x" in rows(experiment)[placement.here(key)]
+    assert "waits" not in rows(experiment.do("next"))[placement.here(key)]
 
 
-def test_nothing_is_drawn_before_the_first_step():
-    assert not Experiment().view.stores
+def test_a_strategy_that_reports_nothing_shows_each_replicas_value(monkeypatch):
+    experiment = Experiment(level_text("crdt: {}")).do(CUT, "write n1", "write n3")
+    monkeypatch.setattr(type(experiment.session.service.inspector), "stored", lambda *_: ())
+    assert [text.split()[-1] for text in rows(experiment).values()] == ["1", "1", "2", "2", "2"]
 
 
 @pytest.mark.parametrize("fog", ["on", "off"])
@@ -165,14 +175,14 @@ def test_a_bad_result_gives_a_notice_and_no_drawing(monkeypatch, result):
     notices = []
     monkeypatch.setattr(RaftInspector, "stored", lambda *_: result)
     monkeypatch.setattr("capgame.views.shift.stores.pictures.print_notice", notices.append)
-    assert "log" not in Experiment().do("write n1").screen()
+    assert not Experiment().do("write n1").view.stores
     assert "RaftInspector.stored" in notices[0]
 
 
 @pytest.mark.parametrize(("length", "shown"), [(0, "[]"), (4, "[0 1 2 3]"), (5, "[…1 2 3 4]")])
 def test_a_stored_list_shows_its_last_four_elements(length, shown):
-    (line,) = store_lines([Hint("x", tuple(range(length)), "n3")], "x")
-    assert line.texts[0] == f"hint for n3: x={shown}"
+    cell = key_cell([Hint("x", tuple(range(length)), "n3")], "x")
+    assert cell.texts[0] == f"hint for n3: {shown}"
 
 
 @pytest.mark.parametrize(("key", "stand_ins"), [("w", 0), ("x", 2), ("y", 0)])
@@ -212,7 +222,8 @@ def test_a_crashed_node_shows_what_it_restarts_with(strategy, workload, update, 
     for machine in machines.values():
         machine.crash(fate)
     if fate == "keep":
-        assert "disk" in "".join(chips(experiment, LARGE).values())
+        assert all(picture.is_disk for picture in experiment.view.stores.values())
+        assert "down" in rows(experiment, LARGE)["n1"]
     for name, machine in machines.items():
         on_disk = contents(service.inspector.on_disk(name, keys))
         machine.boot()
@@ -227,8 +238,8 @@ def test_a_read_shows_the_siblings_that_it_found_and_the_one_that_it_returned(st
     experiment = Experiment(level_text(strategy)).do("write n2", *FORK, "heal", "read n4")
     returned = experiment.session.judge.history.operations[-1].value
     assert f"n4 found siblings 3 [n1:2 n2:1] and 4 [n2:1 n3:1], and returned {returned}." in experiment.screen()
-    assert "3[2,1,0] | 4[0,1,1]" in chips(experiment)["n5"]
-    assert "[n1:2 n2:1 n3:1 n4:1]" in chips(experiment.do("write n4"))["n5"]
+    assert "siblings 3 [n1:2 n2:1] | 4 [n2:1 n3:1]" in rows(experiment)["n5"]
+    assert "[n1:2 n2:1 n3:1 n4:1]" in rows(experiment.do("write n4"))["n5"]
 
 
 @pytest.mark.parametrize("strategy", ["crdt: {register: mv}", "quorum: {n: 5, r: 1, w: 1, conflict: siblings}"])

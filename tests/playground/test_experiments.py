@@ -226,7 +226,10 @@ def test_two_withdrawals_overdraw_a_parted_account():
 def test_a_stale_answer_and_the_marks_fit_a_small_screen(machines, mode):
     text = Experiment(strategy="crdt", machines=machines).do("cut n3 | *", "write n1", "read n3").screen(mode=mode)
     chips = "\n".join(text.splitlines()[3:-3])
-    assert all(word in chips for word in ("stale", "behind", "ahead", "x = "))
+    # Two cards side by side in a stacked region have no room for marks, and leave the difference to the table.
+    marks = () if machines == "2+2+1" else ("behind", "ahead")
+    assert all(word in chips for word in ("stale", "x = ", *marks))
+    assert ("x ≠" if mode is not RenderMode.ASCII else "x !") in chips
 
 
 def test_copies_that_differ_by_an_unanswered_write_are_marked():

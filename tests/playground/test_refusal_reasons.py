@@ -127,7 +127,7 @@ def test_each_turn_of_figure_8_is_explained():
     while experiment.pacer.activity.next_step:
         experiment.do("next")
         screens[experiment.pacer.activity.steps_taken] = words(experiment)
-    assert re.search("n1 down t1.*disk ¹· ¹x=1.*n5 down t2.*disk ¹· ²·", screens[7])
+    assert re.search(r"n1 down 1 \( 1 \) \( 1 x=1 \) on its disk.*n5 down 2 \( 1 \) \( 2 \) on its disk", screens[7])
     assert "n3 and n4 refused n1: already voted for n5 in term 2." in screens[10]
     assert "Entry 2 (term 1) is on a majority, but commits only with an entry of term 3." in screens[13]
     assert [step for step, screen in screens.items() if "on a majority" in screen] == [13]

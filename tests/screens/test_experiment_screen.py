@@ -39,7 +39,7 @@ async def test_it_opens_stopped_on_one_value_without_budgets_or_a_time_limit(tmp
         await player.frames(3, 1_000_000)
         assert (player.shift.view.now, player.text.count("x = "), player.text.count(" write ")) == (0, 3, 4)
         assert not any(word in player.text for word in ("(uptime)", "1:30", "⌂"))
-        assert all(word in player.text for word in ("y share", "G  customers", "e  try", "esc home"))
+        assert all(word in player.text for word in ("G customers", "e try", "A more", "esc home"))
 
 
 @SIZES
@@ -97,13 +97,14 @@ async def test_a_key_with_nothing_to_do_says_so(tmp_path, key, note):
         assert note in player.text
 
 
-async def test_one_key_adds_customers_with_their_meters_and_takes_them_away(tmp_path):
-    async with playground(tmp_path) as player:
+async def test_one_key_adds_customers_with_their_readings_and_takes_them_away(tmp_path):
+    async with playground(tmp_path, (120, 40)) as player:
         await act(player, "w")
         await player.press("G")
         await player.frames(3)
         assert player.shift.live.running
-        assert all(word in player.text for word in ("(uptime)", "1:30", "x = 1"))
+        assert all(word in player.text for word in ("requests failed", "wrong answers", "x = ", "[ ] committed"))
+        assert "(uptime)" not in player.text
         await act(player, "G")
         assert (player.shift.view.is_experiment, labels(player)) == (True, ["n1: write 1"])
 
@@ -214,14 +215,14 @@ async def test_escape_closes_the_panel_before_an_older_notice(tmp_path):
 async def test_the_panel_leaves_the_map_in_sight_where_there_is_a_side_panel(tmp_path):
     async with playground(tmp_path, (140, 30)) as player:
         await act(player, "w")
-        await player.press("G")
+        await player.press("G", "asterisk")
         await player.until(lambda: "PAGER" in player.text)
         await player.press("right_square_bracket")
         assert ("REQUEST 1/1" in player.text, "♛ n1" in player.text, "PAGER" in player.text) == (True, True, False)
 
 
 @pytest.mark.parametrize("size", soak_except([(80, 24), (120, 40)], (80, 24)))
-@pytest.mark.parametrize(("by", "just_after"), [("press", "comma"), ("click", "act just after")])
+@pytest.mark.parametrize(("by", "just_after"), [("press", "comma"), ("click", "just after")])
 async def test_after_a_long_pause_a_write_can_still_reach_a_leader_that_was_just_cut_off(
     tmp_path, size, by, just_after
 ):
@@ -260,13 +261,14 @@ async def test_a_client_follows_on_request_or_under_a_session_model(tmp_path, ke
         assert f"{reader}@n3 read" in player.text
 
 
-async def test_a_forms_help_has_no_moves_and_uptime_is_that_of_the_moment(tmp_path):
-    async with playground(tmp_path) as player:
+async def test_a_forms_help_has_no_moves_and_the_readings_count_a_cut_off_region(tmp_path):
+    async with playground(tmp_path, (120, 40)) as player:
         await act(player, "c", "F", "f1")
         assert "MOVES" not in player.text
         await player.press("escape", "escape", "G")
         await player.frames(30, 100_000)
-        assert 30 < int(player.text.partition("% served now")[0].split()[-1]) < 70
+        failed, _, sent = player.text.partition(" requests failed")[0].split()[-3:]
+        assert 0.3 < int(failed) / int(sent) < 0.7
 
 
 async def test_captions_are_hidden_under_another_strategy(tmp_path):

@@ -2,7 +2,6 @@
 
 import re
 from decimal import Decimal
-from unittest import mock
 
 import pytest
 
@@ -10,14 +9,13 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.playground.comparison import Candidate, CandidateSource, list_candidates, measure
 from capgame.playground.settings import StrategySetting
-from capgame.playground.state import PlaygroundState
+from capgame.playground.state import PlaygroundState, with_unlimited_moves
 from capgame.render.flow import Flow
 from capgame.render.pages.comparison import ComparisonRow, table_cells
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
 from capgame.report.result_text import meter_lines
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.view import ShiftView
 from capgame.views.wording.correctness import usage_wordings
 from tests.support.players import idle_result
 
@@ -33,9 +31,8 @@ def test_the_text_summary_counts_seats():
 
 
 def test_the_playgrounds_meter_counts_seats():
-    run, canvas = run_level(OVERBOOKED, strategy="crdt"), RenderState().canvas(80, 3)
-    with mock.patch.object(ShiftView, "is_playground", True):
-        draw_top_bar(canvas, build_shift_view(run.session), RenderState())
+    run, canvas = run_level(with_unlimited_moves(OVERBOOKED), strategy="crdt"), RenderState().canvas(80, 3)
+    draw_top_bar(canvas, build_shift_view(run.session), RenderState())
     assert f" {run.result.counts['oversold']} OVERSOLD SEATS" in canvas.text()
 
 

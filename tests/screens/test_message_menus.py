@@ -25,9 +25,9 @@ async def play_out(player):
 
 async def test_a_held_request_stays_visible_until_it_is_let_go(tmp_path):
     async with playground(tmp_path) as player:
-        assert "m  message" not in player.text
+        assert "m message" not in player.text
         await player.press("w", "space")
-        assert "m  message" in player.text
+        assert "m message" in player.text
         await player.press("m", "h", "space")
         await play_out(player)
         await player.press("left_square_bracket")

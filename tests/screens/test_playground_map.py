@@ -58,9 +58,7 @@ async def test_eleven_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_pat
         screen = await begin(player)
         await player.press("N", "q", "down", "5", "down", "1", "down", "1", "enter")
         screen = await next_screen(player, screen)
-        await player.press("H")
-        screen = await next_screen(player, screen)
-        await player.press("V")
+        await player.press("H", "V")
         nights = await compared(player)
         quorum, raft = nights["quorum n=5 r=1 w=1"], nights["raft"]
         assert quorum.correctness_ppm < quorum.uptime_ppm == WHOLE_PPM == raft.correctness_ppm > raft.uptime_ppm
@@ -82,21 +80,21 @@ async def test_clicks_cut_and_heal_the_border_and_a_link_and_crash_a_node(tmp_pa
     async with playing(tmp_path) as player:
         screen = await begin(player)
         await player.click(tr("playground.border-label"))
-        screen = await next_screen(player, screen)
+        screen = await next_screen(player)
         assert active_faults(screen) == ["cut eu | us"]
         await player.click(tr("screens.wall-cut") + " 0.")
-        screen = await next_screen(player, screen)
+        screen = await next_screen(player)
         assert active_faults(screen) == []
 
-        cells = ((x, y) for y in range(40) for x in range(80))
+        cells = ((x, y) for y in range(40) for x in range(120))
         link = next(cell for cell in cells if screen.get_style_at(*cell).meta.get("hit") == ("link", "n4 | n5"))
         await player.pilot.hover(offset=link)
         await player.until(lambda: quote("playground.would-cut", first="n4", second="n5") in player.text)
         await player.pilot.click(offset=link)
-        screen = await next_screen(player, screen)
+        screen = await next_screen(player)
         await player.click("♙ n2")
         await player.click(tr("playground.node-crash"))
-        screen = await next_screen(player, screen)
+        screen = await next_screen(player)
         assert active_faults(screen) == ["cut n4 | n5", "crash n2"]
 
 
@@ -106,11 +104,11 @@ async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):
         await player.press("space", "asterisk", "4")
         choices = [entry.label for entry in player.app.screen.entries if entry.run]
         await player.press(*["down"] * choices.index(tr("playground.link-to", node="n5")), "enter")
-        screen = await next_screen(player, screen)
+        screen = await next_screen(player)
         assert (active_faults(screen), screen.live.running) == (["cut n4 | n5"], False)
         assert not screen.view.is_simple
         await player.press("5", "H")
-        screen = await next_screen(player, screen)
+        screen = await next_screen(player)
         assert (active_faults(screen), screen.live.running) == ([], False)
         await player.press("2", "z")
         await player.until(lambda: quote("game.confirm", move="freeze n2") in player.text)
@@ -119,10 +117,10 @@ async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):
         assert [record.move.text for record in screen.live.session.operator.records] == ["freeze n2"]
 
 
-async def test_the_model_changes_at_its_bar_and_a_pin_joins_the_comparison(tmp_path):
+async def test_the_model_changes_at_its_reading_and_a_pin_joins_the_comparison(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)
-        await player.click(tr("playground.model-linearizable"))
+        await player.click(tr("playground.wrong-brief", count=0))
         await player.click(tr("playground.model-eventual"))
         screen = await next_screen(player, screen)
         assert screen.workshop.stage.level.score.model == "eventual"

@@ -143,8 +143,8 @@ async def test_a_shift_without_traffic_grows_instead_of_ending(tmp_path, text):
         await player.press("space")
         await player.frames(20, real_us=SECOND_US)
         session = (await settled(player)).live.session
-        assert (session.now, session.over) == (6 * SECOND_US, False)
-        assert session.duration > 30 * SECOND_US
+        assert session.duration > session.now > 6 * SECOND_US
+        assert not session.over
 
 
 @pytest.mark.slow

@@ -24,6 +24,7 @@ from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground
+from tests.support.experiments import own_level_text
 from tests.support.players import Player, playing
 from tests.support.quotes import quote
 
@@ -54,7 +55,7 @@ async def test_new_fault_starts_at_the_current_time_and_can_be_undone_and_redone
         await player.press("C", "enter")
         await player.look()
         broken = await built(player)
-        assert broken is not screen
+        assert broken is screen
         assert broken.live.session.now >= at
         assert [fault.word for fault in broken.live.session.level.faults] == ["cut"]
         await player.frames(2, real_us=S)
@@ -182,7 +183,7 @@ async def test_saved_path_is_shown_in_full_and_the_level_opens_by_a_key(
 @pytest.mark.slow
 async def test_finished_run_offers_the_comparison_and_can_be_rewound(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
-        player.app.switch_screen(open_playground(player.app, PlaygroundState(begin_text({"length": "10s"}))))
+        player.app.switch_screen(open_playground(player.app, PlaygroundState(own_level_text({"length": "10s"}))))
         await built(player)
         await player.frames(15, real_us=S)
         assert quote("sandbox.over") in player.text

@@ -7,7 +7,6 @@ import pytest
 from capgame.moves import VERBS
 from capgame.moves.validation import enumerate_moves
 from capgame.nemesis.kinds import FAULTS
-from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.state import PlaygroundState
 from capgame.reruns.jobs import Worker
 from capgame.tui.playground.form_screen import FormScreen
@@ -15,6 +14,7 @@ from capgame.tui.playground.start import open_playground
 from tests.random_input.events import key_event
 from tests.random_input.game import KEEPER
 from tests.support.every_verb import PROTOCOL_MOVES, TUNED
+from tests.support.experiments import own_level_text
 from tests.support.players import playing
 from tests.support.sampling import soak_except
 
@@ -24,10 +24,10 @@ WORKLOADS = {"escrow": "tickets", "crdt": "cart"}
 
 
 async def open_paused(player, strategy="raft"):
-    """Open a playground that is short and quiet, so that its outlooks are quick."""
+    """Open a level in the playground. It is short and quiet, so that its outlooks are quick."""
     form = {"machines": "3+2", "length": "10s", "customers": "2/s", "workload": WORKLOADS.get(strategy, "register")}
     player.app.scheduler.adopt(Worker.KEEPER, KEEPER)
-    state = PlaygroundState(level_text_from_form(form | {"strategy": strategy}))
+    state = PlaygroundState(own_level_text(form | {"strategy": strategy}))
     await player.app.switch_screen(open_playground(player.app, state))
     await player.look()
     await player.frames(4, 1_000_000)

@@ -3,6 +3,7 @@
 from capgame.game.config import configure_run
 from capgame.game.message_selection import identify
 from capgame.game.session import Session
+from capgame.levels.editing.rewrite import replace_keys
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form
 from capgame.playground.extension import extend_session, extended_level
 from capgame.playground.pacing import Pacer
@@ -71,6 +72,29 @@ class Experiment:
         if verb in ("cut", "crash", "pause", "time-out"):
             return StartFault(verb, target)
         return button_request(self.session.service, target, verb)
+
+
+class FreePlay:
+    """A playground with customers."""
+
+    def __init__(self, text):
+        self.session = Session(PlaygroundState(text).config, watched=True)
+
+    def run_to(self, seconds):
+        run_stepped(self.session.advance(round(seconds * 1_000_000)))
+        return self
+
+    @property
+    def view(self):
+        return with_requests(build_shift_view(self.session), self.session, "n1")
+
+    def screen(self, size=(80, 24)):
+        return draw_shift(size, self.view, RenderState(is_editable=True)).text()
+
+
+def own_level_text(form):
+    """Return a new playground's text with an id, which makes it a level: it has budgets and an end."""
+    return replace_keys(level_text_from_form(form), {"id": "mine"})
 
 
 def raft_logs(session):

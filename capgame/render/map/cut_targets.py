@@ -26,8 +26,7 @@ def draw_cut_targets(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None
     down = {node.name for node in view.nodes if node.state == "down"}
     for a, b in view.links:
         if {a, b} <= layout.chips.keys() - down:
-            for x, y, _ in rasterize_line(layout.centre(a), layout.centre(b)):
-                canvas.set_click_target(Rect(x, y, 1, 1), ("link", f"{a} | {b}"))
+            canvas.set_path_target(rasterize_line(layout.centre(a), layout.centre(b)), ("link", f"{a} | {b}"))
     for cut, cells in borders:
         _draw_border(canvas, cut, cells)
 

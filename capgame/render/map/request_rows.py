@@ -16,6 +16,7 @@ from capgame.views.requests import NodeActivity, RequestsView
 
 MIN_TIMER_CELLS, MAX_TIMER_CELLS = 4, 16
 _HEIGHT_WITH_ONE_VALUE_ROW = 4  # the value matters more than a row that is empty until the node is asked
+_BRIEF_ANSWER_WIDTH = 7  # "✕ stale"
 _BRIEF_WAIT_WIDTH = 10  # a quorum's letter and five dots
 
 
@@ -72,12 +73,24 @@ def _button_row(canvas: Canvas, rect: Rect, name: str, requests: RequestsView) -
     """Return the node's buttons, shortened to fit beside an answer or a wait that has no row of its own in `rect`."""
     node = requests.nodes[name]
     if rect.height == 1 and (node.is_recent or _is_waiting(node)):
-        keys = _button_spans(canvas, name, requests, 0)
-        return keys + _answer_or_wait_spans(canvas, node, rect.width - spans_width(keys))
+        return _only_row(canvas, rect.width, name, requests)
     if rect.height == 2 and _is_waiting(node) and _prefers_answer(node):
         buttons = _button_spans(canvas, name, requests, rect.width - _BRIEF_WAIT_WIDTH)
         return buttons + _wait_spans(canvas, node, rect.width - spans_width(buttons))
     return _button_spans(canvas, name, requests, rect.width) if node.takes_requests else []
+
+
+def _only_row(canvas: Canvas, width: int, name: str, requests: RequestsView) -> list[Span]:
+    """Return the buttons' keys, the answer and the wait in one row. The wait gives way first, and then the keys."""
+    node = requests.nodes[name]
+    keys = _button_spans(canvas, name, requests, 0)
+    if width - spans_width(keys) < _BRIEF_ANSWER_WIDTH:
+        keys = []
+    room = width - spans_width(keys)
+    if _is_waiting(node) and _prefers_answer(node) and room >= _BRIEF_ANSWER_WIDTH + _BRIEF_WAIT_WIDTH:
+        answer = _answer_span(canvas, node, room - _BRIEF_WAIT_WIDTH)
+        return [*keys, answer, Span(" "), *_wait_spans(canvas, node, room - text_width(answer.text) - 1)]
+    return keys + _answer_or_wait_spans(canvas, node, room)
 
 
 def _answer_span(canvas: Canvas, node: NodeActivity, width: int) -> Span:

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from capgame.i18n import tr, tr_lazy
 from capgame.render.shift.playground_top import STRATEGY_KEY
 from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, CUT_KEY, HEAL_KEY, JUST_AFTER_KEY
-from capgame.tui.preferences.keys import HELP_KEY, KeyHints
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, KeyHints
 from capgame.views.requests import MESSAGE_KEY, TRY_KEY
 from capgame.views.shift.view import ShiftView
 
-LAST_KEYS = (ALL_ACTIONS_KEY, tr_lazy("playground.more")), HELP_KEY
+MORE_KEYS = (ALL_ACTIONS_KEY, tr_lazy("playground.more")), HELP_KEY
 
 
 class HintContext(NamedTuple):
@@ -21,27 +21,35 @@ class HintContext(NamedTuple):
     is_mid_step: bool  # without traffic, a step is playing or messages are in flight
     has_acted: bool  # without traffic, a step or a move has been taken
     offers_drafts: bool  # nothing has happened yet, and there are earlier playgrounds
+    goes_back: bool  # leaving returns to the screen below, and not home
 
 
 def footer_keys(view: ShiftView, context: HintContext) -> KeyHints:
-    on_map = map_keys(view, has_faults=context.has_faults)
+    """Return the hints for the present situation. A narrow screen leaves out one or two."""
+    fault, nodes = map_keys(view, has_faults=context.has_faults)
     clock = "space", tr("keys.pause" if context.is_running else "experiment.run")
     strategy = STRATEGY_KEY, tr("playground.strategy")
     compare = "V", tr("playground.compare")
-    customers = "G", tr("experiment.customers")
-    if_wide = () if context.is_narrow else (strategy,)  # the title row leads there too
+    customers = "G", tr("experiment.customers" if view.is_experiment else "experiment.no-customers")
+    just_after = JUST_AFTER_KEY, tr("experiment.just-after")
+    last = *MORE_KEYS, BACK_KEY if context.goes_back else HOME_KEY
+
+    def if_wide(*hints: tuple[str, str]) -> KeyHints:
+        return () if context.is_narrow else hints
+
     if not view.is_experiment:
-        return clock, *on_map, *if_wide, compare, ("G", tr("experiment.no-customers")), *LAST_KEYS
+        return clock, fault, *if_wide(nodes, strategy), compare, customers, *last
     if context.is_mid_step:
         step = "→", tr("experiment.step-key")
         message = MESSAGE_KEY, tr("experiment.message")
-        just_after = JUST_AFTER_KEY, tr("experiment.just-after")
-        return clock, step, message, just_after, *on_map, *LAST_KEYS
+        return clock, step, message, just_after, fault, nodes, *MORE_KEYS
     if context.has_acted:
-        return *on_map, ("ctrl+z", tr("keys.undo")), *if_wide, compare, customers, *LAST_KEYS
+        undo = "ctrl+z", tr("keys.undo")
+        return fault, nodes, just_after, compare, *if_wide(undo, customers), *last
+    examples = TRY_KEY, tr("experiment.try")
     cluster = "W", tr("keys.cluster")
     opening = ("E", tr("playground.earlier")) if context.offers_drafts else customers
-    return *on_map, (TRY_KEY, tr("experiment.try")), strategy, cluster, opening, *LAST_KEYS
+    return fault, nodes, examples, strategy, *if_wide(cluster), opening, *last
 
 
 def map_keys(view: ShiftView, *, has_faults: bool) -> KeyHints:

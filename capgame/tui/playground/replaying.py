@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from capgame.game.config import RunConfig
 from capgame.game.past import RewindableRun
 from capgame.playground.state import (
     PlaygroundState,
@@ -32,30 +33,26 @@ async def replay_draft(game: GameContext, state: PlaygroundState) -> ResumePoint
 
 
 async def prepare_rewind(screen: ShiftScreen, past: RewindableRun) -> RewindHistory:
-    """Return a rewind history with a session prepared at the end of `past`.
-
-    The screen's own history is reused if the configuration is unchanged or only adds future events.
-    """
-    current = screen.attempt.past
-    same_moves = past.moves == current.moves and past.until == current.until
-    only_adds_events = same_moves and only_adds_future_events(screen.config, past.config, past.until)
-    reusable = past.config == screen.config or (
-        only_adds_events and screen.live.session.why_not_extendable(past.config) is None
-    )
-    rewind = screen.attempt.rewind if reusable else RewindHistory(past.config, screen.live.autopause.copy())
+    """Return a rewind history with a session prepared at the end of `past`: the screen's own, if it fits."""
+    is_unchanged = past.config == screen.config
+    rewind = screen.attempt.rewind if is_unchanged else RewindHistory(past.config, screen.live.autopause.copy())
     await replay_to(rewind, past.last, past.moves)
-    return (
-        _extend_rewind(rewind, past, screen.live.autopause.copy())
-        if reusable and past.config != screen.config
-        else rewind
-    )
+    return rewind
 
 
-def _extend_rewind(rewind: RewindHistory, past: RewindableRun, autopause: AutoPause) -> RewindHistory:
-    """Move the prepared session into a new history, for a configuration with more faults or requests."""
-    session = rewind.take_session(rewind.point_at(past.last), past.moves)
-    session.extend(past.config)
-    other = RewindHistory(past.config, autopause)
-    other.add_point(past.last, autopause, manual=True)
-    other.points[-1].session = session
-    return other
+def extend_in_place(screen: ShiftScreen, config: RunConfig) -> bool:
+    """Let the run on screen go on with more faults or requests in its future. Return False if it needs a replay."""
+    session = screen.live.session
+    if screen.live.over or not only_adds_future_events(screen.config, config, session.now):
+        return False
+    if session.why_not_extendable(config) is not None:
+        return False
+    session.extend(config)
+    adopt_config(screen, config)
+    return True
+
+
+def adopt_config(screen: ShiftScreen, config: RunConfig) -> None:
+    """Give the screen a configuration that its session already has. Earlier stops can no longer be rewound to."""
+    screen.config = config
+    screen.attempt.rewind = RewindHistory(config, screen.live.autopause.copy())

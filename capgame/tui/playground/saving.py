@@ -46,6 +46,7 @@ class LevelSaver:
     def __init__(self, on_status: Callable[[], None], drafts: DraftStore, worker: Callable[[], Pool]) -> None:
         self._on_status, self._drafts, self._worker, self.status = on_status, drafts, worker, ""
         self.file: Path | None = None  # the last file saved; None if that failed
+        self.promised_text: str | None = None  # that file's text, once its promises are known
         self._last_answers: dict[str, str] = {}  # the answers of the last save, even a failed one
         self._tasks: set[asyncio.Task[None]] = set()  # keeps the running tasks alive
 
@@ -79,6 +80,7 @@ class LevelSaver:
     async def save(self, state: PlaygroundState, answers: dict[str, str], report: NoteCallback) -> str:
         """Write the level and return its new text, or the old text if that fails."""
         path, self._last_answers, self.file = Path(answers["file"]), answers, None
+        self.promised_text = None
         try:
             text = own_text = export_level_text(
                 state, path.stem, answers["title"], answers["story"], answers["teaches"]
@@ -113,8 +115,10 @@ class LevelSaver:
                 files.write_document(file, with_promises)
                 self._drafts.record_file(file, with_promises.encode())
         except (CapgameError, OSError, RuntimeError, ValueError) as error:
+            with_promises = text
             status = tr("sandbox.not-proven", error=error)
         if self.file == file:
+            self.promised_text = with_promises
             self.status = status
             self._on_status()
 

@@ -203,6 +203,7 @@ class PlaygroundScreen(ShiftScreen):
             is_mid_step=pacer is not None and (pacer.is_playing or bool(pacer.activity.on_map)),
             has_acted=pacer is not None and pacer.last_action_us is not None,
             offers_drafts=self._offers_drafts and not view.now,
+            goes_back=self._covers_a_screen,
         )
 
     @property

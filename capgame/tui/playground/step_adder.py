@@ -17,7 +17,7 @@ from capgame.playground.extension import extend_session, extended_level
 from capgame.playground.quick_requests import following_client
 from capgame.playground.state import with_unlimited_moves
 from capgame.playground.step_edits import NewStep, with_step
-from capgame.tui.engine.rewind_history import RewindHistory
+from capgame.tui.playground.replaying import adopt_config
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.screen import ShiftScreen
 
@@ -70,9 +70,9 @@ class StepAdder:
         self._level = extended_level(level, step, at)
         if self._level is None:
             return False
-        screen.config = configure_run(with_unlimited_moves(self._level))
-        extend_session(screen.live.session, screen.config, step, at)
-        screen.attempt.rewind = RewindHistory(screen.config, screen.live.autopause.copy())
+        config = configure_run(with_unlimited_moves(self._level))
+        extend_session(screen.live.session, config, step, at)
+        adopt_config(screen, config)
         self._workshop.adopt(self._level.source)
         return True
 

@@ -21,6 +21,7 @@ from capgame.playground.cleanup import (
 from capgame.playground.cluster_form import FORM_DEFAULTS, apply_form, form_from_level, with_fitting_workload
 from capgame.playground.comparison import tuned_setting
 from capgame.playground.drafts import DraftStore
+from capgame.playground.export import with_targets_of
 from capgame.playground.fault_list import raw_faults
 from capgame.playground.message_edits import follow_causes
 from capgame.playground.own_levels import register_own_level
@@ -54,7 +55,7 @@ from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.level_files import edit_file, play_file
 from capgame.tui.playground.menus import model_menu
 from capgame.tui.playground.pages import playground_debrief, playground_survivors_screen
-from capgame.tui.playground.replaying import prepare_rewind
+from capgame.tui.playground.replaying import extend_in_place, prepare_rewind
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_panel import RequestSelection
 from capgame.tui.playground.saving import LevelSaver
@@ -85,6 +86,7 @@ class Workshop:
         self.plays_next = False  # the next screen begins with the step that was added
         self.plays_on = False  # the next screen plays the rest of the step that is under way
         self._text_with_traffic = ""  # from before the traffic was last turned off
+        self._saved_text = ""  # as it was when it was last saved
         self._result: RunResult | None = None  # of the night on screen, once it is over
         self.state = ShiftScreenState()
         self._undo_stack: tuple[PlaygroundState, ...] = ()  # most recent last
@@ -308,7 +310,13 @@ class Workshop:
             step.at == at for step in list_steps(PlaygroundState(text).level)
         ):
             self.plays_next, text = True, make_room(text, at)
-        await self.apply_text(text)
+        has_customers = self._screen.live.pacer is None
+        if has_customers and not self._stale and extend_in_place(self._screen, PlaygroundState(text).config):
+            self.adopt(text)
+            self._screen.attempt.set_running(True)
+            self.set_note("")
+        else:
+            await self.apply_text(text)
 
     async def _toggle_traffic(self) -> None:
         if has_traffic(self._screen.config.level):
@@ -472,6 +480,7 @@ class Workshop:
         if self._saver.file is None:
             screen.attempt.set_running(self._was_running)
             return
+        self._saved_text = self._text
         register_own_level(screen.game.progress, self._saver.file, answers["title"])
         self.select_fault(None)  # the "saved" banner takes the place of the fault's banner
         self._report_saved()
@@ -489,6 +498,18 @@ class Workshop:
             return
         self.state.banner = banners.saved_banner(file, self._saver.status, web=not screen.game.platform.desktop)
         screen.repaint()
+        if self._saver.promised_text is not None:
+            screen.run_before_input(self._show_saved_budgets(self._saver.promised_text))
+
+    async def _show_saved_budgets(self, saved_text: str) -> None:
+        """Play the night again within the budgets of the file that was saved, unless the player has moved on."""
+        screen, stage = self._screen, self.stage
+        is_waiting = screen.app.screen is screen and screen.live.paused and not screen.live.over
+        if not is_waiting or stage.text != self._saved_text or not has_traffic(stage.level):
+            return
+        text = with_targets_of(stage.text, saved_text)
+        if text != stage.text or not screen.view.has_budgets:
+            await self._replay(stage._replace(text=text), self._undo_stack, self._redo_stack, self.state.banner)
 
     def _open_saved_file(self, command: str) -> None:
         """Play, edit or lint the saved file."""

@@ -30,7 +30,7 @@ from capgame.tui.playground.fault_form import fault_form
 from capgame.tui.playground.fault_script import timeline_faults
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
-from capgame.tui.playground.key_hints import LAST_KEYS, map_keys
+from capgame.tui.playground.key_hints import map_keys
 from capgame.tui.playground.map_actions import PARTITION_KEY, MapActions
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, REQUEST_BINDINGS
@@ -40,10 +40,12 @@ from capgame.tui.real.forms import FIRST_MANUAL_VALUE, ClusterForm, EventForm, t
 from capgame.tui.real.logs import LOG_KEY
 from capgame.tui.real.shift import RealShiftScreen
 from capgame.tui.real.starting import ScreenFactory, StartingScreen
+from capgame.tui.shift.footer_keys import TRAILING_KEYS
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.widgets.canvas_widget import click_target
 
 OWN_ACTIONS = (
+    ("R", tr_lazy("requests.key-send")),
     ("W", tr_lazy("playground.key-cluster")),
     (MODEL_KEY, tr_lazy("playground.key-model")),
     ("*", tr_lazy("playground.key-details")),
@@ -51,10 +53,10 @@ OWN_ACTIONS = (
     LOG_KEY,
 )
 FOOTER_KEYS = (
-    ("R", tr_lazy("requests.key-send-brief")),
     ("F", tr_lazy("keys.a-fault")),
-    ("W", tr_lazy("keys.cluster")),
     LOG_KEY,
+    (ALL_ACTIONS_KEY, tr_lazy("playground.more")),
+    *TRAILING_KEYS,
 )
 _FAULT_SPECS = tuple(spec for spec in FAULTS.values() if any(spec.word in each.faults for each in BACKENDS.values()))
 
@@ -103,7 +105,7 @@ class RealPlaygroundScreen(RealShiftScreen):
 
     async def frame(self, real_us: int) -> None:
         on_map = map_keys(self.view, has_faults=bool(self.session.nemesis.active))
-        self._state.idle_keys = (*on_map, *FOOTER_KEYS, *LAST_KEYS)
+        self._state.idle_keys = (*on_map, *FOOTER_KEYS)
         self._show_request()
         await super().frame(real_us)
 
