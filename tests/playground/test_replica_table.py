@@ -1,5 +1,6 @@
 """The table of replicas tells who holds what without colours or sentences, with and without customers."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -120,6 +121,15 @@ def test_customers_move_no_card_and_every_node_has_a_row(machines, size):
     assert map_layout(area.width, area.height, quiet).chips == map_layout(area.width, area.height, busy).chips
     words = " ".join(table_lines(busy, size)).split()
     assert all(node.name in words for node in busy.nodes)
+
+
+def test_a_card_under_traffic_marks_the_standing_of_the_key_that_it_names():
+    play = FreePlay(level_text_from_form({}) + CUT).run_to(12)
+    copies = {name: machine.node.copy_of("k0") for name, machine in play.session.cluster.machines.items()}
+    assert copies["n1"] != copies["n3"]
+    screen = play.screen()
+    assert re.search(rf"k0 = {copies['n1']} +● ahead", screen)
+    assert re.search(rf"k0 = {copies['n3']} +○ behind", screen)
 
 
 def test_timers_and_votes_are_shown_under_traffic():

@@ -12,7 +12,7 @@ from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.i18n import tr
 from capgame.values.sequential import POST, State
 from capgame.values.units import format_clock
-from capgame.views.copy_picture import CopyPicture, Count, Mark, Part, Scale
+from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark, Part, Scale
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.sight import Sight, Standing
 from capgame.views.wording.anomalies import uses_fresh_keys
@@ -66,10 +66,20 @@ def with_named_value(sight: Sight, picture: CopyPicture, key: str) -> CopyPictur
         is_elsewhere = not (sight.has_traffic or sight.probe.stores(picture.node, key))
         values = tr("experiment.not-stored", key=key), "–"
         return picture._replace(values=values, foreign_key=key) if is_elsewhere else picture
-    # Only a playground names a key under traffic, and its cards look the same with and without customers.
-    is_large = type(value) is int if sight.has_traffic else bool(picture.large) and sight.keys == [key]
+    if sight.has_traffic and type(value) is int:  # only in a playground, whose cards look alike with any traffic
+        picture = _of_one_key(sight, picture, key)._replace(large=str(value))
+    is_large = picture.large and (sight.has_traffic or sight.keys == [key])
     large = str(value) if is_large else ""
     return picture._replace(values=(f"{key} = {value}", str(value)), large=large, name=key)
+
+
+def _of_one_key(sight: Sight, picture: CopyPicture, key: str) -> CopyPicture:
+    """Mark only how this key stands, so that no count of keys is beside its value. Harm to any key is still counted."""
+    if picture.scale is not Scale.KEYS or key not in sight.keys:
+        return picture
+    parts = (picture.parts[sight.keys.index(key)],)
+    harm = tuple(count for count in picture.counts if count.mark in HARM_MARKS)
+    return picture._replace(parts=parts, counts=harm or tuple(map(_without_number, count_parts(parts))))
 
 
 def _unheld_keys(sight: Sight) -> set[str]:
