@@ -32,7 +32,7 @@ class StoreCell(NamedTuple):
 
 
 class StorePicture(NamedTuple):
-    term: int | None
+    term: int | str | None  # a text if it is no number, such as a ballot of a user's strategy
     log: LogView | None
     cells: Mapping[str, StoreCell]  # by key; all nodes have the same ones, the most important first
     notes: tuple[str, ...]  # wordings of a remark on the row, longest first

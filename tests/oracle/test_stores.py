@@ -179,6 +179,19 @@ def test_a_bad_result_gives_a_notice_and_no_drawing(monkeypatch, result):
     assert "RaftInspector.stored" in notices[0]
 
 
+@pytest.mark.parametrize(
+    ("items", "drawn"),
+    [
+        ([Log([(1, "a")], term=(1, 2))], "(1,"),
+        ([Amounts(5, {"n1": 77})], "n1:77"),
+        ([Amounts("x", {"n1": 77}), Stamped("x", 3, "n1")], "3 written by n1, n1:77"),
+    ],
+)
+def test_unusual_results_are_drawn(monkeypatch, items, drawn):
+    monkeypatch.setattr(RaftInspector, "on_disk", lambda *_: items)
+    assert drawn in rows(Experiment().do("crash n1"), LARGE)["n1"]
+
+
 @pytest.mark.parametrize(("length", "shown"), [(0, "[]"), (4, "[0 1 2 3]"), (5, "[…1 2 3 4]")])
 def test_a_stored_list_shows_its_last_four_elements(length, shown):
     cell = key_cell([Hint("x", tuple(range(length)), "n3")], "x")

@@ -97,6 +97,11 @@ def test_a_key_is_marked_while_its_copies_differ_and_shows_both_siblings_after(s
     assert all("siblings 1 [n1:1] | 2 [n3:1]" in row for row in table_rows(experiment.view, size).values())
 
 
+def test_a_table_in_two_halves_marks_a_difference_between_the_halves():
+    experiment = Experiment(strategy="crdt", machines="7+7").do("write n1", "cut us | eu", "write n1")
+    assert table_lines(experiment.view, SIZES[0])[0].count("x ≠") == 2
+
+
 def test_hints_for_keys_without_a_column_are_counted():
     form = {"strategy": "quorum", "sloppy": "on", "machines": "3+2"}
     play = FreePlay(level_text_from_form(form) + CUT).run_to(12)

@@ -103,7 +103,7 @@ async def test_one_key_adds_customers_with_their_readings_and_takes_them_away(tm
         await player.press("G")
         await player.frames(3)
         assert player.shift.live.running
-        assert all(word in player.text for word in ("requests failed", "wrong answers", "x = ", "[ ] committed"))
+        assert all(word in player.text for word in ("requests failed", "wrong answers", "x = ", "committed"))
         assert "(uptime)" not in player.text
         await act(player, "G")
         assert (player.shift.view.is_experiment, labels(player)) == (True, ["n1: write 1"])

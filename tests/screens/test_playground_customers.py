@@ -102,3 +102,26 @@ async def test_the_footer_has_about_eight_hints_and_all_of_them_fit(tmp_path, si
         await player.press(CUSTOMERS, CUT)
         await player.frames(10)
         check_footer("h heal")
+
+
+async def test_an_old_answer_gives_way_to_the_nodes_timer(tmp_path):
+    text = SHORT + "requests: [{at: 1s, to: n3, op: write, key: x, value: 7}]\n"
+    async with playing(tmp_path, size=(80, 24), first_screen=opening(text)) as player:
+        await play_until(player, 3)
+        await player.press(PAUSE)
+        assert ("write 7" in player.text, player.text.count("election timer")) == (True, 1)
+        await player.press(PAUSE)
+        await play_until(player, 8)
+        await player.press(PAUSE)
+        assert ("write 7" in player.text, player.text.count("election timer")) == (False, 2)
+
+
+async def test_digits_follow_the_names_of_the_nodes_that_are_left(tmp_path):
+    text = SHORT.replace("n1 n2", "n2").replace("leader: n1", "leader: n2")
+    async with playing(tmp_path, first_screen=opening(text)) as player:
+        await player.frames(1)
+        assert "2–3 node" in player.text
+        await player.press("1")
+        assert "no node has the key 1" in player.text
+        await player.press("3", WRITE)
+        assert [request.node for request in player.shift.config.level.requests] == ["n3"]

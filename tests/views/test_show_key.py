@@ -124,7 +124,7 @@ def test_a_level_without_the_key_shows_all_but_terms_and_logs_until_asked():
     assert not any(word in text for word in ("$", "t1", "#", "committed", "KNOBS"))
     view = with_stores(replace(build_shift_view(session), shows_everything=True), session)
     detailed = draw_shift((120, 40), view, RenderState()).text()
-    assert all(word in detailed for word in ("t1", "#", "[ ] committed"))
+    assert all(word in detailed for word in ("t1", "#", "committed"))
 
 
 def test_attention_appears_once_a_move_is_unaffordable():

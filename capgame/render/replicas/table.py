@@ -1,6 +1,6 @@
 """Draws the table of replicas: each node's name and term, then its log or its keys, and then a remark.
 
-                term    #1    #2    #3   [ ] committed  ( ) not yet
+                term    #1    #2    #3   [ ] known to be committed  ( ) not
     ♛ n1 leader    4  [ 1 ] ( 2 ) ( 4 )
     ♙ n2           4  [ 1 ] ( 2 )
     ✕ n3 down      3  ( 1 ) ( 3 )
@@ -61,7 +61,7 @@ def _draw_table(canvas: Canvas, area: Rect, view: ShiftView, nodes: Sequence[Nod
         width = (right - x) // 2 if has_keys else right - x
         x = draw_log_columns(canvas, Rect(x, area.y, width, area.height), rows)
     if has_keys:
-        x = draw_key_columns(canvas, Rect(x, area.y, right - x, area.height), rows)
+        x = draw_key_columns(canvas, Rect(x, area.y, right - x, area.height), rows, view.stores.values())
     _draw_remarks(canvas, Rect(x + 1, area.y, area.right - x - 1, area.height), rows)
 
 
@@ -94,9 +94,11 @@ def _draw_terms(canvas: Canvas, x: int, y: int, nodes: Sequence[NodeView], rows:
     has_terms = any(node.epoch_letter == "t" for node in nodes)
     end = canvas.put(x, y, tr_term("term" if has_terms else "epoch"), canvas.palette.muted)
     for row in rows:
-        if row.store.term is not None:
-            colour, _ = term_colours(canvas.palette, row.store.term)
-            canvas.put_right(end - 1, row.y, Span(str(row.store.term), colour, bold=True))
+        term = row.store.term
+        if term is None:
+            continue
+        colour = term_colours(canvas.palette, term)[0] if isinstance(term, int) else canvas.palette.text
+        canvas.put_right(end - 1, row.y, Span(clip(str(term), end - x), colour, bold=True))
     return end + 2
 
 

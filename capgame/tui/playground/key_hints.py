@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.shift.playground_top import STRATEGY_KEY
-from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, CUT_KEY, HEAL_KEY, JUST_AFTER_KEY
+from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, CUT_KEY, HEAL_KEY, JUST_AFTER_KEY, nodes_by_digit
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, KeyHints
 from capgame.views.requests import MESSAGE_KEY, TRY_KEY
 from capgame.views.shift.view import ShiftView
@@ -57,5 +57,6 @@ def map_keys(view: ShiftView, *, has_faults: bool) -> KeyHints:
     fault = (HEAL_KEY, tr("experiment.heal")) if has_faults else (CUT_KEY, tr("experiment.cut"))
     if view.products:  # the digits choose those
         return fault, ("tab", tr("playground.a-node"))
-    digits = f"1–{min(9, len(view.nodes))}".removesuffix("–1")
+    first, *others = nodes_by_digit(view)
+    digits = f"{first}–{others[-1]}" if others else str(first)
     return fault, (digits, tr("playground.a-node"))

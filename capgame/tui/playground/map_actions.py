@@ -26,7 +26,7 @@ from capgame.render.actions import INSPECT
 from capgame.render.canvas import ClickTarget
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
-from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, TAKEN_KEYS
+from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, TAKEN_KEYS, nodes_by_digit
 from capgame.tui.preferences.keys import KeyHints, key_for_label
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.move_draft import effective_verb
@@ -145,15 +145,11 @@ class MapActions:
         else:
             self._refuse(tr("playground.nothing-to-cut"))
 
-    @property
-    def _numbered_nodes(self) -> dict[int, str]:
-        """For each digit, the node called n1, n2…, or else the one in that place."""
-        names = [node.name for node in self._shift.view.nodes]
-        return dict(enumerate(names[:9], 1)) | {digit: f"n{digit}" for digit in range(1, 10) if f"n{digit}" in names}
-
     def open_numbered_node(self, number: int) -> None:
-        if name := self._numbered_nodes.get(number):
+        if name := nodes_by_digit(self._shift.view).get(number):
             self.open_node_menu(name)
+        else:
+            self._refuse(tr("playground.no-such-node", digit=number))
 
     def open_node_menu(self, name: str) -> None:
         node = next((node for node in self._shift.view.nodes if node.name == name), None)
@@ -254,7 +250,7 @@ class MapActions:
         """A digit does what it does on the map, so a wrong one is easily corrected."""
         entries = [
             MenuEntry(other, partial(self.open_node_menu, other), str(number))
-            for number, other in self._numbered_nodes.items()
+            for number, other in nodes_by_digit(self._shift.view).items()
             if other != node
         ]
         return [MenuEntry(tr("playground.heading-nodes")), *entries] if entries else []

@@ -69,6 +69,7 @@ DRAFTS_PER_MENU = 9
 OWN_ACTIONS = (
     (TRY_KEY, tr_lazy("experiment.key-try")),
     (STRATEGY_KEY, tr_lazy("playground.key-strategy")),
+    ("W", tr_lazy("playground.key-cluster")),
     ("V", tr_lazy("playground.key-compare")),
     (SHARE_KEY, tr_lazy("experiment.key-share")),
     (MESSAGE_KEY, tr_lazy("experiment.key-message")),
@@ -76,7 +77,6 @@ OWN_ACTIONS = (
     (JUST_AFTER_KEY, tr_lazy("experiment.key-just-after")),
     (FOLLOW_KEY, tr_lazy("experiment.key-follow")),
     (CLEAR_KEY, tr_lazy("experiment.key-clear")),
-    ("W", tr_lazy("playground.key-cluster")),
     (MODEL_KEY, tr_lazy("playground.key-model")),
     ("R", tr_lazy("requests.key-send")),
     ("G", tr_lazy("requests.key-traffic")),

@@ -44,7 +44,7 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
     for name, manual in {manual.request.node: manual for manual in sent}.items():
         is_recent = manual.operation.ended is None or manual.operation.ended >= since_us
         answer = current_answer(view, service, manual.operation)
-        if activity is not None and not (is_recent or answer.verdict):  # the strip has it
+        if not (is_recent or answer.verdict):  # the strip and the panel of requests have it
             continue
         label = describe_request(manual.request) + ("" if has_one_key else f" ({manual.request.key})")
         nodes[name] = NodeActivity(label, answer, is_recent, found=values_found(service, manual))

@@ -14,7 +14,10 @@ Wordings = tuple[str, ...]  # of one thing, longest first
 
 
 def key_cell(items: Sequence[Stored], key: str, plain_value: object = None) -> StoreCell:
-    """Return the versions of a key, and any hints or waiting updates for it. `plain_value` stands in for a version."""
+    """Return a key's versions, hints and waiting updates, and the amounts that have it as their label.
+
+    `plain_value` stands in for a version.
+    """
     versions = [item for item in items if isinstance(item, Stamped) and item.key == key]
     parts = []
     if len(versions) > 1:
@@ -23,19 +26,11 @@ def key_cell(items: Sequence[Stored], key: str, plain_value: object = None) -> S
         parts.append(_describe_version(versions[0]))
     elif plain_value is not None:
         parts.append((format_stored_value(plain_value),))
+    amounts = [item for item in items if isinstance(item, Amounts) and str(item.label) == key and item.by_node]
+    parts += map(_describe_amounts, amounts)
     held = [item for item in items if isinstance(item, Hint | Waiting) and item.key == key]
     parts += map(_describe_held, held)
     return StoreCell(_join(parts), is_unsettled=len(versions) > 1 or bool(held))
-
-
-def amounts_cell(items: Sequence[Stored], label: str) -> StoreCell:
-    """Return the amounts with this label, by node."""
-    for item in items:
-        if isinstance(item, Amounts) and item.label == label and item.by_node:
-            named = " ".join(f"{node}:{amount}" for node, amount in item.by_node.items())
-            bare = "/".join(map(str, item.by_node.values()))
-            return StoreCell((named, bare))
-    return StoreCell(())
 
 
 def count_held_updates(items: Sequence[Stored], first_key: str) -> Wordings:
@@ -56,6 +51,12 @@ def _join(parts: Sequence[Wordings]) -> Wordings:
         chosen = [wordings[min(brevity, len(wordings) - 1)] for wordings in parts]
         texts.append(", ".join(chosen))
     return tuple(texts)
+
+
+def _describe_amounts(amounts: Amounts) -> Wordings:
+    named = " ".join(f"{node}:{amount}" for node, amount in amounts.by_node.items())
+    bare = "/".join(map(str, amounts.by_node.values()))
+    return named, bare
 
 
 def _describe_held(item: Hint | Waiting) -> Wordings:

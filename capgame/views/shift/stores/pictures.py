@@ -16,7 +16,7 @@ from capgame.values.log import LogEntry
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import CopyPicture
 from capgame.views.shift.replica_data import watched_key
-from capgame.views.shift.stores.cells import amounts_cell, count_held_updates, key_cell
+from capgame.views.shift.stores.cells import count_held_updates, key_cell
 from capgame.views.shift.stores.logs import describe_waiting_entries, log_views
 from capgame.views.shift.view import NodeState, NodeView, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -113,10 +113,11 @@ def _pictures(
     return pictures
 
 
-def _term(node: NodeView, log: Log | None) -> int | None:
+def _term(node: NodeView, log: Log | None) -> int | str | None:
+    term: object = node.epoch if node.epoch_letter else None
     if node.state == NodeState.DOWN:
-        return None if log is None else log.term
-    return node.epoch if node.epoch_letter else None
+        term = None if log is None else log.term
+    return term if term is None or isinstance(term, int) else str(term)
 
 
 def _cells(
@@ -135,8 +136,8 @@ def _cells(
     probe = ReplicaProbe(session.service)
     cells = {}
     for name, items in stored.items():
-        row = {label: amounts_cell(items, label) for label in labels}
-        for key in columns[:MAX_KEYS]:
+        row = {}
+        for key in (*labels, *columns[:MAX_KEYS]):
             has_value = shows_plain_values and name in probe.nodes and probe.stores(name, key)
             row[str(key)] = key_cell(items, key, probe.value(name, key) if has_value else None)
         cells[name] = row
