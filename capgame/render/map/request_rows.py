@@ -87,7 +87,8 @@ def _only_row(canvas: Canvas, width: int, name: str, requests: RequestsView) -> 
     if width - spans_width(keys) < _BRIEF_ANSWER_WIDTH:
         keys = []
     room = width - spans_width(keys)
-    if _is_waiting(node) and _prefers_answer(node) and room >= _BRIEF_ANSWER_WIDTH + _BRIEF_WAIT_WIDTH:
+    may_share = _is_waiting(node) and _prefers_answer(node) and not node.found  # the values found need all the room
+    if may_share and room >= _BRIEF_ANSWER_WIDTH + _BRIEF_WAIT_WIDTH:
         answer = _answer_span(canvas, node, room - _BRIEF_WAIT_WIDTH)
         return [*keys, answer, Span(" "), *_wait_spans(canvas, node, room - text_width(answer.text) - 1)]
     return keys + _answer_or_wait_spans(canvas, node, room)
