@@ -70,7 +70,9 @@ def with_targets_of(text: str, other_text: str) -> str:
     """Return the level's text with the `score` section of another."""
     if load_text(text).score == load_text(other_text).score:
         return text
-    return replace_keys(text, {"score": InlineMapping(read_yaml(other_text.encode(), "level")["score"])})
+    score = read_yaml(other_text.encode(), "level")["score"]
+    assert isinstance(score, Mapping), "the loader has accepted this section"
+    return replace_keys(text, {"score": InlineMapping(score)})
 
 
 def add_offers(text: str, settings: Sequence[StrategySetting]) -> str:
