@@ -220,7 +220,7 @@ def test_customer_is_named_by_region_and_not_by_session():
 
 @pytest.mark.parametrize(
     ("region", "width", "title"),
-    [("eu", 11, "EUROPE (eu)"), ("eu", 10, "EURO… (eu)"), ("eu", 9, "EU"), ("door", 30, "DOOR")],
+    [("eu", 11, "EUROPE (eu)"), ("eu", 10, "EU"), ("door", 30, "DOOR")],
 )
 def test_map_title_always_shows_what_to_type(region, width, title):
     with using_level_words(LevelWords(places=(("eu", "Europe"), ("door", "the door")))):

@@ -1,18 +1,20 @@
-"""A region's title on a map."""
+"""A region's name where there is little room. A name that doesn't fit gives way to the region's id."""
 
 from __future__ import annotations
 
 from capgame.i18n import region_name
-from capgame.render.text import clip, text_width
-
-NAME_WIDTH_MIN = 5  # a name that is clipped any further says less than the id alone
+from capgame.render.text import clip, first_that_fits, text_width
 
 
 def region_title(region: str, width: int) -> str:
     """Return the level's name for a region with the id that moves take, `EUROPE (eu)`, or else only the id."""
     name = region_name(region)
-    typed = f" ({region})"
-    room = width - text_width(typed)
-    if name == region.upper() or room < min(NAME_WIDTH_MIN, text_width(name)):
+    title = f"{name} ({region})"
+    if name == region.upper() or text_width(title) > width:
         return clip(region.upper(), width)
-    return clip(name, room) + typed
+    return title
+
+
+def brief_region_name(region: str, width: int) -> str:
+    """Return the level's name for a region, or else its id."""
+    return first_that_fits(width, region_name(region)) or clip(region.upper(), width)

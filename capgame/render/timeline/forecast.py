@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from capgame.i18n import region_name, tr
+from capgame.i18n import tr
 from capgame.render.canvas import Canvas
+from capgame.render.map.region_title import brief_region_name
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.render.timeline.axis import TimeAxis, draw_axis
 from capgame.render.timeline.faults import FaultBar, bar_columns, draw_fault_lane
@@ -56,7 +57,7 @@ def draw_forecast_lanes(canvas: Canvas, forecast: ForecastView, top: int = 0, fa
     """Draw the lanes and their axis from row `top` on, and return the row below them."""
     has_faults = bool(forecast.faults or fault_note)
     names = [tr("screens.faults")] if has_faults else []
-    names += [clip(region_name(name), NAME_WIDTH_MAX) for name, _ in forecast.crowds]
+    names += [brief_region_name(name, NAME_WIDTH_MAX) for name, _ in forecast.crowds]
     axis = TimeAxis.between(max(map(text_width, names)) + 1, canvas.width - 1, forecast.duration)
     for y, name in enumerate(names, top):
         canvas.put(0, y, name, canvas.palette.muted)

@@ -12,15 +12,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from capgame.i18n import region_name, tr
+from capgame.i18n import tr
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.moves.parser import parse_move
 from capgame.moves.plan import switch_ends
 from capgame.nemesis.kinds import FaultStyle
 from capgame.render.canvas import Canvas, Rect
+from capgame.render.map.region_title import brief_region_name
 from capgame.render.palette import Palette
 from capgame.render.state import PlannedFault, RenderState
-from capgame.render.text import clip, text_width
+from capgame.render.text import text_width
 from capgame.render.timeline.axis import TimeAxis, draw_axis, draw_cursor, marker_time, screen_axis, set_time_targets
 from capgame.render.timeline.faults import FaultBar, bar_columns, draw_fault_lane, span_bar
 from capgame.render.timeline.forecast import NAME_WIDTH_MAX, coming_bar, forecast_times
@@ -143,7 +144,7 @@ def _draw_crowds(canvas: Canvas, rows: range, axis: TimeAxis, forecast: Forecast
     busiest = sorted(forecast.crowds, key=still_to_come, reverse=True)[: len(rows)]
     left_out, first_x = len(forecast.crowds) - len(busiest), axis.column(now) + 1
     for y, (region, steps) in zip(rows, (crowd for crowd in forecast.crowds if crowd in busiest), strict=False):
-        name = " " + clip(region_name(region), NAME_WIDTH_MAX)
+        name = " " + brief_region_name(region, NAME_WIDTH_MAX)
         name += f" (+{left_out})" if left_out and y == rows[-1] else ""
         if (name_x := axis.right - text_width(name)) >= first_x:
             draw_load_lane(canvas, y, axis, steps, peak_of(forecast.crowds), within=range(first_x, name_x))
