@@ -152,10 +152,14 @@ async def briefing(player: Player, name: str) -> None:
 
 
 async def shift(player: Player) -> None:
-    """At the first pause, open every panel and start every move; then let the shift run to its end."""
+    """At the first pause, or else halfway, open every panel and start every move; then let the shift run to its end."""
     await reach(player, ShiftScreen, "enter")
     await player.press("enter")  # starts the clock if it waits for a plan
-    await player.until_it_stops()
+    live = player.shift.live
+    while live.running and live.session.now < live.session.duration // 2:
+        await player.frames(1, SECOND_US)
+    if live.running:  # the clock doesn't stop for a page that no move can answer
+        await player.press("space")
     await player.frames(1)
     for keys in ("tab", "i", "tab", "i", "g", "g", "h"), *((verb.key, "tab") for verb in player.shift.view.verbs):
         for key in keys:
