@@ -68,7 +68,7 @@ debrief:
     places: {us: America, eu: Europe, asia: Asia}
     people: {write: a bidder, read: a rival bidder}
     others: {write: another bidder}
-    things: {write: the vase's top bid}
+    things: {write: the top bid}
   ask: Asia's bidders could reach the majority. What if they had been cut off too?
   sources:
     - "Gifford 1979: Weighted voting for replicated data"

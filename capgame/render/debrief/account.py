@@ -85,6 +85,8 @@ def _blocks_with_omitted(canvas: Canvas, report: DebriefView, remark: str, pictu
     if is_full:
         blocks = _choose_blocks(canvas.blank(canvas.width, canvas.height - 1), report, remark, picture_rows)
     text = describe_omitted(report.items, _shown_items(blocks))
+    if text_width(f"{POOL_MARK} {text}") > canvas.width:
+        text = tr("account.omitted-brief", count=len(report.items) - len(_shown_items(blocks)))
     line = _Block([clip(f"{POOL_MARK} {text}", canvas.width)], canvas.palette.muted)
     after_items = max((index + 1 for index, block in enumerate(blocks) if block.indent), default=len(blocks))
     return [*blocks[:after_items], line, *blocks[after_items:]]

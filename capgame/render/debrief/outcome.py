@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.i18n import punctuate, region_name, tr
+from capgame.i18n import punctuate, tr
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.drawing import count_spans, draw_picture
 from capgame.render.map.customers import draw_outcome_bar
-from capgame.render.text import clip, first_that_fits, text_width
+from capgame.render.map.region_title import brief_region_name
+from capgame.render.text import first_that_fits, text_width
 from capgame.views.copy_picture import CopyPicture, Part
 from capgame.views.debrief.outcome import Outcome, RegionOutcome
 
@@ -52,7 +53,7 @@ def _enlarged(picture: CopyPicture, cells: int) -> CopyPicture:
 
 def _draw_regions(canvas: Canvas, area: Rect, regions: Sequence[RegionOutcome]) -> None:
     """Each region has a bar as long as its number of requests."""
-    names = [clip(f"⌂ {region_name(region.name)}", area.width // 4) for region in regions]
+    names = ["⌂ " + brief_region_name(region.name, area.width // 4 - len("⌂ ")) for region in regions]
     labels = [_describe_region(canvas, region) for region in regions]
     left = max(map(text_width, names)) + 1
     room, most = area.width - left - max(map(spans_width, labels)), max(region.requests for region in regions)
