@@ -215,9 +215,11 @@ UNCONFIRMED = {0: ["17"], 50: ["98"]}
 @pytest.mark.parametrize("first", range(0, 300, 50))
 def test_three_hundred_generated_levels_have_no_new_finding(first):
     report = Report()
-    for number in range(first, first + soak_size(50, 3)):
+    numbers = range(first, first + soak_size(50, 3))
+    for number in numbers:
         check_generated(number, report)
-    assert [finding.where.split()[2] for finding in report.findings] == UNCONFIRMED.get(first, []), report.summary()
+    expected = [number for number in UNCONFIRMED.get(first, []) if int(number) in numbers]
+    assert [finding.where.split()[2] for finding in report.findings] == expected, report.summary()
 
 
 def test_every_mechanism_has_a_check():
