@@ -100,7 +100,7 @@ class Explorer:
                 parents += most_available_design(offer.name, self.measured)
         self._parents = {play: self._planner.outline(play) for play in parents}
         unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in self._parents]
-        openings = _interleave(self._untried(play, Prospect.HIGH) for play in self._parents)
+        openings = _interleave(self._first_responses(play) for play in self._parents)
         batch = [*unchanged, *self._take(openings, opening)]
         number = 0
         while batch and self._runner.runs < budget:
@@ -109,6 +109,21 @@ class Explorer:
             number += 1
             batch = self._propose(number)
         self.exhausted = not batch
+
+    def _first_responses(self, play: Candidate) -> Iterator[_Proposal]:
+        """Return a play's proposals for the opening.
+
+        With placement, several designs share an offer's part of the opening. Each gets only a few proposals, so the
+        verbs take turns; otherwise the first verb would use them all.
+        """
+        proposals = self._untried(play, Prospect.HIGH)
+        if self._space.placement_rules is None:
+            return proposals
+        by_verbs: dict[frozenset[str], list[_Proposal]] = {}
+        for proposal in proposals:
+            verbs = frozenset(move.row.name for move in proposal.variation.play.moves)
+            by_verbs.setdefault(verbs, []).append(proposal)
+        return _interleave(map(iter, by_verbs.values()))
 
     def _design_rounds(self, budget: int) -> Iterator[int]:
         """Try each offer's designs without moves. Yield the number of runs after each round."""
