@@ -46,22 +46,15 @@ _latest_draft: dict[str, _Draft] = {}  # by its text
 
 
 def extended_level(level: Level, step: NewStep, at: int) -> Level | None:
-    """Return None if other steps must make room for this one, or if anything refers to the steps.
-
-    Without traffic, only the last step needs no room. A fault on a message in flight has the time of its cause, and
-    needs none either.
-    """
-    takes_message = isinstance(step, StartFault) and Fault(at, step.kind, step.target).takes_message
-    is_busy = has_traffic(level)
-    if is_busy:  # the same instant may have a step already, as after a double click
-        has_room = at < level.duration_us and all(other.at != at for other in list_steps(level))
-    else:
-        has_room = takes_message or all(other.at < at for other in list_steps(level)[-1:])
-    if not has_room or level.plays or level.products or level.forecast or varies_by_night(level):
+    """Return None if other steps must make room for this one, or if anything refers to the steps."""
+    refers_to_steps = level.plays or level.products or level.forecast or varies_by_night(level)
+    if refers_to_steps or not _has_room_for(level, step, at):
         return None
     draft = _latest_draft.get(level.source) or _Draft(level.source, {})
-    if not is_busy and (duration_us := duration_for(level, at)) != level.duration_us:
-        level, draft = replace(level, duration_us=duration_us), draft.with_keys(duration=format_duration(duration_us))
+    duration_us = level.duration_us if has_traffic(level) else duration_for(level, at)
+    if duration_us != level.duration_us:
+        level = replace(level, duration_us=duration_us)
+        draft = draft.with_keys(duration=format_duration(duration_us))
     try:
         if isinstance(step, ManualRequest):
             level, draft = _add_request(level, draft, replace(step, at=at))
@@ -86,6 +79,16 @@ def extend_session(session: Session, config: RunConfig, step: NewStep, at: int) 
 
 class _NeedsLoader(Exception):
     """Only the loader can tell whether the step is valid."""
+
+
+def _has_room_for(level: Level, step: NewStep, at: int) -> bool:
+    """Return whether the step can be added without moving another."""
+    steps = list_steps(level)
+    if has_traffic(level):  # the same instant may have a step already, as after a double click
+        return at < level.duration_us and all(other.at != at for other in steps)
+    if isinstance(step, StartFault) and Fault(at, step.kind, step.target).takes_message:
+        return True  # it has the time of the message's cause
+    return not steps or steps[-1].at < at
 
 
 def _add_request(level: Level, draft: _Draft, request: ManualRequest) -> tuple[Level, _Draft]:

@@ -1,5 +1,6 @@
 """The playground with customers: steps join the running night, which goes on past its duration."""
 
+import asyncio
 from functools import partial
 
 import pytest
@@ -9,6 +10,7 @@ from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.loader import load_file
 from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.state import PlaygroundState
+from capgame.tui.playground.saving import LevelSaver
 from capgame.tui.playground.start import open_new_playground, open_playground
 from tests.support.players import playing
 
@@ -80,6 +82,32 @@ async def test_saving_shows_the_budgets_of_the_saved_file(tmp_path, monkeypatch)
         saved = load_file(tmp_path / "my-shift.yaml")
         assert saved.score != PlaygroundState(text).level.score
         assert player.shift.config.level.score == saved.score
+
+
+async def test_a_saved_level_gets_its_budgets_although_the_player_has_moved_on(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    may_calibrate = asyncio.Event()
+    add_promises = LevelSaver._add_promises
+
+    async def add_promises_later(*arguments):
+        await may_calibrate.wait()
+        await add_promises(*arguments)
+
+    monkeypatch.setattr(LevelSaver, "_add_promises", add_promises_later)
+    text = SHORT + "faults: [{at: 2s, for: 15s, cut: us | eu}]\n"
+    async with playing(tmp_path / "saves", first_screen=opening(text)) as player:
+        await play_until(player, 6)
+        await player.press(PAUSE, ":", *"reads n3 stale", "enter", "ctrl+s", "enter")
+        workshop = player.shift.workshop
+        await player.press(WRITE, "question_mark")
+        may_calibrate.set()
+        await player.until(lambda: workshop.has_pending_edits)
+        await player.press("escape", HEAL)
+        await player.until(lambda: getattr(player.app.screen, "is_mounted", False) and not workshop.is_replaying)
+        saved = load_file(tmp_path / "my-shift.yaml")
+        assert saved.score != PlaygroundState(text).level.score
+        assert player.shift.config.level.score == saved.score
+        assert len(player.shift.config.level.requests) == 1
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])

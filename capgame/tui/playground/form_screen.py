@@ -30,7 +30,6 @@ CHOICE_KEYS: KeyHints = (("←→", tr_lazy("keys.another-value")), ("space", tr
 TYPE_KEY = ("a–z", tr_lazy("sandbox.type-it"))
 LIST_KEYS: KeyHints = (("↑↓", tr_lazy("keys.choose")), (ENTER, tr_lazy("keys.confirm")), ("esc", tr_lazy("keys.close")))
 FORM_WIDTHS = 42, 62
-SETUP_PANEL_ROWS = 16
 VALIDATION_DELAY_S = 0.15  # time from the last change to validation
 
 
@@ -53,9 +52,7 @@ class FormScreen(OverlayScreen, inherit_bindings=False):
         backdrop: Backdrop | None = None, first_row: str = "",
     ) -> None:  # fmt: skip
         has_time = any(row.name == "at" for row in form_state.rows)  # a click on the timeline answers that row
-        has_setup = any(row.name == "length" for row in form_state.rows)  # no click answers that long form
-        panel_rows = SETUP_PANEL_ROWS if has_setup else 0
-        backdrop = backdrop and replace(backdrop, timeline=has_time, panel_widths=FORM_WIDTHS, panel_rows=panel_rows)
+        backdrop = backdrop and replace(backdrop, timeline=has_time, panel_widths=FORM_WIDTHS)
         super().__init__("", form_state.form.title, backdrop)
         self.form_state = form_state
         self._on_submit, self._on_cancel = on_submit, on_cancel

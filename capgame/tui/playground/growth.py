@@ -26,6 +26,8 @@ class DurationGrowth:
         left_us = live.session.duration - live.session.now
         if left_us > (LEAD_US if live.running else 0):
             return
+        if self._workshop.has_pending_edits and not screen.view.is_experiment:  # it has been saved as a level
+            return
         text = with_longer_duration(self._workshop.stage.text)
         if text is None:
             self._is_at_limit = True

@@ -11,19 +11,19 @@ from contextlib import suppress
 from functools import partial
 from itertools import count
 from pathlib import Path
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from capgame.errors import BadInput, CapgameError, describe_os_error
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.discovery import LEVEL_SUFFIX
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.schema.value_types import read_slug
 from capgame.playground.calibration import calibrate_slos
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
 from capgame.playground.comparison import list_candidates
 from capgame.playground.drafts import DraftStore
-from capgame.playground.export import add_offers, export_level_text, level_id_from_title
+from capgame.playground.export import add_offers, export_level_text, level_id_from_title, with_targets_of
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.runtime import files
@@ -37,6 +37,11 @@ class NoteCallback(Protocol):
     def __call__(self, note: str, *, refused: bool = False) -> None: ...
 
 
+class _Calibration(NamedTuple):
+    before: Level
+    text: str  # with its promises
+
+
 class LevelSaver:
     """Writes level files. `drafts` tracks them, so that only unchanged files written here are overwritten.
 
@@ -46,9 +51,24 @@ class LevelSaver:
     def __init__(self, on_status: Callable[[], None], drafts: DraftStore, worker: Callable[[], Pool]) -> None:
         self._on_status, self._drafts, self._worker, self.status = on_status, drafts, worker, ""
         self.file: Path | None = None  # the last file saved; None if that failed
-        self.promised_text: str | None = None  # that file's text, once its promises are known
+        self._calibration: _Calibration | None = None  # of that file, once its promises are known
         self._last_answers: dict[str, str] = {}  # the answers of the last save, even a failed one
         self._tasks: set[asyncio.Task[None]] = set()  # keeps the running tasks alive
+
+    @property
+    def has_promises(self) -> bool:
+        """Whether the last file's promises are known."""
+        return self._calibration is not None
+
+    def with_promised_targets(self, text: str) -> str:
+        """Return a level with the targets that its file was given, unless it is another level or has its own."""
+        if self._calibration is None:
+            return text
+        level = PlaygroundState(text).level
+        saved = self._calibration.before
+        if level.id != saved.id or level.score != saved.score or not has_traffic(level):
+            return text
+        return with_targets_of(text, self._calibration.text)
 
     def form(self, level: Level, *, web: bool) -> tuple[SaveForm, dict[str, str]]:
         """Return the save form and its initial answers.
@@ -80,7 +100,7 @@ class LevelSaver:
     async def save(self, state: PlaygroundState, answers: dict[str, str], report: NoteCallback) -> str:
         """Write the level and return its new text, or the old text if that fails."""
         path, self._last_answers, self.file = Path(answers["file"]), answers, None
-        self.promised_text = None
+        self._calibration = None
         try:
             text = own_text = export_level_text(
                 state, path.stem, answers["title"], answers["story"], answers["teaches"]
@@ -118,7 +138,7 @@ class LevelSaver:
             with_promises = text
             status = tr("sandbox.not-proven", error=error)
         if self.file == file:
-            self.promised_text = with_promises
+            self._calibration = _Calibration(load_text(text), with_promises)
             self.status = status
             self._on_status()
 

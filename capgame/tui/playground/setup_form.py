@@ -29,6 +29,7 @@ SETUP_CHOICES = {
     "customers": ("0/s", "5/s", "10/s", "20/s", "40/s", "80/s"),
     "length": ("30s", "45s", "1m", "1m30s", "2m", "3m", "5m"),
 }
+SETUP_PANEL_ROWS = 16  # no click on the map answers this long form, so it may cover the map
 _DIGITS = tuple("123456789")
 _WORKLOAD_ROWS = ("workload", "model")
 SETUP_HELP = {

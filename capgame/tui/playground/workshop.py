@@ -21,7 +21,6 @@ from capgame.playground.cleanup import (
 from capgame.playground.cluster_form import FORM_DEFAULTS, apply_form, form_from_level, with_fitting_workload
 from capgame.playground.comparison import tuned_setting
 from capgame.playground.drafts import DraftStore
-from capgame.playground.export import with_targets_of
 from capgame.playground.fault_list import raw_faults
 from capgame.playground.message_edits import follow_causes
 from capgame.playground.own_levels import register_own_level
@@ -59,7 +58,7 @@ from capgame.tui.playground.replaying import extend_in_place, prepare_rewind
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_panel import RequestSelection
 from capgame.tui.playground.saving import LevelSaver
-from capgame.tui.playground.setup_form import SetupForm
+from capgame.tui.playground.setup_form import SETUP_PANEL_ROWS, SetupForm
 from capgame.tui.playground.shape_screen import ShapeScreen
 from capgame.tui.playground.step_comparison import StepComparisonScreen
 from capgame.tui.shift.markers import NUDGES_US
@@ -86,7 +85,6 @@ class Workshop:
         self.plays_next = False  # the next screen begins with the step that was added
         self.plays_on = False  # the next screen plays the rest of the step that is under way
         self._text_with_traffic = ""  # from before the traffic was last turned off
-        self._saved_text = ""  # as it was when it was last saved
         self._result: RunResult | None = None  # of the night on screen, once it is over
         self.state = ShiftScreenState()
         self._undo_stack: tuple[PlaygroundState, ...] = ()  # most recent last
@@ -139,8 +137,8 @@ class Workshop:
 
     @property
     def has_pending_edits(self) -> bool:
-        """Whether the text has edits to future faults that the run on screen gets only when it resumes."""
-        return self._stale
+        """Whether the run on screen lacks edits to future faults, or the targets of the level as it was saved."""
+        return self._stale or self._saver.with_promised_targets(self._text) != self._text
 
     @property
     def is_replaying(self) -> bool:
@@ -311,7 +309,8 @@ class Workshop:
         ):
             self.plays_next, text = True, make_room(text, at)
         has_customers = self._screen.live.pacer is None
-        if has_customers and not self._stale and extend_in_place(self._screen, PlaygroundState(text).config):
+        may_go_on = has_customers and not self.has_pending_edits
+        if may_go_on and extend_in_place(self._screen, PlaygroundState(text).config):
             self.adopt(text)
             self._screen.attempt.set_running(True)
             self.set_note("")
@@ -405,7 +404,7 @@ class Workshop:
     async def apply_pending_edits(self) -> bool:
         """Replay the edits made while paused. Return whether a replay has taken over."""
         self.selected_fault = self.state.banner = None
-        if self._stale:
+        if self.has_pending_edits:
             await self._replay(self.stage, self._undo_stack)
             return True
         self._update_script()
@@ -452,7 +451,9 @@ class Workshop:
         form = SetupForm(
             self._text, answers, title=tr("sandbox.setup"), does=tr("playground.apply"), earlier_knobs=knobs
         )
-        self._show_form(form, dict(answers), lambda answers: self.apply_text(form.updated_text(answers)), row)
+        self._show_form(
+            form, dict(answers), lambda answers: self.apply_text(form.updated_text(answers)), row, SETUP_PANEL_ROWS
+        )
 
     def _show_form(
         self,
@@ -460,6 +461,7 @@ class Workshop:
         answers: dict[str, str],
         on_submit: Callable[[dict[str, str]], Awaitable[None]],
         row: str = "",
+        panel_rows: int = 0,
     ) -> None:
         """Open a form over the paused shift and pass its answers to `on_submit`."""
 
@@ -471,7 +473,8 @@ class Workshop:
             form_screen.dismiss()
             self._screen.attempt.set_running(self._was_running)
 
-        form_screen = FormScreen(FormState(form, answers), take, leave, self.backdrop, row)
+        backdrop = replace(self.backdrop, panel_rows=panel_rows)
+        form_screen = FormScreen(FormState(form, answers), take, leave, backdrop, row)
         self._screen.app.push_screen(form_screen)
 
     async def _save(self, answers: dict[str, str]) -> None:
@@ -480,7 +483,6 @@ class Workshop:
         if self._saver.file is None:
             screen.attempt.set_running(self._was_running)
             return
-        self._saved_text = self._text
         register_own_level(screen.game.progress, self._saver.file, answers["title"])
         self.select_fault(None)  # the "saved" banner takes the place of the fault's banner
         self._report_saved()
@@ -498,18 +500,18 @@ class Workshop:
             return
         self.state.banner = banners.saved_banner(file, self._saver.status, web=not screen.game.platform.desktop)
         screen.repaint()
-        if self._saver.promised_text is not None:
-            screen.run_before_input(self._show_saved_budgets(self._saver.promised_text))
+        if self._saver.has_promises:
+            screen.run_before_input(self._show_saved_budgets())
 
-    async def _show_saved_budgets(self, saved_text: str) -> None:
-        """Play the night again within the budgets of the file that was saved, unless the player has moved on."""
-        screen, stage = self._screen, self.stage
-        is_waiting = screen.app.screen is screen and screen.live.paused and not screen.live.over
-        if not is_waiting or stage.text != self._saved_text or not has_traffic(stage.level):
+    async def _show_saved_budgets(self) -> None:
+        """Play the night again within the budgets of the file that was saved. Behind another page, that waits."""
+        screen = self._screen
+        has_budgets_already = screen.view.has_budgets and not self.has_pending_edits
+        if has_budgets_already or not has_traffic(self.stage.level):
             return
-        text = with_targets_of(stage.text, saved_text)
-        if text != stage.text or not screen.view.has_budgets:
-            await self._replay(stage._replace(text=text), self._undo_stack, self._redo_stack, self.state.banner)
+        if screen.app.screen is screen and not screen.live.over:
+            await self.pause()
+            await self._replay(self.stage, self._undo_stack, self._redo_stack, self.state.banner)
 
     def _open_saved_file(self, command: str) -> None:
         """Play, edit or lint the saved file."""
@@ -569,6 +571,7 @@ class Workshop:
         banner: Headline | None = None,
     ) -> None:
         """Replay to `stage` and continue on a new screen, paused on the banner `banner` if there is one."""
+        stage = stage._replace(text=self._saver.with_promised_targets(stage.text))
         screen, past = self._screen, stage.past
         self._replaying = True
         self.state.script = timeline_faults(past.config.level, self.selected_fault)

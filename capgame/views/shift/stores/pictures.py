@@ -129,10 +129,10 @@ def _cells(
     """
     everything = [item for items in stored.values() for item in items]
     labels = list(dict.fromkeys(str(item.label) for item in everything if isinstance(item, Amounts)))
-    reported_keys = dict.fromkeys(item.key for item in everything if isinstance(item, Stamped | Hint | Waiting))
     shows_plain_values = not (has_logs or labels)
-    columns = [key for key in keys if shows_plain_values or key in reported_keys]
-    columns += [key for key in reported_keys if key not in keys]
+    reported = [item.key for item in everything if isinstance(item, Stamped | Hint | Waiting)]
+    followed = [key for key in keys if shows_plain_values or key in reported]
+    columns = list(dict.fromkeys((*followed, *reported)))
     probe = ReplicaProbe(session.service)
     cells = {}
     for name, items in stored.items():
