@@ -32,7 +32,7 @@ from capgame.levels.paging import page_times
 from capgame.levels.sections.plays import Play
 from capgame.levels.validation.claims import check_claims
 from capgame.levels.validation.unused_keys import names_leader
-from capgame.moves.parser import parse_move_script, parse_timed_move
+from capgame.moves.parser import parse_move_script, parse_timed_move, split_script
 from capgame.real import SIMULATOR, choose_offer
 from capgame.runtime.named_files import read_text
 from capgame.values.page_instants import resolve_page_instant
@@ -79,12 +79,11 @@ def resolve_run_request(options: argparse.Namespace, passes: Callable[[RunReques
     level = load_level(options)
     # Read once, whatever the number of editions that are tried: it may be standard input.
     moves_text = read_text(options.moves, "--moves") if options.moves and options.play is None else ""
-    lines = (line.partition("#")[0].strip() for line in moves_text.split("\n"))
     script = RunArguments(
         play=options.play,
         offer="" if options.strategy in options.user_strategies else options.strategy or "",
         seed=parse_seed(options),
-        moves=(*filter(None, lines), *options.move),
+        moves=(*(move for _, move in split_script(moves_text)), *_split_inline_moves(options.move)),
         claims=tuple(options.expect),
     )
 
@@ -172,11 +171,15 @@ def _parse_moves(
 ) -> tuple[str, ...]:
     """Return the moves sorted by time. Simultaneous moves keep their order, with those from the file first."""
     scripted = parse_move_script(text, file, page_times_us) if file else ()
-    moves = [
-        *scripted,
-        *(parse_timed_move(resolve_page_instant(move, page_times_us, "--move"), "--move") for move in inline_moves),
-    ]
+    timed = [resolve_page_instant(move, page_times_us, "--move") for move in _split_inline_moves(inline_moves)]
+    moves = [*scripted, *(parse_timed_move(move, "--move") for move in timed)]
     return tuple(move.line for move in sorted(moves, key=lambda move: move.at or 0))
+
+
+def _split_inline_moves(values: Sequence[str]) -> Iterator[str]:
+    """Yield the moves in the values of `--move`. A value without any is yielded as it is, to be refused."""
+    for value in values:
+        yield from [move for _, move in split_script(value)] or [value]
 
 
 DASK = CliArgument("--dask", tr_lazy("usage.dask"), "ADDRESS")

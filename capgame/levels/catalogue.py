@@ -85,6 +85,31 @@ def find_level(text: str, folders: Sequence[Path] = ()) -> Level:
     return check_id_matches_file(file.path.stem, _load_in_pack(file))
 
 
+def name_for_number(text: str, folders: Sequence[Path] = ()) -> str:
+    """Return the level that `3` or `5a` stands for in the main campaign, or else `text`.
+
+    A level with that id, or a file with that name, comes first. Numbers change between releases, so only `play` takes
+    them.
+    """
+    index = index_levels(folders)
+    numbered = _main_level_numbered(index, text)
+    if not numbered or any(file.path.stem == text for file in (*index.files.values(), *_puzzle_files(index, folders))):
+        return text
+    if os.path.isfile(text + LEVEL_SUFFIX):  # noqa: PTH113 (this one takes any name)
+        return text + LEVEL_SUFFIX
+    return numbered
+
+
+def _main_level_numbered(index: LevelIndex, label: str) -> str:
+    """Return the name of the main campaign's level with this label on the home screen, or ""."""
+    pack = index.packs[MAIN_CAMPAIGN]
+    labels = {str(number): name for number, name in enumerate(pack.order, 1)}
+    for name in pack.listed:
+        if branch := pack.find_branch(name):
+            labels[f"{branch.number}{branch.letter}"] = name
+    return labels.get(label.lower(), "")
+
+
 def _find_file(name: str, folders: Sequence[Path]) -> LevelFile:
     """Return the file with this id or full name. A user's file takes precedence over a shipped one."""
     index = index_levels(folders)
@@ -95,6 +120,8 @@ def _find_file(name: str, folders: Sequence[Path]) -> LevelFile:
     if not matches:
         names = dict.fromkeys((*(file.path.stem for file in files), *(file.key for file in files)))
         advice = tr("cli.file-suffix", text=suggest_name(name, names), suffix=LEVEL_SUFFIX)
+        if numbered := _main_level_numbered(index, name):
+            advice = tr("errors.did-you-mean", names=numbered)
         if os.path.isfile(name + LEVEL_SUFFIX):  # noqa: PTH113 (this one takes any name)
             advice = tr("errors.did-you-mean", names=sanitize(name + LEVEL_SUFFIX))
         raise BadInput(Problem("level", name, tr("records.a-level-id"), advice))

@@ -1,4 +1,4 @@
-"""Parses the command language: `route eu n1`, or with a time, `16s route eu n1` and `page 1 + 4s route eu n1`.
+"""Parses the command language: `route eu n1`, or after a time: `16s`, `0:16` or `page 1 + 4s`.
 
 Only the verb and the number of arguments are checked here; `validation.py` checks the arguments against a level. A
 `thing` parameter is what error messages call the input.
@@ -7,16 +7,21 @@ Only the verb and the number of arguments are checked here; `validation.py` chec
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from capgame.errors import BadInput, Problem, suggest_name
-from capgame.i18n import tr
+from capgame.i18n import languages, tr, using_language
 from capgame.moves.verbs import HOME, VERBS, Move, MoveArgument, Verb
 from capgame.values.page_instants import resolve_page_instant
-from capgame.values.units import parse_instant
+from capgame.values.units import parse_shown_instant
 
 EXAMPLE_MOVE = "16s route eu n1"
+MOVE_SEPARATOR = " · "
+
+_LINE_END = re.compile(r"\r\n|\r|\n")
+# Before a time and a verb: `MOVE_SEPARATOR`, its ASCII form, or the comma of `capgame diff`.
+_BETWEEN_MOVES = re.compile(r"(?:\s[·.]|,)\s+(?=[0-9][0-9a-z.:]*\s+[a-z])")
 
 
 def parse_move(text: str, thing: str = "move") -> Move:
@@ -26,7 +31,7 @@ def parse_move(text: str, thing: str = "move") -> Move:
         raise BadInput(Problem(thing, text, tr("moves.empty"), tr("moves.for-example", example=EXAMPLE_MOVE)))
     at = None
     if split_time(text)[0]:
-        at = parse_instant(words.pop(0), tr("moves.time-of", thing=thing))
+        at = parse_shown_instant(words.pop(0), tr("moves.time-of", thing=thing))
     if not words:
         raise BadInput(Problem(thing, text, tr("moves.no-verb"), tr("moves.for-example", example=EXAMPLE_MOVE)))
     verb = _lookup_verb(words[0], thing)
@@ -65,24 +70,43 @@ def split_command(text: str) -> tuple[str, tuple[str, ...]]:
     return verb, tuple(args)
 
 
+def split_script(text: str) -> Iterator[tuple[int, str]]:
+    """Yield each move of a script with its line number. Blank lines and `#` comments are skipped.
+
+    A line has one move, or several as `capgame run` prints them: `moves: 8s freeze n3 · 14s thaw n3`.
+    """
+    for number, line in enumerate(_LINE_END.split(text), start=1):
+        if moves := _without_label(line.partition("#")[0].strip()):
+            yield from ((number, move) for move in _BETWEEN_MOVES.split(moves))
+
+
 def parse_move_script(text: str, name: str, rings: Sequence[int] = ()) -> tuple[Move, ...]:
-    """Parse the file `name`, with one timed move per line. Blank lines and `#` comments are skipped.
+    """Parse the timed moves of the file `name`, as `split_script` finds them.
 
     `rings` are the times of the night's pages, which lines may refer to. Raises BadInput, listing every invalid line.
     """
     moves: list[Move] = []
     problems: list[Problem] = []
-    for number, line in enumerate(text.split("\n"), start=1):
-        command = line.partition("#")[0]
-        if not command.strip():
-            continue
+    for number, command in split_script(text):
         try:
-            moves.append(parse_timed_move(resolve_page_instant(command.strip(), rings)))
+            moves.append(parse_timed_move(resolve_page_instant(command, rings)))
         except BadInput as error:
             problems += [replace(problem, where=f"{name}:{number}") for problem in error.problems]
     if problems:
         raise BadInput(*problems)
     return tuple(moves)
+
+
+def _without_label(line: str) -> str:
+    """Remove the word with which `capgame run` introduces its moves, in any language."""
+    if not line or split_time(line)[0]:
+        return line
+    for language in languages():
+        with using_language(language):
+            label = tr("pages.moves", done="").strip()
+        if line.startswith(label):
+            return line.removeprefix(label).strip()
+    return line
 
 
 def _lookup_verb(word: str, subject: str) -> Verb:

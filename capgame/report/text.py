@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from capgame.checkers.budget import CheckBudget
@@ -14,14 +15,13 @@ from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.level import Level
+from capgame.moves.parser import MOVE_SEPARATOR
 from capgame.playback.weaker_model import describe_weaker_model
-from capgame.render.text import wrap_document
+from capgame.render.text import text_width
 from capgame.report.result_text import MAX_ITEMS, PAGE_WIDTH, join_paragraphs, result_lines, title_lines, wrap_text
 from capgame.report.summary import DebriefSummary, summarize_run
 from capgame.views.debrief.lesson import find_ending
 from capgame.views.debrief.notes import describe_hidden_costs
-
-MAX_MOVE_LINES = 3
 
 
 def text_report(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False) -> str:
@@ -67,14 +67,25 @@ def _note_lines(result: RunResult, level: Level, summary: DebriefSummary, fewest
 
 def _move_lines(result: RunResult) -> list[str]:
     """List the moves. Those that were refused come with their reasons, and are never cut off."""
-    accepted = [move.display_text for move in result.moves if not move.refused]
-    lines = []
-    if accepted:
-        lines += wrap_document(tr("pages.moves", done=" · ".join(accepted)), PAGE_WIDTH, MAX_MOVE_LINES)
+    lines = _wrap_moves([move.line for move in result.moves if not move.refused])
     refused = [tr("pages.move-refused", text=move.display_text, why=move.why) for move in result.moves if move.refused]
     for text in dict.fromkeys(refused):
         lines += wrap_text(text)
     return lines
+
+
+def _wrap_moves(moves: Sequence[str]) -> list[str]:
+    """Return lines of whole moves with their exact times, so that `--moves` repeats the run from them."""
+    if not moves:
+        return []
+    lines = [tr("pages.moves", done=moves[0])]
+    for move in moves[1:]:
+        longer = lines[-1] + MOVE_SEPARATOR + move
+        if text_width(longer) <= PAGE_WIDTH:
+            lines[-1] = longer
+        else:
+            lines.append(f"  {move}")
+    return [sanitize(line) for line in lines]
 
 
 _REGISTER_CHECKERS = {"linearizable": "cas-register", "causal": "causal", "sessions": "sessions"}

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.values.units import format_duration, parse_duration, parse_instant
+from capgame.values.units import format_duration, parse_duration, parse_shown_instant
 
 _PAGE_INSTANT = re.compile(r"\s*page\b\s*(?P<number>[^\s+]*)\s*(?P<plus>\+?)\s*(?P<rest>.*)", re.DOTALL)
 PAGE_INSTANT_EXAMPLE = "page 1 + 4s"
@@ -29,7 +29,7 @@ def format_page_instant(at_us: int, rings: Sequence[int]) -> str:
 
 def parse_leading_instant(text: str, rings: Sequence[int]) -> int:
     """Return the time at which a timed move or claim starts, whether absolute or relative to a page. Raise BadInput."""
-    return parse_instant(resolve_page_instant(text, rings).split()[0])
+    return parse_shown_instant(resolve_page_instant(text, rings).split()[0])
 
 
 def resolve_page_instant(text: str, rings: Sequence[int] | None, thing: str = "move") -> str:

@@ -1,7 +1,7 @@
 """Parsing and formatting of durations, rates and shares.
 
 Rules:
-1. The unit is required. `90` and `1:30` are rejected with a suggested spelling.
+1. The unit is required: `90` is rejected with a suggested spelling. So is `1:30`, except by `parse_shown_instant`.
 2. Results are integers: microseconds, operations per 1,000 seconds (`milli`) or parts per million (`ppm`). A value that
    needs more precision is rejected, never rounded.
 3. `format_duration`, `format_rate` and `format_share` round-trip through the matching `parse_` function.
@@ -40,6 +40,7 @@ _RATE = re.compile(rf"({_NUMBER})/s")
 _SHARE = re.compile(rf"({_NUMBER})%")
 _BARE_NUMBER = re.compile(_NUMBER)
 _CLOCK_TIME = re.compile(r"(?:([0-9]{1,4}):)?([0-9]{1,4}):([0-9]{1,2}(?:\.[0-9]{1,6})?)")
+_SHOWN_CLOCK = re.compile(r"([0-9]{1,4}):([0-5][0-9](?:\.[0-9]{1,6})?)")
 _SPELLED_OUT_DURATION = re.compile(
     rf"({_NUMBER})\s*(hours?|hrs?|minutes?|mins?|seconds?|secs?|millis(?:econds?)?|msecs?|h|m|s|ms|us)", re.IGNORECASE
 )
@@ -61,6 +62,13 @@ def parse_instant(text: str, thing: str = "at") -> int:
     if parts is None:
         raise BadInput(_duration_problem(text, thing, tr("values.instant"), ("s",)))
     return _require_integer(sum(parts, Decimal(0)), text, thing, tr("values.microseconds"))
+
+
+def parse_shown_instant(text: str, thing: str = "at") -> int:
+    """Like `parse_instant`, but also accept minutes and seconds as `format_clock` shows them: `0:08`, `1:05.5`."""
+    if clock := _SHOWN_CLOCK.fullmatch(text.strip()):
+        return int(clock[1]) * MINUTE_US + int(Decimal(clock[2]) * SECOND_US)
+    return parse_instant(text, thing)
 
 
 def parse_whole_number(text: str, low: int, high: int) -> int | None:

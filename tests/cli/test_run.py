@@ -121,7 +121,7 @@ def test_history_and_trace_are_written(tmp_path: Path, capsys: pytest.CaptureFix
         (["--move", "16s route eu"], "route"),
         (["--move", "90s route eu n1"], quote("console.within-shift")),
         (["--moves", "missing"], quote("errors.a-readable-file")),
-        (["--until", "1:30"], "1m30s"),
+        (["--until", "90"], "90s"),
         (["--expect", "stars are nice"], quote("loader.an-expectation")),
         (["--history", "run.txt"], ".edn or .jsonl"),
         (["--save", "no/such/folder"], quote("errors.a-writable-file")),

@@ -31,7 +31,7 @@ def test_a_move_may_have_a_time() -> None:
         ("fence", quote("moves.whole-move", name="fence", count=0, least=1)),
         ("fence n1 n2", quote("moves.whole-move", name="fence", count=2, least=1)),
         ("16 route eu n1", quote("moves.write-usage", usage="16s")),
-        ("0:16 route eu n1", quote("moves.write-usage", usage="16s")),
+        ("0:6 route eu n1", quote("moves.write-usage", usage="6s")),
         ("\x1b[2J", quote("errors.is-not", expected=quote("moves.a-verb"))),
     ],
 )

@@ -14,7 +14,7 @@ from capgame.cli.terminal import has_terminal, open_game
 from capgame.errors import BadInput, Problem
 from capgame.game.config import configure_run, find_offer
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.catalogue import find_level
+from capgame.levels.catalogue import find_level, name_for_number
 from capgame.levels.edition_fallback import resolve_edition
 from capgame.levels.level import Level
 from capgame.real import check_supported, choose_offer, find_program
@@ -38,6 +38,7 @@ def run_play(options: argparse.Namespace) -> int:
     user_strategies = options.user_strategies
     if options.level.startswith(("http://", "https://", "#")):
         return _open_link(options)
+    options.level = name_for_number(options.level, level_folders(options))
     level = with_user_strategies(load_level(options), user_strategies) if user_strategies else options.level
     if backend := real_backend(options):
         level = level if isinstance(level, Level) else load_level(options)

@@ -1,0 +1,93 @@
+"""What the game prints can be typed back: times, the line of moves, and level numbers."""
+
+import json
+
+import pytest
+
+from capgame.errors import BadInput
+from capgame.game.headless import run_level
+from capgame.i18n import using_language
+from capgame.levels.campaign import position_label
+from capgame.levels.catalogue import find_level, load_main_campaign, name_for_number
+from capgame.levels.loader import load_text
+from capgame.moves.parser import parse_move_script, parse_timed_move
+from capgame.report.text import text_report
+from tests.support.command import capgame
+
+LEVEL = """\
+capgame: 1
+id: inn
+cluster: {regions: {town: {nodes: n1 n2, clients: 2/s}, lake: {nodes: n3, clients: 2/s}}}
+strategies: [crdt]
+workload: {kind: tickets, seats: 30, reserve: 100%}
+duration: 15s
+moves: {budget: 20, allow: [freeze]}
+score: {uptime: 10%}
+"""
+MOVES = ["8s freeze n3", "1m5.5s thaw n3"]
+
+
+def lines_of(text):
+    return [move.line for move in parse_move_script(text, "moves.txt")]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "# stop the desk\r8s freeze n3\r1m5.5s thaw n3\r",
+        "# stop the desk\r\n8s freeze n3  # now\r\n\r\n1m5.5s thaw n3",
+        "0:08 freeze n3\n1:05.5 thaw n3\n",
+        "moves: 8s freeze n3 · 1m5.5s thaw n3",
+        "moves: 8s freeze n3 . 1m5.5s thaw n3",
+        "操作：8s freeze n3 · 1m5.5s thaw n3",
+        "8s freeze n3, 1m5.5s thaw n3",
+    ],
+)
+def test_a_script_gives_the_same_moves_however_it_is_written(text):
+    assert lines_of(text) == MOVES
+
+
+@pytest.mark.parametrize("time", ["0:8", "0:60", "1:00:00", "0:08s", ":08", "8"])
+def test_a_time_that_no_clock_shows_is_refused(time):
+    with pytest.raises(BadInput):
+        parse_timed_move(f"{time} freeze n3")
+
+
+def test_an_error_names_its_line_whatever_the_line_ends():
+    with pytest.raises(BadInput, match=r"moves\.txt:3"):
+        lines_of("8s freeze n3\r\rnotes: 9s thaw n3")
+
+
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+def test_the_printed_moves_are_exact_and_complete(language):
+    moves = [f"{second}.012345s {verb} n3" for second, verb in enumerate(["freeze", "thaw"] * 6, 1)]
+    with using_language(language):
+        report = text_report(run_level(load_text(LEVEL), moves=moves))
+    printed = [line for line in report.splitlines() if ".012345s" in line and not line.startswith("capgame")]
+    assert len(printed) > 3
+    assert lines_of("\n".join(printed)) == moves
+
+
+def test_one_move_option_takes_the_whole_line(tmp_path):
+    (tmp_path / "inn.yaml").write_text(LEVEL, encoding="utf-8")
+    line = "moves: 0:02 freeze n3 · 4s thaw n3"
+    completed = capgame("run", str(tmp_path / "inn.yaml"), "--move", line, "--until", "0:06", "--json")
+    assert [move["at_us"] for move in json.loads(completed.stdout)["moves"]] == [2_000_000, 4_000_000]
+
+
+def test_every_number_on_the_home_screen_names_its_level():
+    levels = load_main_campaign().levels
+    assert [name_for_number(position_label(level)) for level in levels] == [level.id for level in levels]
+    assert [name_for_number(text) for text in ("99", "0", "1z", "first-cut")] == ["99", "0", "1z", "first-cut"]
+
+
+def test_an_id_or_a_file_wins_over_a_number(tmp_path, monkeypatch):
+    (tmp_path / "3.yaml").write_text(LEVEL.replace("id: inn", "id: '3'"), encoding="utf-8")
+    assert name_for_number("3", [tmp_path]) == "3"
+    monkeypatch.chdir(tmp_path)
+    assert name_for_number("3") == "3.yaml"
+
+
+def test_other_commands_name_the_id_for_a_number():
+    with pytest.raises(BadInput, match="did you mean sold-out"):
+        find_level("1")
