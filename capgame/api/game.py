@@ -20,12 +20,16 @@ from capgame.game.operator.console import MoveResponse
 from capgame.game.operator.rules import check_move
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.levels.level import Level
 from capgame.levels.nights import draw_night, with_all_causes
 from capgame.levels.sections.requests import ManualRequest, RequestValue
+from capgame.levels.validation.requests import EXAMPLE_VALUES, workload_for
 from capgame.moves.parser import parse_immediate_move
 from capgame.values.units import MILLISECOND_US, SECOND_US, format_duration
+from capgame.workloads.base import ArgumentKind
 
 DEFAULT_INTERVAL = "100ms"  # between the tests of `advance_until`
+_EXAMPLE_PAIRS = {ArgumentKind.SWAP: "(12, 15)", ArgumentKind.TRANSFER: '("k1", 5)'}
 _POSITION_IN_REQUESTS = re.compile(r"\Arequests\[\d+\]\.?")
 _ARGUMENT_BY_REQUEST_KEY = {"": "request", "at": "request.at", "to": "node", "op": "operation", "from": "group"}
 
@@ -245,6 +249,8 @@ class Game:
         require_type(node, str, "node", '"n1"')
         require_type(operation, str, "operation", '"read"')
         require_type(key, str, "key", '"price"')
+        if not key:
+            raise BadInput(Problem("key", "", tr("packs.missing"), _argument_advice('key="price"'), missing=True))
         require_type(group, str | None, "group", '"eu"')
         names = [service.name for service in self._session.services]
         product = names[product_index(names, product)]
@@ -254,7 +260,7 @@ class Game:
         try:
             self._simulation.change_level(with_events(level, "requests", requests))
         except BadInput as error:
-            raise BadInput(*map(_with_argument_name, error.problems)) from None
+            raise BadInput(*(_as_argument_problem(problem, level, request) for problem in error.problems)) from None
         while True:
             self._simulation.advance(self._now_us + MILLISECOND_US)
             report = self._session.request_report(len(level.requests))
@@ -307,7 +313,20 @@ def submit_move(session: Session, text: str) -> MoveResponse:
     return session.operator.submit(move)
 
 
-def _with_argument_name(problem: Problem) -> Problem:
-    """Name the argument of `Game.send` instead of the key in the level's `requests`, which the caller never wrote."""
+def _as_argument_problem(problem: Problem, level: Level, request: ManualRequest) -> Problem:
+    """Speak of the argument of `Game.send`, and not of a key in the level's `requests`, which nobody wrote."""
     key = _POSITION_IN_REQUESTS.sub("", problem.thing)
-    return replace(problem, thing=_ARGUMENT_BY_REQUEST_KEY.get(key, key))
+    problem = replace(problem, thing=_ARGUMENT_BY_REQUEST_KEY.get(key, key))
+    if key != "value":
+        return problem
+    kind = workload_for(level, request.product).arguments.get(request.operation)
+    if kind is None:
+        return replace(problem, advice=tr("cli.leave-out"))
+    if problem.missing:
+        example = _EXAMPLE_PAIRS.get(kind, EXAMPLE_VALUES[kind])
+        return replace(problem, advice=_argument_advice(f"value={example}"))
+    return problem
+
+
+def _argument_advice(example: str) -> str:
+    return tr("api.pass-argument", example=example)

@@ -99,6 +99,7 @@ def move_or_remove(problem, text, line, column):
     owners = [(mapping, key) for mapping, key, mark in keys_in(tree) if (mark.line, mark.column) == (line, column)]
     moved = parameters(problem.advice, "spelling.belongs-under") or parameters(problem.advice, "spelling.top")
     removed = parameters(problem.advice, "spelling.remove-or") or parameters(problem.advice, "spelling.same-key")
+    removed = removed or problem.advice == tr("spelling.reads-and-write")
     if not owners or not (moved or removed):
         return None
     value = owners[0][0].pop(owners[0][1])
@@ -351,3 +352,20 @@ def test_the_advice_leads_from_a_blank_file_to_a_valid_level_in_two_steps():
     for _ in range(2):
         text += "".join(problem.advice.split("`")[1] + "\n" for problem in problems_of(text))
     assert problems_of(text) == ()
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "advice"),
+    [
+        ("faults:", "partitions:", "did you mean faults?"),
+        ("score:", "goal:", "did you mean score?"),
+        ("story:", "goal:", "did you mean teaches?"),
+        ("reads: 60%", "read: 60%, writes: 40%", "did you mean write?"),
+        ("reads: 60%", "reads: 60%, writes: 40%", "leaves the rest to `write`"),
+        ("cut: n3 | n1 n2", "between: [us, eu]", "did you mean cut?"),
+    ],
+)
+def test_a_guessed_key_leads_to_the_one_that_does_its_job(old, new, advice):
+    with pytest.raises(BadInput) as error:
+        load_text(LEVEL.replace(old, new))
+    assert advice in str(error.value)

@@ -23,7 +23,7 @@ _OTHER_WORDS = {
     "id": "name slug",
     "name": "title id label",
     "story": "description desc summary briefing intro scenario",
-    "teaches": "goal objective takeaway",
+    "teaches": "objective takeaway",
     "capgame": "version format apiversion",
     "cluster": "topology network",
     "regions": "datacenters dcs zones sites",
@@ -36,22 +36,23 @@ _OTHER_WORDS = {
     "kind": "type",
     "duration": "length time time-limit",
     "deadline": "timeout",
-    "faults": "nemesis failures events chaos",
+    "faults": "nemesis failures events chaos partitions outages incidents crashes",
     "at": "time start when",
     "for": "duration length lasts lasting",
     "say": "message text description alert",
     "was": "description",
     "moves": "actions",
     "allow": "allowed verbs",
-    "score": "slo slos sla scoring",
+    "score": "slo slos sla scoring goal goals target targets promises",
     "model": "consistency consistency-model",
     "uptime": "slo sla",
     "correctness": "accuracy safety",
     "plays": "tests",
     "expect": "assert asserts",
+    "write": "writes",
     "retry": "retries",
     # faults
-    "cut": "split netsplit net-split network-partition split-brain",
+    "cut": "split netsplit net-split network-partition split-brain between sides",
     "crash": "kill stop down fail",
     "pause": "freeze hang suspend gc",
     "restart": "reboot",
@@ -120,10 +121,12 @@ def suggest_key(key: str, known: Iterable[str], present: Collection[str], elsewh
 def key_for_value(key: str, value: object) -> str:
     """Return the key that an ambiguous one means with this value, or else `key`.
 
-    `consistency: 95%` is a promise and `consistency: causal` a model.
+    `consistency: 95%` is a promise and `consistency: causal` a model. A `goal` in words is what a level teaches.
     """
     if not isinstance(value, str):
         return key
+    if _plain(key) == "goal" and value[:1].isalpha():
+        return "teaches"
     if suggest_known_key(key, ("model", "correctness")):
         if value[:1].isdigit():
             return "correctness"

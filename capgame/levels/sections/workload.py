@@ -181,6 +181,8 @@ def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: Dia
         free = [name for name in known if name not in taken and name not in misnamed]
         if suggest_known_key(key, ("clients",)) and str(node[key]).endswith("/s"):
             advice = tr("spelling.belongs-under", key="clients", parent="cluster.regions.*")
+        elif READS_KEY in known and READS_KEY in node and suggest_known_key(key, ("write",)):
+            advice = tr("spelling.reads-and-write")
         elif meant := intended_key(key, node, workload, free):
             misnamed.append(meant)
             advice = tr("errors.did-you-mean", names=meant)
