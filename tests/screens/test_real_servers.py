@@ -10,6 +10,7 @@ from dataclasses import replace
 
 import pytest
 
+from capgame.api.levels import with_user_strategies
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -21,9 +22,11 @@ from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.state import PlaygroundState
 from capgame.real import BACKENDS, find_program
 from capgame.render.glyphs import RenderMode
+from capgame.strategies import STRATEGIES
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.preferences.options import PlayerOptions
+from capgame.tui.real.campaign import suggest_backend
 from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.logs import LogScreen
 from capgame.tui.real.playground import RealPlaygroundScreen, start_playground
@@ -421,6 +424,17 @@ async def test_a_debrief_offers_the_same_night_on_an_installed_server(tmp_path, 
         await shown(player, HomeScreen)
         assert not player.app.campaign.backend
         assert len(player.app.campaign.level.offers) == len(FIRST_CUT.offers)
+
+
+def test_no_server_is_offered_after_a_strategy_of_the_users(monkeypatch):
+    class OwnRaft(STRATEGIES["raft"]):
+        id = "own-raft"
+
+    monkeypatch.setattr("capgame.tui.real.campaign.installed", lambda _: True)
+    monkeypatch.setitem(STRATEGIES, "own-raft", OwnRaft)
+    level = with_user_strategies(FIRST_CUT, ["own-raft"])
+    offered = [suggest_backend(level, replace(idle_result(), offer=offer)) for offer in ("raft", "own-raft")]
+    assert offered == ["etcd", ""]
 
 
 @pytest.mark.parametrize("platform", [Platform(desktop=False), Platform(offers_servers=True)])

@@ -10,6 +10,7 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.real import BACKENDS, check_supported, choose_offer, find_backend, installed, supported_offers
 from capgame.records.progress import Progress, TemporaryProgress
+from capgame.strategies.user_strategies import is_built_in
 from capgame.tui.progress.campaign import Campaign, KnobValues
 from capgame.tui.progress.nights import FixedNightPicker
 from capgame.views.briefing.details import BriefingView
@@ -57,6 +58,11 @@ def planned_config(campaign: Campaign) -> RunConfig:
 
 
 def suggest_backend(level: Level, result: RunResult) -> str:
-    """Return an installed backend that can play this night, preferably with the same strategy; empty if none can."""
+    """Return an installed backend that can play this night, preferably with the same strategy; empty if none can.
+
+    No server runs a user's own strategy, so "play it on etcd" would be untrue after one.
+    """
+    if not all(is_built_in(part.strategy) for part in configure_run(level, offer=result.offer).parts):
+        return ""
     names = sorted(BACKENDS, key=lambda name: BACKENDS[name].strategy != result.strategy)
     return next((name for name in names if installed(name) and supported_offers(level, name, result.seed)), "")
