@@ -9,7 +9,7 @@ from itertools import zip_longest
 from capgame.analyses.account.items import Account
 from capgame.errors import sanitize, shorten
 from capgame.game.results.schema import RunResult
-from capgame.i18n import punctuate, tr
+from capgame.i18n import about_another_player, punctuate, tr
 from capgame.levels.level import Level
 from capgame.moves.parser import parse_timed_move
 from capgame.records.share_text import format_outcome
@@ -40,13 +40,16 @@ class ComparedRun:
     level: Level
     result: RunResult
     account: Account | None = None
+    origin: str = ""  # its file or sender, if the name doesn't say that
 
 
 def format_diff(left: ComparedRun, right: ComparedRun) -> str:
     diff = diff_results(left.result, right.result)
-    paragraphs = [_divergence_lines(diff, (left.name, right.name)), _table_lines(left, right)]
+    origins = [punctuate("{}: {}", run.name, run.origin) for run in (left, right) if run.origin]
+    paragraphs = [origins, _divergence_lines(diff, (left.name, right.name)), _table_lines(left, right)]
     if diff.second is not None:
-        paragraphs += [_item_lines(left), _item_lines(right)]
+        with about_another_player():
+            paragraphs += [list(_item_lines(left)), list(_item_lines(right))]
     return sanitize(join_paragraphs(*map(list, paragraphs)))
 
 

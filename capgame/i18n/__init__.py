@@ -36,6 +36,7 @@ from capgame.i18n.locales import LANGUAGE_VARIABLE, find_language, locale_langua
 from capgame.i18n.messages import (
     UNIT_PLACEHOLDERS,
     Wording,
+    about_another_player,
     as_sentence,
     capitalize,
     current_language,
@@ -83,6 +84,7 @@ __all__ = [
     "ReasonCode",
     "Unit",
     "Wording",
+    "about_another_player",
     "as_reason",
     "as_sentence",
     "capitalize",

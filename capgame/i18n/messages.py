@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from functools import cache, reduce
 from string import Formatter
 from typing import Any
@@ -28,6 +29,7 @@ UNIT_PLACEHOLDERS = frozenset(("unit", "units", "Units", "UNITS", "a_unit", "A_u
 _HEADING_MAX = 20  # characters; in a text this short and without punctuation, a space is deliberate
 
 _language = ENGLISH
+_is_about_another_player = ContextVar("is_about_another_player", default=False)
 
 
 def current_language() -> str:
@@ -55,8 +57,20 @@ def using_language(language: str) -> Iterator[None]:
         set_language(before)
 
 
+@contextmanager
+def about_another_player() -> Iterator[None]:
+    """Describe a run that may not be the reader's: inside the block, `others.ID` replaces a message that says "you"."""
+    token = _is_about_another_player.set(True)
+    try:
+        yield
+    finally:
+        _is_about_another_player.reset(token)
+
+
 def tr(id_: str, /, **named: Any) -> str:
     """Format a message in the current language, or in English if it has no translation."""
+    if _is_about_another_player.get() and f"others.{id_}" in catalogue("others"):
+        id_ = f"others.{id_}"
     if level_words().units and (text := _with_unit(id_, named)):
         return text
     if _language != ENGLISH and (translated := translation(_language, id_.partition(".")[0]).get(id_)):

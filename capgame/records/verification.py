@@ -17,7 +17,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
-from capgame.errors import BadInput, NotVerified, Problem, Undecided, shorten
+from capgame.errors import BadInput, NotVerified, Problem, Undecided, shorten, with_advice
 from capgame.game.headless import no_hook
 from capgame.game.results.comparison import first_difference
 from capgame.game.results.schema import RULES_VERSION, MoveResult, RunResult
@@ -62,7 +62,8 @@ def verify(
     level = load_replay_level(replay)
     if level.hash != replay.level_hash:
         why = tr("records.other-level", id=level.id, hash=level.hash)
-        raise NotVerified(tr("records.other-hash", why=why, level_hash=replay.level_hash), of=replay.name)
+        message = tr("records.other-hash", why=why, level_hash=replay.level_hash)
+        raise NotVerified(with_advice(message, tr("records.altered") if replay.whole else ""), of=replay.name)
 
     def read_in_full(session: Session) -> None:
         session.full_rounds = None  # a replay states its number of events
@@ -118,31 +119,42 @@ def _repaired_level(replay: Replay, name: str) -> Level:
         with suppress(BadInput):
             if (level := load_embedded_level(text, name)).hash == replay.level_hash:
                 return level
-    return load_embedded_level(source, name)
+    return load_embedded_level(source, name, may_be_altered=replay.whole)
 
 
-def load_embedded_level(source: str, name: str) -> Level:
-    """Load a recording's level. Its plays do not affect the run, so they are dropped if they are no longer valid."""
+def load_embedded_level(source: str, name: str, *, may_be_altered: bool = False) -> Level:
+    """Load a recording's level. Its plays do not affect the run, so they are dropped if they are no longer valid.
+
+    A replay's text `may_be_altered` on its way, unlike a code, which has a checksum.
+    """
     try:
         return load_text(source, name)
     except BadInput as refusal:
         from capgame.levels.editing.rewrite import replace_keys
 
-        try:
+        with suppress(BadInput):
             return load_text(replace_keys(source, {"plays": None}), name)
-        except BadInput:
-            raise BadInput(*_with_load_advice(refusal.problems)) from None
+        problems = refusal.problems
+    strategy_problem = _with_load_advice(problems)
+    if may_be_altered and (strategy_problem is None or _has_collapsed_spaces(source)):
+        raise BadInput(replace(problems[0], advice=tr("records.altered")))  # a recipient has no file to mend
+    raise BadInput(*([strategy_problem] if strategy_problem else problems))
 
 
-def _with_load_advice(problems: Sequence[Problem]) -> Sequence[Problem]:
-    """Return only the first offer of an unknown strategy, if any, because the other problems follow from it.
+def _with_load_advice(problems: Sequence[Problem]) -> Problem | None:
+    """Return the first offer of an unknown strategy, if any. The other problems follow from it.
 
     It advises `--load`, since the reader of a recording cannot pick another strategy.
     """
     for problem in problems:
         if problem.value and re.search(r"\bstrategies(\.[^.]+|\[\d+\])?$", problem.thing):
-            return [replace(problem, advice=tr("api.load-strategy"))]
-    return problems
+            return replace(problem, advice=tr("api.load-strategy"))
+    return None
+
+
+def _has_collapsed_spaces(source: str) -> bool:
+    """Return whether every indentation is one space, which makes an offer's knobs look like strategies."""
+    return "\n " in source and "  " not in source
 
 
 def _describe_differences(replay: Replay, result: RunResult, traced: bool) -> Iterator[str]:
