@@ -29,11 +29,17 @@ class Act(NamedTuple):
 
 
 FIRST_HARD_ACT = 4  # of the main campaign; the ending before it also offers On Call
+OWN_LEVELS = "(own)"  # in place of a pack's id, for the list of the levels that are in none
 _NUMERALS = ("I", "II", "III", "IV", "V")
 
 
 def levels_in_campaign(levels: Sequence[Level], campaign: str) -> tuple[Level, ...]:
     return tuple(level for level in levels if level.campaign == campaign)
+
+
+def listed_under(level: Level) -> str:
+    """Return the id of the pack in whose list the game shows a level, or `OWN_LEVELS`."""
+    return level.campaign if has_place(level) else OWN_LEVELS
 
 
 def main_line(levels: Sequence[Level]) -> list[Level]:
@@ -77,7 +83,7 @@ def levels_in_ending(level: Level, levels: Sequence[Level]) -> list[Level]:
 
 
 def is_in_pack(level: Level) -> bool:
-    """Return False for a user's level that has no manifest, and so is only listed with On Call."""
+    """Return False for a user's level that has no manifest. Its `campaign` is On Call only for saves and JSON."""
     return level.shipped or level.campaign != ON_CALL_CAMPAIGN
 
 
@@ -90,6 +96,13 @@ def pack_for_level(level: Level, packs: Sequence[Pack] = ()) -> Pack:
     """Return a level's pack: one of `packs`, a shipped one, or the one around its file."""
     known = (pack for pack in (*packs, *index_levels().packs.values()) if pack.id == level.campaign)
     return next(known, None) or find_enclosing_pack(Path(level.path)) or Pack(Path(), level.campaign, level.campaign)
+
+
+def pack_that_lists(level: Level, packs: Sequence[Pack] = ()) -> Pack:
+    """Like `pack_for_level`, but with a stand-in for the list of the levels that are in no pack."""
+    if has_place(level):
+        return pack_for_level(level, packs)
+    return Pack(Path(), OWN_LEVELS, tr("cli.your-levels"), tr("home.own-description"))
 
 
 def main_act(number: int) -> Act:

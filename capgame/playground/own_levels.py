@@ -1,13 +1,15 @@
-"""The levels that the player has written or received. The save records their paths, so that they can be listed."""
+"""The levels that the player has written, played or received. The save records their paths, to list them."""
 
 from __future__ import annotations
 
+import os
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
 from capgame.errors import BadInput
 from capgame.levels.index import level_key
+from capgame.levels.level import Level
 from capgame.levels.loader import load_file
 from capgame.records.progress import Progress
 
@@ -29,6 +31,13 @@ class OwnLevel(NamedTuple):
 
 def register_own_level(progress: Progress, file: Path, title: str) -> None:
     progress.choose(**{OWN_LEVELS_KEY: {str(file.absolute()): title}})
+
+
+def register_played_level(progress: Progress, level: Level) -> None:
+    """List the level's file, unless it has none or the player has removed it from the list."""
+    file = Path(level.path).absolute()
+    if os.path.isfile(file) and str(file) not in progress.table(OWN_LEVELS_KEY):  # noqa: PTH113 (takes any name)
+        register_own_level(progress, file, level.title)
 
 
 def unregister_own_level(progress: Progress, file: Path) -> None:

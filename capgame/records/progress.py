@@ -37,6 +37,7 @@ from capgame.records.save_entries import (
     recent_runs,
     record_for_text,
     record_result,
+    rescore_best_run,
     stars_and_score,
     table_at,
     text_entries,
@@ -130,6 +131,10 @@ class Progress:
         `replayed` is their best run played again on that text, or None if it can't be played there.
         """
         self._file.change(lambda document: assign_old_results(document, level, replayed))
+
+    def rescore_best_run(self, level: str, replayed: RunResult) -> None:
+        """Replace the result of the best run on one text of a level with the one that it has under today's rules."""
+        self._file.change(lambda document: rescore_best_run(document, level, replayed))
 
     def is_from_earlier_text(self, level: Level) -> bool:
         """Return whether the level was played, but not since it was edited."""

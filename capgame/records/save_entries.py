@@ -147,18 +147,48 @@ def old_results(level: SaveEntry, key: str) -> SaveEntry:
 
 
 def assign_old_results(document: SaveDocument, key: str, replayed: RunResult | None) -> None:
-    """Set apart the results whose text is unknown. If their best was `replayed` alike, they count for that text."""
+    """Set apart the results whose text is unknown. They count for the text of `replayed` if that may be theirs."""
     level = _level_entry(document, key)
     results = deepcopy(old_results(level, key))
     texts = {UNKNOWN_TEXT: results} | text_entries(level)
-    if replayed is not None and _is_same_outcome(table_at(results, "best"), replayed):
+    if replayed is not None and _may_be_same_text(table_at(results, "best"), replayed):
         texts.setdefault(replayed.level.hash, deepcopy(results))
     level[TEXTS_KEY] = texts
 
 
-def _is_same_outcome(saved: SaveEntry, result: RunResult) -> bool:
-    """Return whether the result equals a saved run in every figure that was saved. The oldest saves lack some."""
-    return all(saved[name] == value for name, value in _run_summary(result).items() if name in saved)
+def rescore_best_run(document: SaveDocument, key: str, replayed: RunResult) -> None:
+    """Give the best run on a text the result of its replay. The level's own entry keeps the stars that were earned."""
+    entry = text_entries(_level_entry(document, key)).get(replayed.level.hash)
+    if entry is None or not _changed_figures(table_at(entry, "best"), replayed):
+        return
+    before = stars_and_score(entry)
+    today = best_entry((replayed.stars, replayed.score))
+    if NO_REWIND_KEY in entry and best_without_rewind(entry) >= min(before, stars_and_score(today)):
+        entry[NO_REWIND_KEY] = dict(today)
+    entry["best"] = _run_summary(replayed)
+    for totals in (entry, table_at(table_at(entry, "offers"), replayed.offer)):
+        totals |= today
+        totals["won"] = max(1, totals.get("won", 0)) if replayed.won else 0
+    if replayed.stars < ALL_STARS:
+        entry.pop(FEWEST_MOVES_KEY, None)
+
+
+def _may_be_same_text(saved: SaveEntry, result: RunResult) -> bool:
+    """Return whether a saved run differs from its replay by no more than a change of rules explains.
+
+    Rules decide which answers are wrong, and what they cost. Only an edit changes the moves that are made, the requests
+    that fail, the points for a share of right answers, or the stars for a score.
+    """
+    changed = _changed_figures(saved, result)
+    has_other_night = not changed.isdisjoint(("moves", "uptime", "uptime_ppm"))
+    has_other_target = "truth" in changed and "truth_ppm" in saved and "truth_ppm" not in changed
+    has_other_stars = "stars" in changed and "score" not in changed
+    return not (has_other_night or has_other_target or has_other_stars)
+
+
+def _changed_figures(saved: SaveEntry, result: RunResult) -> set[str]:
+    """Return the names of the saved figures in which the result differs. The oldest saves lack some."""
+    return {name for name, value in _run_summary(result).items() if saved.get(name, value) != value}
 
 
 def _level_entry(document: SaveDocument, key: str) -> SaveEntry:

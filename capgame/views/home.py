@@ -16,7 +16,8 @@ from capgame.levels.campaign import (
     act_by_number,
     in_map_order,
     level_to_resume,
-    pack_for_level,
+    listed_under,
+    pack_that_lists,
     position_label,
     required_level,
 )
@@ -171,7 +172,7 @@ def home_view(
 ) -> HomeView:  # fmt: skip
     """Build the home screen of one campaign's `levels`. `chosen` and the keys of `records` are level keys."""
     level = next(level for level in levels if level_key(level) == chosen)
-    menu = dict.fromkeys((*packs, pack_for_level(level, packs)))
+    menu = {pack.id: pack for pack in (*packs, pack_that_lists(level, packs))}.values()
     best = records.get(chosen)
     prerequisite = required_level(level, levels, career)
     return HomeView(
@@ -182,7 +183,7 @@ def home_view(
         level_number=position_label(level),
         story=tr_prose(level.story).strip(),
         lesson=tr_prose(level.teaches).strip() if best and is_solved(level, best.stars) else "",
-        campaign=level.campaign,
+        campaign=listed_under(level),
         packs=tuple(PackView(pack.id, tr_prose(pack.title), tr_prose(pack.description)) for pack in menu),
         best=best,
         topic=_topic(level),

@@ -7,9 +7,9 @@ import pytest
 import capgame
 from capgame.game.headless import run_level
 from capgame.i18n import tr
-from capgame.levels.catalogue import find_level
+from capgame.levels.catalogue import find_level, load_catalogue
 from capgame.levels.loader import load_file, load_text
-from capgame.playground.own_levels import list_own_levels, register_own_level
+from capgame.playground.own_levels import list_own_levels, register_own_level, unregister_own_level
 from capgame.records.progress import Progress
 from capgame.strategies import STRATEGIES
 from capgame.tui.app import launch
@@ -173,3 +173,32 @@ def test_received_level_never_replaces_an_own_one_with_its_id(tmp_path):
     open_level(tmp_path, HARDER).mark_received(None)
     assert {level.hash for level in list_own_levels(Progress(tmp_path))} == {KIOSK.hash, HARDER.hash}
     assert own.read_text(encoding="utf-8") == TEXT
+
+
+def test_a_played_file_is_listed_with_the_players_own_levels_and_not_in_on_call(tmp_path):
+    file = tmp_path / "kiosk.yaml"
+    file.write_text(TEXT, encoding="utf-8")
+    level = find_level(str(file))
+    campaign = Campaign(level, Progress(tmp_path), load_catalogue)
+    campaign.record_result(run_level(level).result, ())
+    home = campaign.home()
+    assert ([station.id for station in home.stations], home.packs[home.pack_index].title) == (["kiosk"], "Your levels")
+    assert campaign.next_level() is None
+    campaign.select_where_left_off("on-call")
+    assert "kiosk" not in [station.id for station in campaign.home().stations]
+    assert [own.file for own in list_own_levels(Progress(tmp_path))] == [file]
+
+
+def test_playing_does_not_list_a_file_that_the_player_removed_from_the_list(tmp_path):
+    file = tmp_path / "kiosk.yaml"
+    file.write_text(TEXT, encoding="utf-8")
+    unregister_own_level(Progress(tmp_path), file)
+    play(tmp_path, load_file(file))
+    assert not list_own_levels(Progress(tmp_path))
+
+
+def test_best_of_an_older_version_is_not_rescored_for_another_correctness_target(tmp_path):
+    text = TEXT.replace("raft: {leader: n1}", "crdt: {}").replace("60%", "60%, correctness: 50%")
+    score = play_in_older_version(tmp_path, load_text(text))
+    best = open_level(tmp_path, load_text(text.replace("50%", "70%"))).briefing().best
+    assert (best.score, best.is_from_earlier_text) == (score, True)

@@ -529,7 +529,7 @@ class Navigator:
 
         is_finished = isinstance(self._app.screen, DebriefScreen | EndingScreen)
         if is_finished and self.home_screen is None and self.campaign is self._player_campaign:
-            self.campaign.select_where_left_off(self.campaign.level.campaign)
+            self.campaign.select_where_left_off(self.campaign.current_list)
         await self._open_home()
 
     async def _open_home(self) -> None:

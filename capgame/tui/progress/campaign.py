@@ -27,7 +27,7 @@ from capgame.levels.placement import Placement
 from capgame.records.progress import Progress
 from capgame.strategies import STRATEGIES
 from capgame.tui.engine.in_process import run_at_once
-from capgame.tui.progress.courses import check_old_best, read_course, write_course
+from capgame.tui.progress.courses import read_course, update_best_run, write_course
 from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
 
@@ -111,15 +111,15 @@ class Campaign:
         main_only = None if "levels" in vars(self) else self._main_only
         return main_only.levels if main_only else self.levels
 
-    @cached_property
+    @property
     def packs(self) -> tuple[Pack, ...]:
-        """The campaigns in menu order, including that of an initial level from elsewhere."""
-        from capgame.levels.campaign import pack_for_level
+        """The campaigns in menu order, including that of an initial level from elsewhere, and the player's own."""
+        from capgame.levels.campaign import listed_under, pack_that_lists
 
         packs = {pack.id: pack for pack in (self._main_only or self.catalogue).packs}
         for level in self._known_levels:
-            if level.campaign not in packs:
-                packs[level.campaign] = pack_for_level(level)
+            if listed_under(level) not in packs:
+                packs[listed_under(level)] = pack_that_lists(level)
         return tuple(packs.values())
 
     def preload(self) -> None:
@@ -167,15 +167,15 @@ class Campaign:
 
     def next_night(self, wanted: str = "", *, watch: bool = False) -> str:
         """Return the seed for the next attempt at the selected level."""
-        self._check_old_best()
+        self.check_best_run()
         return self._nights.next(self.level, wanted, watch=watch)
 
-    def _check_old_best(self) -> None:
-        """Call `check_old_best` once for a text, because it may take a run."""
+    def check_best_run(self) -> None:
+        """Bring a best run from an older version up to date. That is done once for a text, as it may take a run."""
         text = self.key, self.level.hash
         if text not in self._checked_texts:
             self._checked_texts.add(text)
-            check_old_best(self.progress, self.level)
+            update_best_run(self.progress, self.level)
 
     @property
     def selected_offer(self) -> str:
@@ -333,9 +333,17 @@ class Campaign:
         return CampaignRecord(stars, opened, last if isinstance(last, str) else "")
 
     def _levels_in(self, campaign: str) -> tuple[Level, ...]:
-        from capgame.levels.campaign import levels_in_campaign
+        from capgame.levels.campaign import listed_under
 
-        return levels_in_campaign(self._known_levels if campaign == MAIN_CAMPAIGN else self.levels, campaign)
+        levels = self._known_levels if campaign == MAIN_CAMPAIGN else self.levels
+        return tuple(level for level in levels if listed_under(level) == campaign)
+
+    @property
+    def current_list(self) -> str:
+        """The id of the pack that lists the selected level."""
+        from capgame.levels.campaign import listed_under
+
+        return listed_under(self.level)
 
     def select_where_left_off(self, campaign: str = "") -> None:
         """Select the level where the player left off in a campaign.
@@ -343,14 +351,15 @@ class Campaign:
         The default is the user's first pack, or else the main campaign, until the player has tried it. From then on it
         is the campaign played last.
         """
-        from capgame.levels.campaign import level_to_resume
+        from capgame.levels.campaign import OWN_LEVELS, level_to_resume, listed_under
 
         career = self._campaign_progress
         if not campaign:
-            first = next((pack.id for pack in self.packs if not pack.shipped), MAIN_CAMPAIGN)
+            own_packs = (pack.id for pack in self.packs if not pack.shipped and pack.id != OWN_LEVELS)
+            first = next(own_packs, MAIN_CAMPAIGN)
             tried_first = any(level_key(level) in career.stars for level in self._levels_in(first))
             last = self._find(career.last)
-            campaign = last.campaign if last and tried_first else first
+            campaign = listed_under(last) if last and tried_first else first
         self.level = level_to_resume(self._levels_in(campaign) or self.levels, career)
 
     def achievements(self) -> tuple[AchievementView, ...]:
@@ -366,9 +375,15 @@ class Campaign:
         self, result: RunResult, course: Sequence[ScoreSample] | None, *, went_back: bool = False
     ) -> tuple[Achievement, ...]:
         """Record a finished run and return the achievements that it newly earned."""
+        from capgame.levels.campaign import OWN_LEVELS
+
         self.progress.record(result, went_back=went_back, key=self.key, is_editable=not self.level.shipped)
         if course is not None and (not went_back or self.results.best_went_back(self.key)):
             self.save_course(result, course)
+        if self.current_list == OWN_LEVELS:
+            from capgame.playground.own_levels import register_played_level
+
+            register_played_level(self.progress, self.level)
         return () if self.level.is_attack else self.award_achievements(result)
 
     def award_achievements(self, result: RunResult) -> tuple[Achievement, ...]:
@@ -397,7 +412,7 @@ class Campaign:
         from capgame.views.home import home_view, suggest_next_level
         from capgame.week import find_record_to_resume, this_week
 
-        levels, records, career = self._levels_in(self.level.campaign), self._records, self._campaign_progress
+        levels, records, career = self._levels_in(self.current_list), self._records, self._campaign_progress
         home, achievements = home_view(levels, records, career, chosen=self.key, packs=self.packs), self.achievements()
         week = find_record_to_resume(self.progress, this_week())
         done = sum(achievement.done for achievement in achievements)
@@ -426,7 +441,7 @@ class Campaign:
         """Return the briefing's view for the current level and plan."""
         from capgame.views.briefing.details import briefing_view
 
-        self._check_old_best()
+        self.check_best_run()
         view = briefing_view(
             self.level,
             offer=self.offer,
@@ -559,13 +574,13 @@ class Campaign:
         """Return the side levels to offer after the selected level."""
         from capgame.levels.campaign import side_levels_to_offer
 
-        return side_levels_to_offer(self.level, self._levels_in(self.level.campaign), self._campaign_progress)
+        return side_levels_to_offer(self.level, self._levels_in(self.current_list), self._campaign_progress)
 
     def next_level(self) -> Level | None:
         """Return the level of the main line to go on with, if it is unlocked."""
         from capgame.levels.campaign import next_level
 
-        return next_level(self._levels_in(self.level.campaign), self._campaign_progress, self.key)
+        return next_level(self._levels_in(self.current_list), self._campaign_progress, self.key)
 
 
 def _saved_best_run(progress: Progress, level: Level) -> SavedRun | None:

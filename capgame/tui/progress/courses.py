@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
+from capgame.game.results.schema import RULES_VERSION, RunResult
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.records.progress import Progress
 from capgame.tui.engine.in_process import run_at_once
 
+if TYPE_CHECKING:
+    from capgame.records.best_run import SavedRun
+
 COURSES_SAVE_KEY = "courses"  # by level key
 TEXT_COURSES_SAVE_KEY = "text-courses"  # of levels that can be edited: by level key, then by hash
+RULES_KEY = "rules"  # in the course of a level that can be edited: the rules version that gave its score
 
 
 def read_course(progress: Progress, level: Level) -> dict[str, Any]:
@@ -31,23 +36,44 @@ def write_course(progress: Progress, level: Level, course: dict[str, Any]) -> No
         return
     stored = progress.table(TEXT_COURSES_SAVE_KEY, key)
     courses = {text: stored[text] for text in progress.played_texts(key) if text in stored}
-    courses[level.hash] = course
+    courses[level.hash] = course | {RULES_KEY: RULES_VERSION}
     progress.choose(**{TEXT_COURSES_SAVE_KEY: progress.table(TEXT_COURSES_SAVE_KEY) | {key: courses}})
 
 
-def check_old_best(progress: Progress, level: Level) -> None:
-    """Replay a best run that an older version saved without its text, and note whether it holds on this one."""
-    key = level_key(level)
-    old_score = progress.old_best_score(key)
-    if level.shipped or old_score is None or level.hash in progress.played_texts(key):
+def update_best_run(progress: Progress, level: Level) -> None:
+    """Play the best run of a user's level again if an older version saved it, and keep it with today's score."""
+    if level.shipped:
         return
     from capgame.records.best_run import parse_saved_run  # imported late: it needs the simulator
 
-    best = parse_saved_run(progress.table(COURSES_SAVE_KEY, key))
-    if best is None or best.score != old_score:
+    key = level_key(level)
+    course = read_course(progress, level)
+    saved = parse_saved_run(course)
+    names_text = level.hash in progress.played_texts(key)
+    best = progress.for_text(level).best_run(key)
+    saved_score = best.score if names_text and best else progress.old_best_score(key)
+    is_up_to_date = names_text and _has_current_rules(course)
+    if saved is None or saved.score != saved_score or is_up_to_date:
         return
+    replayed = _replay(saved, level)
+    if not names_text:
+        progress.assign_old_results(key, replayed)
+    if replayed is None or level.hash not in progress.played_texts(key):
+        return
+    progress.rescore_best_run(key, replayed)
+    if replayed.score != saved.score:  # its score over time no longer holds
+        course = course | {"score": replayed.score, "course": ""}
+    write_course(progress, level, course)
+
+
+def _has_current_rules(course: dict[str, Any]) -> bool:
+    """A newer version's score is left alone too."""
+    rules = course.get(RULES_KEY)
+    return isinstance(rules, int) and rules >= RULES_VERSION
+
+
+def _replay(saved: SavedRun, level: Level) -> RunResult | None:
     try:
-        replayed = run_at_once(best.choices.run, level, traced=False).result
+        return run_at_once(saved.choices.run, level, traced=False).result
     except Exception:  # the level may no longer have its strategy or nodes, and a user's strategy may raise anything
-        replayed = None
-    progress.assign_old_results(key, replayed)
+        return None
