@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from capgame.analyses.comparison import compare_run
@@ -82,9 +82,12 @@ class CapturedRun:
     @property
     @in_level_words
     def text(self) -> str:
-        """The report that `capgame run` prints, with any help marked. Its command would need a custom level's file."""
+        """The report that `capgame run` prints, with any help marked, and without the better play that it may name.
+
+        Its command would need a custom level's file.
+        """
         report = text_report if self.level.shipped else report_without_command
-        text = report(self.run, self.summary)
+        text = report(self.run, replace(self.summary, advice=""))
         return f"{text.replace('★', '✧')}\n\n{tr('overview.assisted')}" if self.went_back else text
 
     @cached_property

@@ -34,10 +34,7 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
         [escape_markdown(overview.introduction(captured))],
         [escape_markdown(overview.story(captured))],
         *([f"## {part.heading}", "", *_bullets(part.lines)] for part in overview.opening_sections(captured)),
-        [_heading("overview.chart"), "", *(f"    {line}".rstrip() for line in comparison_text(captured))],
-        [tr("overview.chart-about")],
-        [f"{number}. {escape_markdown(line)}" for number, line in enumerate(comparison_lines(captured), 1)],
-        *_lesson_parts(captured),
+        *_spoiler_parts(captured),
         [_heading("pages.impact"), "", *_meter_table(captured)],
         _impact_lines(captured),
         [_heading("pages.timeline"), "", *_timeline_table(captured)],
@@ -65,6 +62,18 @@ def _table_row(*cells: object) -> str:
     return f"| {' | '.join(escape_markdown(str(cell)) for cell in cells)} |"
 
 
+def _spoiler_parts(captured: CapturedRun) -> Iterator[list[str]]:
+    state = "" if overview.hides_spoilers(captured) else " open"
+    yield [f"<details{state}><summary>{tr('overview.spoilers')}</summary>"]
+    yield [_heading("overview.chart"), "", *(f"    {line}".rstrip() for line in comparison_text(captured))]
+    yield [tr("overview.chart-about")]
+    yield [f"{number}. {escape_markdown(line)}" for number, line in enumerate(comparison_lines(captured), 1)]
+    yield from _lesson_parts(captured)
+    if advice := captured.summary.advice:
+        yield [_heading("pages.to-try"), "", escape_markdown(advice)]
+    yield ["</details>"]
+
+
 def _lesson_parts(captured: CapturedRun) -> Iterator[list[str]]:
     lesson = overview.lesson(captured)
     if lesson.text or lesson.question or lesson.sources:
@@ -76,8 +85,6 @@ def _lesson_parts(captured: CapturedRun) -> Iterator[list[str]]:
 
 def _closing_parts(captured: CapturedRun, file_name: str, site: str) -> Iterator[list[str]]:
     invitation = overview.invitation(captured, file_name, site)
-    if advice := captured.summary.advice:
-        yield [_heading("pages.to-try"), "", escape_markdown(advice)]
     yield [_heading("overview.play"), "", escape_markdown(invitation.text)]
     if invitation.command:
         yield ["```sh", sanitize(invitation.command), "```"]

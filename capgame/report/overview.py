@@ -76,6 +76,11 @@ def opening_sections(captured: CapturedRun, *, has_rows: bool = False) -> tuple[
     )
 
 
+def hides_spoilers(captured: CapturedRun) -> bool:
+    """Return whether the other plays and the lesson are folded away, because they tell how to do better."""
+    return not (captured.result.won and captured.result.stars == 3)
+
+
 def lesson(captured: CapturedRun) -> Lesson:
     view = lesson_view(captured.level, captured.result, captured.summary.luck, captured.summary.account.omission)
     return Lesson(view.with_rule, view.ask, tuple(source.strip() for source in captured.level.debrief.sources))

@@ -9,6 +9,7 @@ from capgame.render.charts.ledger import STATE_STYLES
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
 from capgame.report.html import Markup, escape_html
+from capgame.report.result_rows import best_known_html, report_table
 from capgame.report.trade_off import comparison_lines, comparison_svg
 from capgame.views.ledger import final_ledger_bar
 
@@ -20,7 +21,7 @@ def opening(captured: CapturedRun) -> Markup:
 
 
 def chart_and_lesson(captured: CapturedRun) -> Markup:
-    """Below three stars they are folded away, because they tell how to do better."""
+    """Return the spoilers: the best known plays as rows and as a chart, and the lesson."""
     legend = _element("p", tr("overview.chart-about")) + _list("ol", comparison_lines(captured))
     chart = _section(tr("overview.chart"), comparison_svg(captured) + legend)
     lesson = overview.lesson(captured)
@@ -28,9 +29,10 @@ def chart_and_lesson(captured: CapturedRun) -> Markup:
     if lesson.sources:
         body += _element("h3", tr("overview.sources")) + _list("ul", lesson.sources)
     sections = chart + (_section(tr("overview.lesson"), body) if body else "")
-    state = " open" if captured.result.won and captured.result.stars == 3 else ""
+    state = "" if overview.hides_spoilers(captured) else " open"
     summary = _element("summary", tr("overview.spoilers"))
-    return Markup(f'<details id="spoilers"{state}>{summary}<div class="prose charts">{sections}</div></details>')
+    rows = f'<div class="wide">{best_known_html(report_table(captured))}</div>'
+    return Markup(f'<details id="spoilers"{state}>{summary}{rows}<div class="prose charts">{sections}</div></details>')
 
 
 def closing(captured: CapturedRun, file_name: str, site: str) -> Markup:

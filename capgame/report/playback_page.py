@@ -16,7 +16,7 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import Charge
 from capgame.game.service import Service
 from capgame.history.operation import Operation
-from capgame.i18n import in_level_words, region_name, tr, tr_prose
+from capgame.i18n import about_another_player, in_level_words, region_name, tr, tr_prose
 from capgame.records.replay_file import parse_replay
 from capgame.records.share_text import OUTCOME_LABELS, format_stars
 from capgame.records.verification import load_replay_level, verify
@@ -30,7 +30,7 @@ from capgame.report import overview, overview_html
 from capgame.report.budget_history import answered_at, budgets_over_time
 from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.html import interactive_page
-from capgame.report.result_rows import report_table, table_html
+from capgame.report.result_rows import report_table, runs_html
 from capgame.values.units import SECOND_US, format_clock, format_fraction
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.shift.builder import build_shift_view
@@ -156,7 +156,8 @@ def page_of_replay(replay: str, file_name: str, site: str) -> str:
     parsed = parse_replay(replay, file_name)
     recorder = FrameRecorder(load_replay_level(parsed))
     result = verify(parsed, recorder.on_session_start, recorder.hooks).result
-    return playback_page(recorder.finish(result, parsed.went_back), file_name, site)
+    with about_another_player():
+        return playback_page(recorder.finish(result, parsed.went_back), file_name, site)
 
 
 @in_level_words
@@ -171,7 +172,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
     fields = {
         "title": tr_prose(level.title),
         "introduction": overview.introduction(captured),
-        "rows": table_html(report_table(captured)),
+        "rows": runs_html(report_table(captured)),
         "story": overview.story(captured),
         "opening": overview_html.opening(captured),
         "chart_and_lesson": overview_html.chart_and_lesson(captured),

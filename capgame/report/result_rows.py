@@ -30,6 +30,16 @@ def report_table(captured: CapturedRun) -> ResultTable:
     return replace(table, runs=tuple(replace(row, name=name) for row, name in zip(table.runs, names, strict=False)))
 
 
+def runs_html(table: ResultTable) -> Markup:
+    """Return the rows of the reported run. The best known plays would spoil the level."""
+    return table_html(replace(table, others=()))
+
+
+def best_known_html(table: ResultTable) -> Markup:
+    """Return the run's row above those of the best known plays, or nothing if there are none."""
+    return table_html(replace(table, runs=table.runs[:1])) if table.others else Markup("")
+
+
 def table_html(table: ResultTable) -> Markup:
     correctness_limit = " · ".join(filter(None, (table.correctness_limit[0], table.contracts)))
     columns = (

@@ -59,7 +59,7 @@ def test_markdown_report_escapes_untrusted_text() -> None:
     """Code blocks are exempt, and every table row keeps its number of cells."""
     prose = markdown_report(shot()).partition("```")[0]
     assert EVIL not in prose
-    assert not re.search(r"(?<!\\)<", prose)
+    assert not re.search(r"(?<!\\)<(?!/?(?:details|summary)\b)", prose)
     tables = [line for line in prose.splitlines() if line.startswith("|")]
     assert {len(re.findall(r"(?<!\\)\|", line)) for line in tables} == {3, 6}
 
@@ -195,3 +195,14 @@ def test_asciicast_shows_the_whole_report_and_restores_the_cursor() -> None:
     assert max(map(len, pages)) < 24
     assert {line for page in pages for line in page} == {*text_report(shot().run, shot().summary).splitlines()[:-1]}
     assert "\x1b[?25h" in events[-1][2]
+
+
+@pytest.mark.slow
+def test_a_better_play_is_named_only_inside_the_spoilers() -> None:
+    captured = shot()
+    advice = "Better on this night: a secret."
+    other = CapturedRun(captured.run, captured.views)
+    vars(other).update(summary=replace(captured.summary, advice=advice), trade_off=captured.trade_off)
+    report = markdown_report(other)
+    assert report.index("<details") < report.index(advice) < report.index("</details>")
+    assert advice not in other.text

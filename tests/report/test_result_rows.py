@@ -55,7 +55,11 @@ async def test_page_of_a_custom_level_has_the_best_plays_of_the_result():
     analysis = DebriefAnalysis(level, result, best=None, unlocked=offers)
     await analysis.load_rows(INLINE)
     page = page_of_replay(format_replay(result, level), "my level.html", "")
-    assert re.findall(r"<td>([^<]+)</td></tr>", page) == [row.verdict for row in analysis.table.rows]
+    in_the_open, _, spoilers = page.partition('<details id="spoilers">')
+    shown, folded = (re.findall(r"<td>([^<]+)</td></tr>", part) for part in (in_the_open, spoilers))
+    assert shown == [row.verdict for row in analysis.table.runs]
+    assert folded == [row.verdict for row in (analysis.table.runs[0], *analysis.table.others)]
+    assert analysis.table.others
     assert analysis.trade_off.describe(analysis.trade_off.better_play) in unescape(page)
 
 

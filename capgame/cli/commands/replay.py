@@ -9,6 +9,7 @@ from typing import Any
 
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.hidden_answers import HIDE_ANSWERS, level_to_share, refuse_unused_flag
 from capgame.cli.invitation import print_invitation, recording_arguments
 from capgame.cli.output import print_error, print_json
 from capgame.cli.recordings import (
@@ -23,7 +24,8 @@ from capgame.cli.terminal import run_on_terminal
 from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
-from capgame.i18n import join_names, tr, tr_lazy
+from capgame.i18n import about_another_player, join_names, tr, tr_lazy
+from capgame.levels.level import Level
 from capgame.puzzles.defence import describe_attack
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import clean_code, encode_run_if_it_fits
@@ -38,6 +40,7 @@ REPLAY_ARGUMENTS = (
     CliArgument("--verify", tr_lazy("usage.replay-verify")),
     CliArgument("--look", tr_lazy("usage.replay-look")),
     CliArgument("--save", tr_lazy("saving.usage-save"), "FILE"),
+    HIDE_ANSWERS,
     arguments.LOAD,
     arguments.JSON,
 )
@@ -59,6 +62,9 @@ def run_replay(options: argparse.Namespace) -> int:
         recordings = narrow_to_one(recordings)
     if options.save and (len(recordings) > 1 or week_codes.has_week_codes(recordings)):
         raise BadInput(Problem("--save", options.save, tr("saving.one-run"), tr("cli.leave-out")))
+    prints_code = len(recordings) == 1 and not (options.json or options.look or week_codes.has_week_codes(recordings))
+    if not (options.save or prints_code):
+        refuse_unused_flag(options, tr("answers.add-save"))
     if week_codes.has_week_codes(recordings):
         return week_codes.replay_weeks(recordings, options)
     if options.look and options.json:
@@ -78,27 +84,30 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
         if options.json:
             print_json(unverified.document)
         raise
+    shared = level_to_share(run.level, options)
     if options.save:
-        write_text(options.save, "--save", [format_replay(run.result, run.level, recording.replay.went_back)])
+        write_text(options.save, "--save", [format_replay(run.result, shared, recording.replay.went_back)])
         print_error(sanitize(tr("saving.saved", path=options.save)))
     if options.look:
         return _open_replay_screen(recording.replay, run.result)
     if options.json:
         print_json(as_json(run.result) | _assisted_json(recording.replay))
     else:
-        _print_run(recording, run, options.file_or_code)
+        _print_run(recording, run, options.file_or_code, shared)
     return 0
 
 
-def _print_run(recording: Recording, run: VerifiedRun, words: Sequence[str]) -> None:
-    """Print a verified run's result, the commands to take it on, its digest and any share code."""
+def _print_run(recording: Recording, run: VerifiedRun, words: Sequence[str], shared: Level) -> None:
+    """Print a verified run's result, the commands to take it on, its digest and any share code, which has `shared`."""
     from capgame.report.result_text import result_lines  # `--json` doesn't need it
 
     replay = recording.replay
-    code = encode_run_if_it_fits(run.result, run.level, replay.went_back) if replay.whole else ""
+    needs_code = replay.whole or shared is not run.level
+    code = encode_run_if_it_fits(run.result, shared, replay.went_back) if needs_code else ""
     source = recording_arguments(recording, words, code)
     print(_verified_line(run.result, replay))
-    print(*result_lines(run.level, run.result, account_with_progress(run)), "", sep="\n")
+    with about_another_player():
+        print(*result_lines(run.level, run.result, account_with_progress(run)), "", sep="\n")
     if run.level.is_attack:
         invitation = tr("puzzles.attack-try", command=f"capgame try {source}")
         print(*map(sanitize, (*describe_attack(run.level, run.result), invitation)), sep="\n")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Callable, Collection, Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
@@ -11,13 +12,14 @@ from capgame import week as weeks
 from capgame.cli.arguments import LOAD, CliArgument, CliCommand, parse_arguments
 from capgame.cli.checking.summary import worst_exit_code
 from capgame.cli.commands import check
+from capgame.cli.hidden_answers import HIDE_ANSWERS, level_to_share, refuse_unused_flag
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, verify_with_progress
 from capgame.cli.week_codes import open_week_code
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.history.formats.etcd_folder import group_reports
-from capgame.i18n import join_names, tr, tr_lazy
+from capgame.i18n import about_another_player, join_names, tr, tr_lazy
 from capgame.records.replay_file import BYTES_MAX
 from capgame.records.verification import Unverified, load_replay_level
 from capgame.report.asciicast import asciicast, parse_size
@@ -54,6 +56,7 @@ REPORT_ARGUMENTS = (
     CliArgument("--format", tr_lazy("usage.report-format", forms=", ".join(REPORT_FORMATS)), "F", repeatable=True),
     CliArgument("--size", tr_lazy("usage.report-size"), "WxH"),
     CliArgument("--replace", tr_lazy("usage.report-replace")),
+    HIDE_ANSWERS,
     CliArgument("--model", tr_lazy("usage.report-model"), "M"),
     CliArgument("--workload", tr_lazy("usage.report-workload"), "W"),
     LOAD,
@@ -67,14 +70,19 @@ def run_report(options: argparse.Namespace) -> int:
     A run scored under older rules is reported under today's and exits with 3, as in `capgame replay`.
     """
     if _is_history(options):
+        refuse_unused_flag(options, tr("cli.leave-out"))
         return _report_history(options)
     recording = load_one_recording(options.run, "report")
     if weeks.is_week_code(recording.code):
+        refuse_unused_flag(options, tr("cli.leave-out"))
         return _report_week(recording, options)
     replay = recording.replay
     outputs = _output_formats(options, f"{replay.level}-{replay.seed.strip()}", REPORT_FORMATS)
     size, site = parse_size(options.size), configured_site_url()
-    recorder = FrameRecorder(load_replay_level(replay))
+    level = load_replay_level(replay)
+    if (shared := level_to_share(level, options)) is not level:
+        recording = replace(recording, found=replace(replay, source=shared.source))
+    recorder = FrameRecorder(shared)
     code = 0
     try:
         result = verify_with_progress(recording, recorder.on_session_start, recorder.hooks).result
@@ -83,7 +91,7 @@ def run_report(options: argparse.Namespace) -> int:
             raise
         print_error(str(unverified))
         result, code = unverified.today, unverified.exit_code
-    with DelayedProgressBar(tr("cli.tracing"), lambda: None):
+    with DelayedProgressBar(tr("cli.tracing"), lambda: None), about_another_player():
         captured = recorder.finish(result, replay.went_back)
         _write_files(
             {

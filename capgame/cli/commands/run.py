@@ -17,6 +17,7 @@ from pathlib import Path
 from capgame.api.headless import play
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.hidden_answers import HIDE_ANSWERS, level_to_share, refuse_unused_flag
 from capgame.cli.output import print_error, print_if_interactive, print_json
 from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.cli.run_options import FAULT, POLICY, RunRequest, resolve_run_request
@@ -30,7 +31,7 @@ from capgame.nemesis.descriptions import describe_unmet, fault_label
 from capgame.nemesis.kinds import FaultKind
 from capgame.real import SIMULATOR
 from capgame.runtime.named_files import write_text
-from capgame.values.units import format_seconds, parse_instant
+from capgame.values.units import format_seconds, parse_shown_instant
 
 RUN_ARGUMENTS = (
     arguments.LEVEL,
@@ -48,6 +49,7 @@ RUN_ARGUMENTS = (
     CliArgument("--until", tr_lazy("usage.run-until"), "TIME"),
     CliArgument("--expect", tr_lazy("usage.run-expect"), "CLAIM", repeatable=True),
     CliArgument("--save", tr_lazy("usage.run-save"), "FILE"),
+    HIDE_ANSWERS,
     CliArgument("--history", tr_lazy("usage.run-history"), "FILE"),
     CliArgument("--trace", tr_lazy("usage.run-trace"), "FILE"),
     CliArgument("--account", tr_lazy("transcript.help-account")),
@@ -59,11 +61,8 @@ RUN_EXAMPLES = ('capgame run first-cut --move "16s route eu n1"', 'capgame run f
 
 def run_headless(options: argparse.Namespace) -> int:
     """Play a level without a screen, print its result and write the requested files. Return 1 if a claim fails."""
-    until_us = None if options.until is None else parse_instant(options.until, "--until")
-    if options.history is not None:
-        from capgame.api.history_export import history_writer
-
-        history_writer(options.history, "--history")  # rejects an unusable path before the run
+    until_us = None if options.until is None else parse_shown_instant(options.until, "--until")
+    _check_outputs(options)
     if options.backend not in (None, SIMULATOR):
         from capgame.cli.real_run import run_on_real_servers  # imports trio
 
@@ -96,6 +95,16 @@ def run_headless(options: argparse.Namespace) -> int:
     if failed and (advice := resolved.pin_advice()):
         print_error(advice)
     return 1 if failed else 0
+
+
+def _check_outputs(options: argparse.Namespace) -> None:
+    """Raise BadInput before the run if an option for a file can't be followed."""
+    if options.save is None:
+        refuse_unused_flag(options, tr("answers.add-save"))
+    if options.history is not None:
+        from capgame.api.history_export import history_writer
+
+        history_writer(options.history, "--history")
 
 
 def _faults_without_effect(run: HeadlessRun) -> Iterator[str]:
@@ -155,7 +164,7 @@ def _write_outputs(options: argparse.Namespace, run: HeadlessRun) -> None:
     if options.save is not None:
         from capgame.records.replay_file import format_replay
 
-        write_text(options.save, "--save", [format_replay(run.result, run.config.level)])
+        write_text(options.save, "--save", [format_replay(run.result, level_to_share(run.config.level, options))])
     if options.history is not None:
         from capgame.api.history_export import product_histories, write_histories
 

@@ -16,6 +16,7 @@ from capgame.tui.widgets.text_page import TextPageScreen
 from capgame.views.share_code import CodeState, CodeView
 
 _IMPATIENT_KEYS = "enter", "space", "question_mark"  # these close a page that offers nothing
+_LONG_LINE = 450  # characters; more would not fit below the facts on a short screen
 _STATE_COLOURS = {
     CodeState.VERIFIED: "ok",
     CodeState.REFUSED: "wrong",
@@ -52,6 +53,9 @@ class CodeScreen(TextPageScreen):
         self.view, self._title = view, view.title
         self.repaint()
 
+    def layout_changed(self) -> None:
+        self.repaint()
+
     def update_body(self) -> None:
         super().update_body()
         self._line.update(self.view.line)
@@ -65,7 +69,8 @@ class CodeScreen(TextPageScreen):
             [tag, COLUMN, join_styled(NEXT_LINE, view.sentences)],
             Span(view.target, "you", bold=True) if view.target else "",
             join_styled("\n", (Span(message, "you") for message in view.files)),
-            facts(view.facts),
-            heading(view.heading or tr("screens.the-line")) if view.line else "",
         )
+        is_crowded = len(view.line) > _LONG_LINE and not self.is_tall  # only what is on screen can be selected
+        if not is_crowded:
+            sections += facts(view.facts), heading(view.heading or tr("screens.the-line")) if view.line else ""
         return join_styled("\n\n", sections)

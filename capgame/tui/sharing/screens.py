@@ -13,6 +13,7 @@ from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.answers import without_answers
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.playback.best_run import replay_best_run
@@ -65,26 +66,32 @@ async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunRe
     await _copy_code(screen, level, task.result().result, went_back)
 
 
-async def _copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
-    """Show the run's share code, copy it to the clipboard, and say whether that worked."""
+async def _copy_code(
+    screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None, notice: str = ""
+) -> None:
+    """Show the run's share code, copy it to the clipboard, and say whether that worked, after any `notice`."""
     platform = screen.game.platform
     earned = screen.game.campaign.progress.for_text(level).distinctions(level_key(level))
     known = next((run.known for run in earned if (run.night, run.score) == (result.seed, result.score)), None)
-    page = partial(
-        own_code_view,
-        result,
-        level,
-        site=platform.site,
-        bare=not platform.desktop,
-        went_back=went_back,
-        best_known=known,
-    )
-    view = page(SENDING_TEXT)
-    screen.offer_files(level, result, went_back)
-    screen.show_view(view)
-    if view.line:
-        copied = await copy(screen.app, view.line)
-        screen.show_view(page(_copy_message(copied, platform)))
+    challenge = without_answers(level)
+    shared = level if screen.has_answers else challenge
+    about_answers = ""
+    if challenge is not level:
+        screen.offer_answers(partial(_copy_code, screen, level, result, went_back, notice))
+        about_answers = tr("answers.included" if screen.has_answers else "answers.left-out")
+
+    def show(sent: str) -> CodeView:
+        view = own_code_view(
+            result, shared, sent, site=platform.site, bare=not platform.desktop, went_back=went_back, best_known=known
+        )
+        sentences = tuple(filter(None, (*view.sentences, about_answers, notice)))
+        screen.show_view(replace(view, sentences=sentences))
+        return view
+
+    screen.offer_files(shared, result, went_back)
+    if line := show(SENDING_TEXT).line:
+        copied = await copy(screen.app, line)
+        show(_copy_message(copied, platform))
 
 
 def _copy_message(result: CopyResult, platform: Platform) -> str:
@@ -95,6 +102,7 @@ def _copy_message(result: CopyResult, platform: Platform) -> str:
 
 def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
     """Share the selected level's best run. It is replayed first, because saves hold no full result."""
+    campaign.check_best_run()
     level, best = campaign.level, campaign.best_run
     if campaign.progress.is_from_earlier_text(level):
         screen.notify(tr("saving.earlier-not-shared"), markup=False)
@@ -107,14 +115,13 @@ def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
     async def replay_and_share(page: ShareScreen) -> None:
         # Use a thread: the analysis worker may be busy for long, and this page has no frames to delay.
         edition, result = await run_in_thread(replay_best_run, best, level)
-        if result is not None and result.score == best.score:
-            await _copy_code(page, edition, result, campaign.results.best_went_back(campaign.key))
+        if result is None:
+            page.show_view(CodeView(title, CodeState.REFUSED, (tr("game.rules-changed", today=tr("game.unplayable")),)))
             return
-        today = (
-            tr("game.unplayable") if result is None else tr("game.other-score", score=result.score, score2=best.score)
-        )
-        explanation = tr("game.rules-changed", today=today)
-        page.show_view(CodeView(title, CodeState.REFUSED, (explanation,)))
+        notice = ""
+        if result.score != best.score:
+            notice = tr("game.rules-changed", today=tr("game.other-score", score=result.score, score2=best.score))
+        await _copy_code(page, edition, result, campaign.results.best_went_back(campaign.key), notice)
 
     title = tr("game.share-best")
     initial_view = CodeView(

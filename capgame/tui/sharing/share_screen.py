@@ -28,6 +28,7 @@ class ShareScreen(CodeScreen):
     BINDINGS = [
         Binding("s", "save_replay", tr_lazy("saving.replay-key"), id="share.save_replay"),
         Binding("p,w", "save_page", tr_lazy("saving.page-key"), id="share.save_page"),
+        Binding("a", "toggle_answers", tr_lazy("answers.key"), id="share.answers"),
     ]
 
     def __init__(self, view: CodeView, on_open: Callable[[ShareScreen], Awaitable[None]]) -> None:
@@ -35,6 +36,8 @@ class ShareScreen(CodeScreen):
         self._stem = self._replay = ""
         self._saved: dict[str, str] = {}  # by suffix: where the file is, or why it isn't
         self._making_page = False
+        self.has_answers = False  # the author has chosen to share the level's plays and comments
+        self._share_again: Callable[[], Awaitable[None]] | None = None
 
     def show_view(self, view: CodeView) -> None:
         super().show_view(replace(view, files=tuple(self._saved.values())))
@@ -43,7 +46,25 @@ class ShareScreen(CodeScreen):
         self._stem = f"{level.id}-{result.seed.strip()}-{result.score}"
         self._replay = format_replay(result, level, went_back)
 
+    def offer_answers(self, share_again: Callable[[], Awaitable[None]]) -> None:
+        """Let the player change `has_answers`, and call `share_again` after each change."""
+        self._share_again = share_again
+
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if binding.action == "toggle_answers":
+            return binding.key, tr("answers.leave-out" if self.has_answers else "answers.include")
+        return super().key_hint(binding)
+
+    def action_toggle_answers(self) -> None:
+        assert self._share_again is not None, "the key works only after `offer_answers`"
+        self.has_answers = not self.has_answers
+        if not self._making_page:
+            self._saved.clear()  # those files have the other text
+        self.run_worker(self._share_again(), group="answers", exclusive=True)
+
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        if action == "toggle_answers":
+            return self._share_again is not None
         return bool(self._replay) if action.startswith("save_") else super().check_action(action, parameters)
 
     def action_save_replay(self) -> None:
