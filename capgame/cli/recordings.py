@@ -10,15 +10,15 @@ from pathlib import Path
 from capgame.analyses.account.items import Account
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar, RunProgress
-from capgame.errors import BadInput, CapgameError, Problem
+from capgame.errors import BadInput, CapgameError, Problem, shorten
 from capgame.game.headless import no_hook
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
-from capgame.i18n import tr
+from capgame.i18n import punctuate, tr
 from capgame.puzzles.defence import original_puzzle
 from capgame.records.allowance import FILE_BYTES_MAX
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
-from capgame.records.share_code import WEEK_CODE_FORMAT, code_format, contains_code
+from capgame.records.share_code import WEEK_CODE_FORMAT, clean_code, code_format, contains_code
 from capgame.records.verification import VerifiedRun, verify
 from capgame.runtime.named_files import read_bytes
 from capgame.submissions.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, is_handed_in, merge_copies, without_suffix
@@ -33,6 +33,7 @@ from capgame.submissions.extraction import (
 )
 from capgame.submissions.recording import NothingSubmitted, Recording
 
+CODE_SHOWN = 30  # characters; the end of a code is its checksum, which tells it from others
 STDIN = "-"
 PASTED_CODE_NAME = "code"  # the name that messages use for a pasted code
 
@@ -110,6 +111,15 @@ def narrow_to_one(recordings: list[Recording]) -> list[Recording]:
 def find_unreadable(words: Sequence[str], recordings: Sequence[Recording]) -> Unreadable | None:
     """Return the error of the first file that is itself an argument and could not be read."""
     return next((run.found for run in recordings if isinstance(run.found, Unreadable) and run.name in words), None)
+
+
+def describe_origin(recording: Recording) -> str:
+    """Name a recording's file or code, and its sender if that is known."""
+    source = recording.name
+    if recording.code and not names_a_file(str(recording.file)):
+        source = shorten(clean_code(recording.code), CODE_SHOWN)
+    is_named_by_text = recording.player and (recording.label or recording.address)
+    return punctuate("{} ({})", source, recording.player) if is_named_by_text else source
 
 
 def names_a_file(word: str) -> bool:

@@ -83,7 +83,7 @@ def resolve_run_request(options: argparse.Namespace, passes: Callable[[RunReques
         play=options.play,
         offer="" if options.strategy in options.user_strategies else options.strategy or "",
         seed=parse_seed(options),
-        moves=(*(move for _, move in split_script(moves_text)), *_split_inline_moves(options.move)),
+        moves=(*(move for _, move in split_script(moves_text)), *split_inline_moves(options.move)),
         claims=tuple(options.expect),
     )
 
@@ -171,12 +171,12 @@ def _parse_moves(
 ) -> tuple[str, ...]:
     """Return the moves sorted by time. Simultaneous moves keep their order, with those from the file first."""
     scripted = parse_move_script(text, file, page_times_us) if file else ()
-    timed = [resolve_page_instant(move, page_times_us, "--move") for move in _split_inline_moves(inline_moves)]
+    timed = [resolve_page_instant(move, page_times_us, "--move") for move in split_inline_moves(inline_moves)]
     moves = [*scripted, *(parse_timed_move(move, "--move") for move in timed)]
     return tuple(move.line for move in sorted(moves, key=lambda move: move.at or 0))
 
 
-def _split_inline_moves(values: Sequence[str]) -> Iterator[str]:
+def split_inline_moves(values: Sequence[str]) -> Iterator[str]:
     """Yield the moves in the values of `--move`. A value without any is yielded as it is, to be refused."""
     for value in values:
         yield from [move for _, move in split_script(value)] or [value]

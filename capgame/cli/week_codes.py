@@ -14,9 +14,10 @@ from capgame.cli.class_ranking import RankedRow, RankingLayout, show_class_ranki
 from capgame.cli.invitation import print_invitation, recording_arguments
 from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
+from capgame.cli.recordings import describe_origin
 from capgame.cli.run_options import allow_partial_results, make_pool
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, sanitize
-from capgame.i18n import tr
+from capgame.i18n import punctuate, tr
 from capgame.records.replay_file import Replay
 from capgame.render.text import hanging_indent
 from capgame.report.spreadsheet import csv_line
@@ -228,7 +229,9 @@ def diff_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -> 
         parted = difference and {"day": difference[0], "in": difference[1]}
         print_json({"format": "capgame-week-diff-1", "parted": parted, "a": _side_as_json(a), "b": _side_as_json(b)})
         return exit_code
-    print(weeks.week_title(a.record.name))
+    for letter, recording in zip("AB", recordings, strict=True):
+        print(sanitize(punctuate("{}: {}", letter, describe_origin(recording))))
+    print(f"\n{weeks.week_title(a.record.name)}")
     print(f"A  {_describe_side(a)}\nB  {_describe_side(b)}\n")
     print(tr(f"week.diff.{difference[1]}", day=day_name(difference[0])) if difference else tr("week.diff.never"))
     for pair in list(zip(a.week.results, b.week.results, strict=False))[

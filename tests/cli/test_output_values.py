@@ -246,7 +246,7 @@ def test_diff_counts_from_the_second_in_which_the_runs_part():
     command, sides = ("diff", "ada.capreplay", "bo.capreplay"), [side(FREEZE), side(())]
     assert document(*command) == {"format": "capgame-diff-1", "second": 9, "sides": sides, "apart": []}
     printed = table(*command)
-    assert printed[1:3] == [[f"A: {FREEZE[0]}"], [f"B: {tr('pages.diff-no-other')}"]]
+    assert printed[4:6] == [[f"A: {FREEZE[0]}"], [f"B: {tr('pages.diff-no-other')}"]]
     uptimes = [result_of("crdt", moves).uptime for moves in (FREEZE, ())]
     assert ["FAILED REQUESTS", *(f"{uptime.spent} (max {int(uptime.budget)})" for uptime in uptimes)] in printed
 

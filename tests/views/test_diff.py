@@ -39,7 +39,7 @@ def test_diff_shows_the_move_at_which_runs_diverge(tmp_path: Path, capsys: pytes
     file, code = tmp_path / "a.capreplay", encode_run(alone, FIRST)
     file.write_text(format_replay(helped, FIRST))
     assert run(["diff", str(file), code]) == 0
-    output = QuotableText(capsys.readouterr().out)
+    output = QuotableText(capsys.readouterr().out.partition("\n\n")[2])  # after the names of the runs
     assert output.startswith(
         quote("pages.diff-until", until="0:14") + " A: 14s route eu n1 B: " + quote("pages.diff-no-other") + " "
     )
@@ -50,7 +50,7 @@ def test_diff_of_different_seeds_says_so_and_lists_all_moves(capsys: pytest.Capt
     moves = ["3s route eu n1"]
     made = [run_level(FIRST, seed=seed, moves=moves, until_us=5_000_000) for seed in ("KIWI", "MANGO")]
     assert run(["diff", *(encode_run(each.result, FIRST) for each in made)]) == 0
-    output = capsys.readouterr().out.splitlines()
+    output = capsys.readouterr().out.splitlines()[3:]
     assert output[0] == tr("pages.diff-night", one="KIWI", other="MANGO")
     assert output[1:3] == ["  A: 3s route eu n1", "  B: 3s route eu n1"]
 

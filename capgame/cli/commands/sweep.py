@@ -23,6 +23,7 @@ from capgame.cli.run_options import (
     allow_partial_results,
     make_pool,
     parse_knobs,
+    split_inline_moves,
     warn_about_capped_knobs,
     warn_about_unused_keys,
 )
@@ -74,6 +75,7 @@ def run_sweep(options: argparse.Namespace) -> int:
 
     Return 3 if any run has no result. Ctrl-C reports and writes the runs that are done.
     """
+    options.move = list(split_inline_moves(options.move))
     levels = _resolve_levels(options)
     points = [point for level in levels for point in level.value]
     _print_warnings(levels)
