@@ -27,7 +27,7 @@ from capgame.runtime import cache as cache_files
 from capgame.runtime.cache import code_digest
 
 UNUSED_EXPIRY_S = 30 * 24 * 3600
-OUTCOME_PACKAGES = (*PARSER_PACKAGES, "game", "history", "lint", "trials")
+OUTCOME_PACKAGES = (*PARSER_PACKAGES, "game", "history", "lint", "reruns")
 
 
 def default_cache_folder() -> Path | None:
