@@ -62,7 +62,7 @@ def test_choice_level_may_give_three_stars_without_a_move(findings):
 
 def test_every_offer_needs_a_best_play_that_uses_it(findings):
     for replacement in ("", "  - {name: best raft, strategy: crdt, expect: [stars is 3]}\n"):
-        (finding,) = findings((BEST_RAFT, replacement))
+        (finding,) = (finding for finding in findings((BEST_RAFT, replacement)) if not finding.is_note)
         assert (finding.rule, finding.tried) == ("choice", "raft")
 
 
