@@ -33,8 +33,9 @@ from capgame.runtime.files import unused_path, write_document
 from capgame.runtime.named_files import write_text
 from capgame.runtime.pools.base import Pool
 from capgame.runtime.user_files import load_arguments
+from capgame.search.advice import Advice, advise
 from capgame.search.by_cause import keys_by_cause
-from capgame.search.diagnosis import diagnose_faultless_losses, diagnose_result
+from capgame.search.diagnosis import diagnose_faultless_losses
 from capgame.search.frontier import (
     DEFAULT_SEEDS,
     RUNS_MAX,
@@ -68,7 +69,9 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
     is_preview = not (options.write or options.json or is_copy) and _can_write(level)
     progress = _Progress(level.id, expected_runs(level, budget, seed_count))
     seed = configure_run(level, seed=options.seed or "").seed
-    result = diagnosis = None
+    result = None
+    advice = Advice()
+    saved = open_saved_runs()
     # Even a single job gets a worker, because the progress bar's thread would keep the trials from branching here.
     with suppress(KeyboardInterrupt), make_pool(options, isolated=True) as pool:
         if not options.json:
@@ -83,7 +86,7 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
                 seed_count=seed_count,
                 on_progress=progress.show_runs,
                 on_best=progress.keep_best,
-                saved=open_saved_runs(),
+                saved=saved,
             )
             try:
                 result = search(writes=options.write or is_preview)
@@ -92,7 +95,9 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
                     raise
                 is_preview = False  # the file can't take this result, which can still be printed
                 result = search(writes=False)
-            diagnosis = None if options.json else diagnose_result(level, result, pool)
+            if not options.json:
+                progress.status.update(tr("search.trying-edits"), 1)
+                advice = advise(level, result, pool, saved)
     if result is None:
         _keep_best(level, progress.best, original, as_json=options.json)
         return arguments.EXIT_INTERRUPTED
@@ -101,8 +106,8 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
     if options.json:
         print_json(_document(level, result))
     else:
-        print_result(level, result, diagnosis)
-        if not (diagnosis and diagnosis.advice):  # the model is the thing to change first
+        print_result(level, result, advice)
+        if not (advice.diagnosis and advice.diagnosis.blames_model):  # that is the thing to change first
             _advise_more_runs(level, result, options)
         _print_next_step(level, result, options, is_preview=is_preview)
     return _finish(level, result, original)

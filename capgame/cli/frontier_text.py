@@ -10,13 +10,14 @@ from capgame.cli.output import TABLE_WIDTH, column_headings, print_table
 from capgame.i18n import in_level_words, join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.levels.yaml.writer import format_block, format_flow
-from capgame.lint.promises import THIRD_STAR_MIN, Promises
+from capgame.lint.promises import Promises
 from capgame.render.text import hanging_indent, text_width, to_printable, wrap_document
+from capgame.search.advice import Advice
 from capgame.search.diagnosis import Diagnosis
 from capgame.search.frontier import FoundPlay, SearchResult
 from capgame.search.messages import (
-    describe_idle_win,
-    describe_other_promises,
+    describe_cheap_stars,
+    describe_findings,
     describe_play,
     describe_steps,
     describe_verdict,
@@ -29,22 +30,21 @@ from capgame.views.wording.anomalies import anomaly_name
 
 
 @in_level_words
-def print_result(level: Level, result: SearchResult, diagnosis: Diagnosis | None) -> None:
+def print_result(level: Level, result: SearchResult, advice: Advice) -> None:
     print_paragraph(describe_verdict(level, result))
     _print_standings(level, result)
     if isinstance(result.targets, Targets):
-        _print_targets(level, result.targets)
-    if not any(finding.rule == "left-alone" for finding in result.unmet):  # that finding gives the same advice
-        print_paragraph(describe_idle_win(level, result))
-    if diagnosis:
-        print("\n".join(_diagnosis_lines(diagnosis)), end="\n\n")
-    for finding in result.unmet:
-        print_paragraph(f"{finding.rule}: {finding.tried}: {finding.happened}")
+        _print_targets(level, result.targets, result.kept)
+        print_paragraph(describe_cheap_stars(result))
+    for finding in describe_findings(level, result):
+        print_paragraph(finding)
     if shortcut := result.shortcut:
         lesson = join_names(level.lesson.without, "or")
         print_paragraph(tr("search.shortcut", lesson=lesson, play=describe_play(shortcut), score=shortcut.result.score))
-    if not (diagnosis and diagnosis.advice):  # another model would change all the figures
-        print_paragraph(describe_other_promises(result))
+    if advice.diagnosis:
+        print("\n".join(_diagnosis_lines(advice.diagnosis)), end="\n\n")
+    for step in advice.steps:
+        print_paragraph(step)
 
 
 def format_faultless_losses(diagnoses: Sequence[Diagnosis]) -> str:
@@ -117,16 +117,19 @@ def _wrong_answers(play: FoundPlay) -> Iterator[str]:
             yield tr("briefing.so-many", number=count, kind=anomaly_name(kind, count))
 
 
-def _print_targets(level: Level, targets: Targets) -> None:
+def _print_targets(level: Level, targets: Targets, kept: Sequence[str]) -> None:
     """Print each proposed promise and the stars as kept or changed, and warn about those that ask too little."""
     before = Promises.of_level(level).texts | {"stars": str([*level.score.stars])}
     after = targets.promises.texts | {"stars": str([*targets.stars])}
     for key, value in after.items():
-        print(tr("search.kept" if value == before[key] else "search.changed", key=key, value=value, old=before[key]))
+        if key in kept:
+            print(tr("search.yours", key=key, value=value))
+        elif value == before[key]:
+            print(tr("search.kept", key=key, value=value))
+        else:
+            print(tr("search.changed", key=key, value=value, old=before[key]))
     print()
     print_paragraph(describe_weak_promises(targets.promises))
-    if (third := targets.stars[1]) < THIRD_STAR_MIN:
-        print_paragraph(f"stars: {tr('linter.cheap-stars', third=third)}")
 
 
 def _diagnosis_lines(diagnosis: Diagnosis) -> Iterator[str]:

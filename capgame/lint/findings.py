@@ -32,6 +32,7 @@ class LintFinding:
     unwanted_win: RunResult | None = None  # a run that has to lose
     better_run: RunResult | None = None  # a run that beats the play that is called best
     position: str = ""  # see `Problem.position`
+    measured: str = ""  # `happened` with only the advice that runs have confirmed
 
 
 def schema_findings(error: BadInput) -> list[LintFinding]:

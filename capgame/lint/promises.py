@@ -7,7 +7,9 @@ from dataclasses import dataclass, replace
 
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr
+from capgame.levels.editing.found_targets import written_target_keys
 from capgame.levels.level import Level
+from capgame.levels.yaml.layout import read_layout
 from capgame.reruns.outcome import TrialOutcome, uncapped_score
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
@@ -33,6 +35,9 @@ class Promises:
     def texts(self) -> dict[str, str]:
         """The keys of `score`, as a level writes them."""
         return {name: format_share(round(getattr(self, name) * WHOLE_PPM)) for name in PROMISE_NAMES}
+
+    def texts_that_differ(self, other: Promises, names: Iterable[str] = PROMISE_NAMES) -> dict[str, str]:
+        return {name: self.texts[name] for name in names if self.texts[name] != other.texts[name]}
 
     def spent(self, night: TrialOutcome) -> tuple[float, float]:
         """Return the shares of the uptime and the correctness budget that a run would spend."""
@@ -95,4 +100,7 @@ def advise_harder(level: Level, loser: TrialOutcome, wins: Sequence[TrialOutcome
 
 
 def _changed_keys(level: Level, promises: Promises) -> list[str]:
-    return [f"{name}: {text}" for name, text in promises.texts.items() if text != Promises.of_level(level).texts[name]]
+    """Spell each key as the level does, because a level can't have both `uptime` and `availability`."""
+    keys = written_target_keys(read_layout(level.source))
+    changed = promises.texts_that_differ(Promises.of_level(level))
+    return [f"{keys.get(name, name)}: {text}" for name, text in changed.items()]

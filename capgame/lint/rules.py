@@ -236,9 +236,12 @@ class LintRule:
         for finding in self.judge(level, outcomes):
             advice = finding.advice or _search_advice(level, finding) or self.advice
             wants_numbers = finding.unwanted_win or not finding.advice
-            if wants_numbers and (numbers := _score_advice(level, outcomes, finding)):
+            numbers = _score_advice(level, outcomes, finding) if wants_numbers else ""
+            if numbers:
                 advice = tr("linter.or-else", first=numbers, second=advice)
-            yield finding if finding.is_note else replace(finding, happened=with_advice(str(finding.happened), advice))
+            happened = str(finding.happened)
+            advised = replace(finding, happened=with_advice(happened, advice), measured=with_advice(happened, numbers))
+            yield finding if finding.is_note else advised
 
 
 def _lacks_faults(level: Level) -> bool:

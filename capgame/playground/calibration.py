@@ -6,11 +6,13 @@ from capgame.game.headless import RunChoices, run_level
 from capgame.game.rerun import quoted_file_arguments
 from capgame.game.sweep import sweep_seeds
 from capgame.i18n import tr
+from capgame.levels.editing.found_targets import STARS, with_targets_marked
 from capgame.levels.editing.rewrite import replace_keys
-from capgame.levels.level import has_traffic
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.yaml.writer import InlineMapping
+from capgame.lint.promises import PROMISE_NAMES, Promises
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.export import IDLE_PLAY, replace_generated_plays
@@ -18,6 +20,7 @@ from capgame.reruns.runner import Runner
 from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.search.by_cause import written_choices
+from capgame.search.ownership import TargetOwners
 from capgame.search.targets import Obstacle
 from capgame.search.tuning import Tuner, score_keys
 
@@ -27,6 +30,7 @@ CALIBRATION_SEEDS = 2
 def calibrate_slos(text: str, name: str) -> tuple[str, str]:
     """Return the level's text with calibrated promises, lesson and plays, and a message for the author.
 
+    The targets that it chooses are marked, so that a later search chooses them again.
     The text is unchanged if the level has no traffic, several products, or no reference that can win.
     """
     level = load_text(text, name)
@@ -66,4 +70,12 @@ def calibrate_slos(text: str, name: str) -> tuple[str, str]:
         "lesson": InlineMapping({"without": verbs}) if targets is strict and verbs else None,
         "plays": replace_generated_plays(text, claimed, IDLE_PLAY if targets is strict else None),
     }
-    return replace_keys(text, keys), tr("building.promises", says=verdict, **targets.promises.texts)
+    marked = with_targets_marked(replace_keys(text, keys), _chosen_targets(level, targets.promises))
+    return marked, tr("building.promises", says=verdict, **targets.promises.texts)
+
+
+def _chosen_targets(level: Level, promises: Promises) -> list[str]:
+    """Name the targets that the calibration chose. A promise of the author's that it left as it was stays theirs."""
+    changed = promises.texts_that_differ(Promises.of_level(level))
+    own = TargetOwners.of_level(level).author
+    return [STARS, *(name for name in PROMISE_NAMES if name in changed or name not in own)]

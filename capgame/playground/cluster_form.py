@@ -46,6 +46,7 @@ NEW_PLAYGROUND = {"customers": "0/s"}
 STARTING_KNOBS = {"quorum": {"sloppy": "off"}}
 RESOURCE_NODE = "shop"  # the node that the lock workload's jobs run on
 _MACHINE_COUNTS = re.compile(r"(?=.*[1-9])[0-9](\+[0-9]){0,3}")  # some region has a machine
+PLACEHOLDER_PROMISES = {"uptime": "90%", "correctness": "99%"}
 DEFAULT_PARAMETER_VALUE = "8"  # for required parameters, such as the number of keys
 READ_PERCENT = 60  # share of read-only operations
 # The generic mix does not suit these: some strategies lack compare-and-set, and with few locks most are taken. Seats
@@ -73,7 +74,7 @@ def level_text_from_form(form: Mapping[str, str]) -> str:
     form = {**FORM_DEFAULTS, **form}
     rest = {
         "deadline": _default_deadline(form),
-        "score": InlineMapping({**_model_keys(form), "uptime": "90%", "correctness": "99%"}),
+        "score": InlineMapping({**_model_keys(form), **PLACEHOLDER_PROMISES}),
     }
     keys = _keys_for_changes(form, {}, _new_cluster(form["machines"]))
     return with_fitting_workload("\n".join([*format_block({**head, **keys, **rest}), ""]))

@@ -9,8 +9,9 @@ from itertools import chain, count
 from typing import Any
 
 from capgame.errors import BadInput
+from capgame.levels.editing.found_targets import with_targets_marked
 from capgame.levels.editing.rewrite import replace_keys
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.paging import PAGE_DELAY_US, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
@@ -18,8 +19,11 @@ from capgame.levels.schema.value_types import SLUG_MAX
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.reader import read_yaml
 from capgame.levels.yaml.writer import InlineMapping
+from capgame.lint.promises import PROMISE_NAMES, Promises
 from capgame.moves import VERBS, Move
 from capgame.moves.parser import parse_timed_move
+from capgame.playground.cleanup import UNNAMED_LEVEL_ID
+from capgame.playground.cluster_form import PLACEHOLDER_PROMISES
 from capgame.playground.settings import StrategySetting, make_setting, with_setting
 from capgame.playground.state import PlaygroundState
 from capgame.reruns.trials import trial_of_play
@@ -63,6 +67,8 @@ def export_level_text(state: PlaygroundState, name: str, title: str, story: str,
         text = replace_keys(text, {"plays": keys["plays"][:-1]})  # or it would inherit a search's mark
     elif not level.moves.allow:  # players need at least one move
         keys["moves"] = InlineMapping(DEFAULT_MOVE_RULES)
+    if _has_placeholder_promises(level):  # a search may choose others
+        text = with_targets_marked(text, PROMISE_NAMES)
     return replace_keys(text, keys)
 
 
@@ -101,6 +107,12 @@ def format_play_move(level: Level, at: int, move: Move) -> str:
     pages = [page_us for page_us in page_times(level) if page_us - PAGE_DELAY_US <= at]
     at = pages[-1] + max(REACTION_MIN_US, _round_up_to_tenth(at - pages[-1])) if pages else _round_up_to_tenth(at)
     return f"{format_page_instant(at, pages)} {move.text}"
+
+
+def _has_placeholder_promises(level: Level) -> bool:
+    """Return whether the level began in the playground, which doesn't ask for promises."""
+    is_new = level.id == UNNAMED_LEVEL_ID and has_traffic(level)
+    return is_new and Promises.of_level(level).texts == PLACEHOLDER_PROMISES
 
 
 def _round_up_to_tenth(time_us: int) -> int:

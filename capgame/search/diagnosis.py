@@ -3,37 +3,55 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import product
 
 from capgame.analyses.account.investigation import account_of
-from capgame.analyses.account.items import Basis, Item, Meter
+from capgame.analyses.account.items import Account, Basis, Item, Meter
+from capgame.analyses.account.obstacles import ObstacleKind
+from capgame.analyses.account.reasons import Blocked
+from capgame.errors import CapgameError
+from capgame.game.config import find_offer
 from capgame.game.crashes import is_crash
-from capgame.game.headless import RunChoices
+from capgame.game.headless import HeadlessRun, RunChoices
+from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.lint.promises import weak_promises
-from capgame.playback.weaker_model import describe_weaker_model
+from capgame.levels.placement import role_knob_names
+from capgame.lint.promises import Promises, weak_promises
+from capgame.playback.weaker_model import WEAKER_MODEL, describe_weaker_model
 from capgame.reruns.trials import trial_on_night
 from capgame.runtime.pools.base import Pool
 from capgame.search.by_cause import choices_on_night
+from capgame.search.edits import Edit, canonical_section
+from capgame.search.explorer import NOTABLE_GAIN
 from capgame.search.frontier import SearchResult
+from capgame.search.ownership import TargetOwners, without_found_promises
 from capgame.search.standings import best_standings
 from capgame.search.targets import Obstacle
-from capgame.search.writing import written_promises
+from capgame.strategies import STRATEGIES
+from capgame.values.units import format_fraction
 from capgame.views.account.items import leading_items
 from capgame.views.debrief.notes import result_items
+
+WEAKER_MODEL_EDIT = Edit("score", {"model": WEAKER_MODEL})
 
 
 @dataclass(frozen=True, slots=True)
 class Diagnosis:
-    """Why one run is lost under the level's present promises."""
+    """Why one run is lost under the level's promises, apart from those that a search wrote."""
 
     play: RunChoices
-    items: tuple[str, ...]  # in words: those that need no fault if they decide the run, or else the leading ones
-    needs_no_fault: bool  # what happens without any fault or move breaks a contract or a written promise
-    advice: str
+    items: tuple[str, ...]  # in words: the leading ones and `faultless_items`, the largest first
+    faultless_items: tuple[str, ...]  # those that need no fault or move, if they alone break a contract or a promise
+    advice: str = ""
+    edit: Edit | None = None  # what the advice asks for
+
+    @property
+    def blames_model(self) -> bool:
+        return self.edit == WEAKER_MODEL_EDIT
 
 
 def diagnose_result(level: Level, result: SearchResult, pool: Pool) -> Diagnosis | None:
@@ -42,14 +60,16 @@ def diagnose_result(level: Level, result: SearchResult, pool: Pool) -> Diagnosis
     if not standings:
         return None
     play = standings[0].play
-    worst = min(play.nights, key=lambda night: night.merit)
-    if worst.won:
+    level = without_found_promises(level)
+    promises = Promises.of_level(level)
+    worst = min(play.nights, key=lambda night: (promises.load(night) <= 1, night.merit))
+    if worst.won and promises.load(worst) <= 1:
         return None
     run = choices_on_night(level, play.choices, worst.result.seed)
     if isinstance(result.targets, Obstacle) and play.moves:
         # Its moves may only trade one harm for another, as `freeze` turns stale reads into failed requests.
         unattended = _diagnose(level, replace(run, moves=()), pool)
-        if unattended and unattended.needs_no_fault:
+        if unattended and unattended.faultless_items:
             return unattended
     diagnosis = _diagnose(level, run, pool)
     if isinstance(result.targets, Obstacle) or weak_promises(result.targets.promises):
@@ -62,12 +82,13 @@ def diagnose_faultless_losses(level: Level, seed: str, pool: Pool) -> list[Diagn
 
     That doesn't prove that nothing wins: a knob or a move such as `reads` may remove the harm.
     """
+    level = without_found_promises(level)
     diagnoses = []
     for offer in level.offers:
         diagnosis = _diagnose(level, RunChoices(offer.name, seed), pool)
-        if diagnosis is None or not diagnosis.needs_no_fault:
+        if diagnosis is None or not diagnosis.faultless_items:
             return []
-        diagnoses.append(diagnosis)
+        diagnoses.append(replace(diagnosis, items=diagnosis.faultless_items))
     return diagnoses
 
 
@@ -90,20 +111,59 @@ def _diagnose_task(source: str, name: str, play: RunChoices) -> Diagnosis | None
     account = account_of(run)
     views = result_items(run.config.level, run.result, account)
     faultless = [view for view in views if view.item.basis is Basis.STRATEGY]
-    needs_no_fault = _are_enough_to_lose(level, [view.item for view in faultless])
-    shown = leading_items(faultless if needs_no_fault else views)
-    return Diagnosis(play, tuple(view.text for view in shown), needs_no_fault, describe_weaker_model(run, account))
+    decisive = leading_items(faultless) if _are_enough_to_lose(level, [view.item for view in faultless]) else []
+    shown = [*leading_items(views), *decisive]
+    items = tuple(view.text for view in views if view in shown)
+    diagnosis = Diagnosis(play, items, tuple(view.text for view in decisive))
+    if advice := describe_weaker_model(run, account):
+        return replace(diagnosis, advice=advice, edit=WEAKER_MODEL_EDIT)
+    if _waits_for_first_election(account) and not (level.shipped or level.products):
+        return _with_advice_on_leader(diagnosis, level, run)
+    return diagnosis
+
+
+def _waits_for_first_election(account: Account) -> bool:
+    reasons = [item.reason for item in account.items if item.basis is Basis.STRATEGY and item.began_in_calm]
+    return any(isinstance(reason, Blocked) and reason.obstacle.kind is ObstacleKind.NO_LEADER for reason in reasons)
+
+
+def _with_advice_on_leader(diagnosis: Diagnosis, level: Level, run: HeadlessRun) -> Diagnosis:
+    """Play the run again with a first leader in each region, and advise the best one if it raises the uptime."""
+    uptime = run.result.uptime.value + NOTABLE_GAIN
+    for edit in _leader_edits(level, diagnosis.play.offer):
+        try:
+            edited = edit.apply(level)
+            reached = trial_on_night(edited, diagnosis.play).run(edited, traced=False).result.uptime.value
+        except CapgameError:  # the node may be unfit to lead
+            continue
+        if reached > uptime:
+            uptime = reached
+            advice = tr("search.name-leader", edit=edit.describe(level), uptime=format_fraction(uptime))
+            diagnosis = replace(diagnosis, advice=advice, edit=edit)
+    return diagnosis
+
+
+def _leader_edits(level: Level, offer: str) -> Iterator[Edit]:
+    """Yield no edit if the player chooses the leader, because the search then tries that itself."""
+    if level.placement:
+        return
+    presets = canonical_section(level, "strategies")[offer] or {}
+    knobs = role_knob_names(STRATEGIES[find_offer(level, offer).strategy])
+    unset = [knob for knob in knobs if knob not in presets and knob not in level.plan_knobs]
+    for knob, region in product(unset, level.cluster.regions):
+        if region.nodes:
+            yield Edit("strategies", {offer: {**presets, knob: region.nodes[0]}})
 
 
 def _are_enough_to_lose(level: Level, items: Sequence[Item]) -> bool:
     """Return whether these harms alone break a contract or a promise.
 
-    A promise that the author left out doesn't count, because the search chooses it.
+    A promise that the search chooses doesn't count.
     """
     if any(item.broken_contracts for item in items):
         return True
     shares = defaultdict[tuple[str, Meter], float](float)
     for item in items:
         shares[item.product, item.meter] += item.share
-    promised = set(map(Meter, written_promises(level)))
+    promised = set(map(Meter, TargetOwners.of_level(level).given_promises))
     return any(share > 1 and meter in promised for (_, meter), share in shares.items())

@@ -1,18 +1,18 @@
-"""The editor's search. It reads a level, and prints lines of JSON: whether it is done, a status, and the new text."""
+"""The editor's search. It reads a level, and prints lines of JSON: its progress, and then its result."""
 
 from __future__ import annotations
 
 import json
 import os
 import sys
+from collections.abc import Sequence
 
 from capgame.errors import CapgameError
-from capgame.i18n import join_names, join_sentences, set_language, tr
+from capgame.i18n import in_level_words, join_names, join_sentences, set_language, tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.runtime.pools.base import Pool
 from capgame.runtime.pools.processes import ProcessPool
-from capgame.search.diagnosis import diagnose_result
+from capgame.search.advice import Advice, advise
 from capgame.search.frontier import (
     DEFAULT_SEEDS,
     SearchedPlay,
@@ -24,7 +24,7 @@ from capgame.search.frontier import (
 )
 from capgame.search.messages import (
     describe_best,
-    describe_other_promises,
+    describe_cheap_stars,
     describe_verdict,
     describe_weak_promises,
 )
@@ -35,14 +35,17 @@ from capgame.strategies.user_strategies import load_strategies
 
 
 def main(language: str, move_runs: str, *strategy_files: str) -> None:
-    """Search the level on standard input, and print the progress and result as JSON lines: [done, status, text]."""
+    """Search the level on standard input, and print the progress and result as JSON lines.
+
+    Each is [whether it is done, a status, the new text, paragraphs of advice].
+    """
     set_language(language)
     best = ["", ""]  # its description, and the text with it
     with os.fdopen(os.dup(sys.stdout.fileno()), "w") as output:
         os.dup2(sys.stderr.fileno(), sys.stdout.fileno())  # a user's strategy may print
 
-        def send(is_done: bool, status: str, text: str) -> None:
-            print(json.dumps([is_done, status, text]), file=output, flush=True)
+        def send(is_done: bool, status: str, text: str, advice: Sequence[str] = ()) -> None:
+            print(json.dumps([is_done, status, text, advice]), file=output, flush=True)
 
         def send_best(play: SearchedPlay) -> None:
             best[:] = describe_best(play), with_play(level, best_play_keys(level, play))
@@ -58,6 +61,7 @@ def main(language: str, move_runs: str, *strategy_files: str) -> None:
             level = load_text(sys.stdin.buffer.read().decode())
             require_editable(level)
             budget = default_runs(level, int(move_runs))
+            saved = open_saved_runs()
             with ProcessPool(max(1, (os.cpu_count() or 2) - 1)) as pool:
                 result = search_frontier(
                     level,
@@ -66,21 +70,31 @@ def main(language: str, move_runs: str, *strategy_files: str) -> None:
                     on_progress=send_progress,
                     on_best=send_best,
                     writes=True,
-                    saved=open_saved_runs(),
+                    saved=saved,
                 )
-                status = _describe_result(level, result, pool)
+                send(False, tr("search.trying-edits"), best[1])
+                advice = advise(level, result, pool, saved)
         except CapgameError as error:
-            send(True, str(error), "")
+            send(True, tr("search.no-targets"), "", [str(error)])
             return
-        send(True, status, result.text)
+        send(True, _describe_status(result), result.text, _describe_advice(level, result, advice))
 
 
-def _describe_result(level: Level, result: SearchResult, pool: Pool) -> str:
-    diagnosis = diagnose_result(level, result, pool)
-    advice = diagnosis.advice if diagnosis else ""
-    advice = advice or describe_other_promises(result)
+def _describe_status(result: SearchResult) -> str:
     if isinstance(result.targets, Obstacle):
-        return join_sentences(describe_verdict(level, result), advice)
+        return tr("search.no-targets")
     rules = join_names([*dict.fromkeys(finding.rule for finding in result.unmet)], "")
-    lint = tr("search.editor-findings", rules=rules) if rules else tr("search.lint-passes")
-    return join_sentences(lint, describe_weak_promises(result.targets.promises), advice)
+    return tr("search.editor-findings", rules=rules) if rules else tr("search.lint-passes")
+
+
+@in_level_words
+def _describe_advice(level: Level, result: SearchResult, advice: Advice) -> list[str]:
+    """Return the paragraphs of the command's advice. Of what went wrong, the editor has room for the largest item."""
+    if isinstance(result.targets, Obstacle):
+        paragraphs = [describe_verdict(level, result)]
+    else:
+        paragraphs = [describe_weak_promises(result.targets.promises), describe_cheap_stars(result)]
+    if diagnosis := advice.diagnosis:
+        heading = tr("search.harm-of", play=diagnosis.play.offer, seed=diagnosis.play.seed)
+        paragraphs += [join_sentences(heading, *diagnosis.items[:1]), diagnosis.advice]
+    return [*filter(None, (*paragraphs, *advice.steps))]

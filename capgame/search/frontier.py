@@ -18,29 +18,30 @@ from capgame.game.decisions import unoffered_knobs
 from capgame.game.headless import RunChoices
 from capgame.game.sweep import sweep_seeds
 from capgame.levels.editing.found_plays import found_play_names
-from capgame.levels.editing.inherited import has_inherited_targets
+from capgame.levels.editing.found_targets import STARS
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.paging import page_times
 from capgame.levels.placement import PLACE
 from capgame.levels.reference_plays import REFERENCE_PLAY
-from capgame.levels.yaml.layout import read_layout
 from capgame.lint.findings import LintFinding, schema_findings
 from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.promises import THIRD_STAR_MIN, Promises, weak_promises
 from capgame.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
-from capgame.reruns.outcome import TrialOutcome
+from capgame.reruns.outcome import TrialOutcome, uncapped_score
 from capgame.reruns.runner import Runner
 from capgame.runtime.pools.base import Pool
 from capgame.search.by_cause import choices_on_night, keys_by_cause, written_choices
 from capgame.search.designs import design_runs
 from capgame.search.explorer import Explorer, unbeaten
+from capgame.search.ownership import TargetOwners, without_found_promises
+from capgame.search.pruning import Pruner
 from capgame.search.saved_runs import NO_SAVED_RUNS, SavedRuns
 from capgame.search.targets import Obstacle, Targets, best_play, propose_targets
 from capgame.search.tuning import Tuner, score_keys
-from capgame.search.writing import NUMBERED_PLAY, own_play_names, with_proposal, written_promises
+from capgame.search.writing import NUMBERED_PLAY, own_play_names, with_proposal
 from capgame.values.page_instants import format_page_instant
 from capgame.values.seed import canonical_seed
 
@@ -128,6 +129,8 @@ class SearchResult:
     text: str = ""  # for `--write`: the level with the targets and plays, if there are targets
     other_promises: Promises | None = None  # they would suit the level better than the author's, which were kept
     reused: int = 0  # runs that an earlier search made
+    kept: tuple[str, ...] = ()  # for `--write`: the names of the author's targets
+    other_stars: tuple[int, int] | None = None  # they would suit the plays better than the author's, which were kept
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,6 +139,8 @@ class _Proposal:
     plays: tuple[FoundPlay, ...]
     unmet: tuple[LintFinding, ...] = ()
     text: str = ""
+    other_promises: Promises | None = None
+    other_stars: tuple[int, int] | None = None
 
 
 def default_runs(level: Level, move_runs: int = DEFAULT_RUNS) -> int:
@@ -158,7 +163,7 @@ def search_frontier(
     """Find a level's best plays, and propose promises and stars that fit them. Raises BadInput for an invalid seed.
 
     The search makes at most `budget` runs (default: `default_runs`), but at least one for each offer.
-    With `writes`, the author's promises and plays stay, and the result has the new text.
+    With `writes`, the author's targets and plays stay, and the result has the new text.
     """
     budget = default_runs(level) if budget is None else budget
     seed = configure_run(level, seed=seed).seed
@@ -176,7 +181,7 @@ def search_frontier(
         search_runs = runner.runs
         measured = explorer.plays
         proposer = _Proposer(space, runner, seeds, measured, partial(_lint_with, level, pool, saved.lint))
-        proposal, other_promises = proposer.for_writing() if writes else (proposer.for_pasting(), None)
+        proposal = proposer.for_writing() if writes else proposer.for_pasting()
         shortcut = find_shortcut(level, runner, seed, measured, int(SHORTCUT_SHARE * budget))
     finally:
         saved.search.store(level, runner.completed)
@@ -185,15 +190,17 @@ def search_frontier(
         budget=budget,
         runs=search_runs,
         exhausted=explorer.exhausted,
-        frontier=tuple(map(searched, proposer.frontier)),
+        frontier=proposer.frontier,
         plays=proposal.plays,
         targets=proposal.targets,
         crashes=tuple(map(str, runner.crashes)),
         unmet=proposal.unmet,
         shortcut=shortcut,
         text=proposal.text,
-        other_promises=other_promises,
+        other_promises=proposal.other_promises,
         reused=runner.reused,
+        kept=TargetOwners.of_level(level).author if writes else (),
+        other_stars=proposal.other_stars,
     )
 
 
@@ -250,9 +257,9 @@ def _claim(stars: int) -> str:
 
 
 def expected_runs(level: Level, budget: int, seed_count: int) -> int:
-    """Estimate the runs of a search, of confirming its plays, and of vetting a few of them."""
+    """Estimate the runs of a search, of pruning and confirming its plays, and of vetting a few of them."""
     budget += int(SHORTCUT_SHARE * budget) * bool(level.lesson.without)
-    return budget + (FRONTIER_PLAYS_MAX + 3 * len(level.offers)) * (seed_count - 1) + 3 * OTHER_NIGHTS
+    return budget + (FRONTIER_PLAYS_MAX + 3 * len(level.offers)) * (seed_count + 1) + 3 * OTHER_NIGHTS
 
 
 class _Proposer:
@@ -271,35 +278,112 @@ class _Proposer:
         self._lint = lint
         self._is_varied = runner.runs > len(space.level.offers)
         self._tried = {space.choices(play, ""): result for play, result in measured.items()}
-        self.frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
-        self._on_frontier = [space.choices(play, "") for play in self.frontier]
+        frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
+        self._frontier = [space.choices(play, "") for play in frontier]
+        self._pruned: dict[RunChoices, RunChoices] = {}
+        self._owners = TargetOwners.of_level(space.level)
+        self._pruner = Pruner(space.level, runner, seeds)
         self._tuner = Tuner(space.level, runner, seeds)
-        self._tuner.confirm(_finalists(space, self.frontier, measured))
+        self._tuner.starting_promises = Promises.of_level(without_found_promises(space.level))
+        self._confirm(_finalists(space, frontier, measured))
+        self._confirm_reference()
+
+    @property
+    def frontier(self) -> tuple[SearchedPlay, ...]:
+        plays = zip(self._on_frontier, self._frontier, strict=True)
+        return tuple(SearchedPlay(play.offer, play.knobs, play.moves, self._tried[tried]) for play, tried in plays)
+
+    @property
+    def _on_frontier(self) -> list[RunChoices]:
+        """The frontier's plays. Those that were confirmed lack their needless moves."""
+        return [self._pruned.get(play, play) for play in self._frontier]
 
     def for_pasting(self) -> _Proposal:
         """Return a proposal that replaces the whole of `score` and `plays`."""
         return self._propose(writes=False)
 
-    def for_writing(self) -> tuple[_Proposal, Promises | None]:
-        """Return a proposal that keeps what the author wrote, and other promises if those would do better."""
-        _keep_written(self._level, self._tuner)
-        kept = self._propose(writes=True)
-        if not any(self._flaws(kept)) or kept.targets is Obstacle.REFERENCE_LOSES:
-            return kept, None
+    def for_writing(self) -> _Proposal:
+        """Return a proposal that keeps what the author wrote, and names other targets if those would do better."""
+        self._keep_written()
+        proposal = self._propose(writes=True)
+        if any(self._flaws(proposal)) and proposal.targets is not Obstacle.REFERENCE_LOSES:
+            proposal = self._with_other_promises(proposal)
+        return self._with_authors_stars(proposal)
+
+    def _with_other_promises(self, kept: _Proposal) -> _Proposal:
+        """Propose again with free promises. If that goes better, take the result, or name it to the author."""
         self._tuner.kept_promises = ()
         try:
             free = self._propose(writes=True)
         except BadInput:  # the text can't take other promises
-            return kept, None
+            return kept
         if isinstance(free.targets, Obstacle) or self._flaws(free) >= self._flaws(kept):
-            return kept, None
-        if free.targets.promises == Promises.of_level(self._level):
-            return free, None
+            return kept
+        promises = free.targets.promises
+        changed = promises.texts_that_differ(Promises.of_level(self._level), self._owners.given_promises)
+        if not changed:
+            return free
         if free.unmet:  # those promises would only lead to the next finding
-            return kept, None
-        if _may_replace_promises(self._level, free.targets.promises):
-            return free, None
-        return kept, free.targets.promises
+            return kept
+        if all(name in self._owners.template and name not in weak_promises(promises) for name in changed):
+            return free
+        return replace(kept, other_promises=promises)
+
+    def _with_authors_stars(self, proposal: _Proposal) -> _Proposal:
+        """Put the author's stars in place of the fitted ones, and redo the claims and the lint that depend on them."""
+        fitted = proposal.targets
+        stars = self._level.score.stars
+        if STARS not in self._owners.author or isinstance(fitted, Obstacle) or fitted.stars == stars:
+            return proposal
+        targets = replace(fitted, stars=stars)
+        plays = _found_plays(self._level, self._runner, self._tuner, targets, self._on_frontier)
+        return self._linted(replace(proposal, targets=targets, plays=plays, other_stars=fitted.stars), writes=True)
+
+    def _confirm(self, plays: Iterable[RunChoices]) -> None:
+        """Run plays on every seed, without their needless moves."""
+        pruned = self._pruner.prune(plays)
+        self._pruned |= pruned
+        self._tuner.confirm(pruned.values())
+
+    def _confirm_reference(self) -> None:
+        """Let the level's reference compete, because the author may know a better play than the search finds."""
+        reference = reference_play(self._level)
+        if reference is None:
+            return
+        choices = written_choices(self._level, reference)
+        if reference.name in own_play_names(self._level):
+            self._tuner.confirm([choices])
+        else:
+            self._confirm([choices])
+
+    def _keep_written(self) -> None:
+        level = self._level
+        tuner = self._tuner
+        tuner.plans_ahead = True
+        tuner.kept_promises = self._owners.given_promises
+        if (reference := reference_play(level)) and reference.name in own_play_names(level):
+            tuner.kept_reference = written_choices(level, reference)
+        rivals = [play for play in level.plays if play.name.startswith((UNFINISHED_PLAY, "best "))]
+        commented = _offered_plays(level, _commented_plays(level))
+        self._confirm([*_offered_plays(level, (written_choices(level, play) for play in rivals)), *commented])
+        tuner.confirm(commented)  # as they stand too, because the comment may be about any of their moves
+        for play in [*tuner.plays.values()]:  # an earlier search's moves may no longer be allowed
+            if play.nights[0].refused_moves and play.choices != tuner.kept_reference:
+                del tuner.plays[play.choices]
+
+    def _learn_from(self, findings: Sequence[LintFinding]) -> bool:
+        """Give the tuner the lint's counterexamples, and return whether any was new."""
+        level = self._level
+        tuner = self._tuner
+        known = len(tuner.plays), len(tuner.tricks)
+        for finding in findings:
+            if run := finding.better_run:
+                moves = tuple(f"{format_page_instant(move.at_us, page_times(level))} {move.text}" for move in run.moves)
+                knobs = ((PLACE, run.knobs[PLACE]),) if level.placement else ()
+                self._confirm([RunChoices(run.offer, knobs=knobs, moves=moves)])
+            if finding.unwanted_win and (trick := TrialOutcome(finding.unwanted_win)) not in tuner.tricks:
+                tuner.tricks.append(trick)
+        return known != (len(tuner.plays), len(tuner.tricks))
 
     def _flaws(self, proposal: _Proposal) -> tuple[int, ...]:
         """Return a key that ranks proposals by their flaws.
@@ -319,9 +403,9 @@ class _Proposer:
             if isinstance(proposal.targets, Obstacle):
                 break
             # Other promises favour other plays.
-            self._tuner.confirm(_best_by_offer(self._tried, proposal.targets.promises))
+            self._confirm(_best_by_offer(self._tried, proposal.targets.promises))
             proposal = self._linted(self._draft(writes=writes), writes=writes)
-            if not _learn_from(proposal.unmet, self._level, self._tuner):
+            if not self._learn_from(proposal.unmet):
                 break
         return proposal
 
@@ -339,17 +423,6 @@ class _Proposer:
             text = with_proposal(level, draft.targets, keys["plays"])
         unmet = self._lint(text or replace_keys(level.source, keys))
         return replace(draft, unmet=tuple(unmet), text=text)
-
-
-def _may_replace_promises(level: Level, proposed: Promises) -> bool:
-    """Return whether the proposed promises may be written unasked, because the level's came from `capgame new`.
-
-    They then count as the author's, so none may change to a weak value.
-    """
-    current = Promises.of_level(level)
-    if any(getattr(proposed, name) != getattr(current, name) for name in weak_promises(proposed)):
-        return False
-    return has_inherited_targets(read_layout(level.source))
 
 
 def _is_idle(play: RunChoices) -> bool:
@@ -391,21 +464,11 @@ def _finalists(
     yield from best_of(measured)
     yield from filter(_is_idle, (space.choices(play, "") for play in measured))
     yield from best_of(play for play in measured if any(move.verb in level.lesson.without for move in play.moves))
-    if own_reference := reference_play(level):  # the author may know a better play than the search finds
-        yield written_choices(level, own_reference)
 
 
-def _keep_written(level: Level, tuner: Tuner) -> None:
-    tuner.plans_ahead = True
-    tuner.kept_promises, own = written_promises(level), own_play_names(level)
-    if (reference := reference_play(level)) and reference.name in own:
-        tuner.kept_reference = written_choices(level, reference)
-    rivals = [written_choices(level, play) for play in level.plays if play.name.startswith((UNFINISHED_PLAY, "best "))]
-    rivals += _commented_plays(level)
-    tuner.confirm(play for play in rivals if not unoffered_knobs(level, play.offer, dict(play.knobs)))
-    for play in [*tuner.plays.values()]:  # an earlier search's moves may no longer be allowed
-        if play.nights[0].refused_moves and play.choices != tuner.kept_reference:
-            del tuner.plays[play.choices]
+def _offered_plays(level: Level, plays: Iterable[RunChoices]) -> list[RunChoices]:
+    """Return the plays whose knobs a player may set."""
+    return [play for play in plays if not unoffered_knobs(level, play.offer, dict(play.knobs))]
 
 
 def _commented_plays(level: Level, replaced: Collection[str] = ()) -> list[RunChoices]:
@@ -426,7 +489,7 @@ def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Ob
         return targets
     targets = tuner.propose([])
     if isinstance(targets, Obstacle) and tuner.kept_reference:
-        targets = propose_targets([*tuner.plays.values()], Promises.of_level(level), [], kept=tuner.kept_promises)
+        targets = propose_targets([*tuner.plays.values()], tuner.starting_promises, [], kept=tuner.kept_promises)
         return Obstacle.REFERENCE_LOSES if isinstance(targets, Targets) else targets
     return tuner.propose([], forgiving=True) if targets is Obstacle.PROMISE_UNMET else targets
 
@@ -434,7 +497,9 @@ def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Ob
 def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets | Obstacle:
     if level.products:
         return Obstacle.SEVERAL_PRODUCTS
-    idle = sorted(filter(_is_idle, tuner.plays), key=lambda play: tuner.plays[play].nights[0].balance)
+    promises = tuner.starting_promises
+    idle = [play for play in tuner.plays if _is_idle(play)]
+    idle.sort(key=lambda play: uncapped_score(*promises.spent(tuner.plays[play].nights[0])))
     targets = tuner.propose(idle) if varied else Obstacle.NOTHING_TO_VARY
     if _separates_wins(targets) or not level.lesson.choice or level.lesson.without:
         return targets
@@ -458,19 +523,6 @@ def _lint_with(level: Level, pool: Pool, cache: OutcomeCache, text: str) -> list
     except BadInput as error:
         return schema_findings(error)
     return [finding for finding in report.findings if not finding.is_note]
-
-
-def _learn_from(findings: Sequence[LintFinding], level: Level, tuner: Tuner) -> bool:
-    """Give the tuner the lint's counterexamples, and return whether any was new."""
-    known = len(tuner.plays), len(tuner.tricks)
-    for finding in findings:
-        if run := finding.better_run:
-            moves = tuple(f"{format_page_instant(move.at_us, page_times(level))} {move.text}" for move in run.moves)
-            knobs = ((PLACE, run.knobs[PLACE]),) if level.placement else ()
-            tuner.confirm([RunChoices(run.offer, knobs=knobs, moves=moves)])
-        if finding.unwanted_win and (trick := TrialOutcome(finding.unwanted_win)) not in tuner.tricks:
-            tuner.tricks.append(trick)
-    return known != (len(tuner.plays), len(tuner.tricks))
 
 
 def _found_plays(

@@ -2,15 +2,23 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from itertools import product
+
 from capgame.i18n import join_names, join_sentences, tr
+from capgame.levels.editing.found_targets import STARS, written_target_keys
 from capgame.levels.level import Level
-from capgame.lint.promises import Promises, advise_raising, weak_promises
+from capgame.levels.yaml.layout import read_layout
+from capgame.lint.promises import PROMISE_NAMES, SHARES, THIRD_STAR_MIN, Promises, weak_promises
 from capgame.search.by_cause import describe_by_cause
+from capgame.search.edits import edit_of_targets
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
-from capgame.search.standings import best_standings
+from capgame.search.ownership import TargetOwners
+from capgame.search.standings import IDLE_RULES, best_standings, lacks_useful_move
 from capgame.search.targets import Obstacle
-from capgame.search.writing import written_promises
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
+
+SEARCHED_RULES = ("winnable", "plays")  # the lint's advice on these is to search
 
 
 def describe_play(play: FoundPlay | SearchedPlay) -> str:
@@ -51,23 +59,62 @@ def describe_weak_promises(promises: Promises) -> str:
 
 
 def describe_idle_win(level: Level, result: SearchResult) -> str:
-    """Advise raising a weak promise of the level's own, if an offer wins under it without a move."""
+    """Advise raising a weak promise of the author's, so that an offer loses when left alone and another play wins."""
     targets = result.targets
-    if isinstance(targets, Obstacle) or targets.promises != Promises.of_level(level):
+    if isinstance(targets, Obstacle) or result.other_promises:
         return ""
-    idle_winners = [play for play in result.plays if play.is_idle and targets.stars_for(play.nights[0])]
-    for play in idle_winners:
-        if advice := advise_raising(targets.promises, play.nights[0]):
-            return tr("search.idle-wins", offer=play.offer, advice=advice)
+    names = [name for name in weak_promises(targets.promises) if name in result.kept]
+    winners = [play for play in result.plays if all(map(targets.stars_for, play.nights))]
+    for name, idle in product(names, (play for play in winners if play.is_idle)):
+        reached = max(getattr(night, name) for night in idle.nights)
+        within_reach = max(_worst(play, name) for play in winners)
+        if shares := [share for share in SHARES if reached < share < within_reach]:
+            raised = replace(targets.promises, **{name: shares[0]})
+            edit = edit_of_targets(level, {name: raised.texts[name]})
+            return tr("search.idle-wins", offer=idle.offer, edit=edit.describe(level))
     return ""
 
 
-def describe_other_promises(result: SearchResult) -> str:
+def describe_other_promises(level: Level, result: SearchResult) -> str:
     if result.other_promises is None:
         return ""
-    keys = [f"`{name}: {text}`" for name, text in result.other_promises.texts.items()]
-    advice = tr("search.other-promises", promises=join_names(keys))
+    given = TargetOwners.of_level(level).given_promises
+    edit = edit_of_targets(level, result.other_promises.texts_that_differ(Promises.of_level(level), given))
+    advice = tr("search.other-promises", edit=edit.describe(level))
     return join_sentences(advice, describe_weak_promises(result.other_promises))
+
+
+def describe_kept_targets(level: Level, result: SearchResult) -> str:
+    """Say which of the author's targets the search would choose if they were deleted. `uptime` can't be left out."""
+    values = Promises.of_level(level).texts | {STARS: str([*level.score.stars])}
+    keys = written_target_keys(read_layout(level.source))
+    kept = [f"`{keys[name]}: {values[name]}`" for name in result.kept if name != "uptime"]
+    if not kept or isinstance(result.targets, Obstacle):
+        return ""
+    fitted = tr("search.other-stars", stars=[*result.other_stars]) if result.other_stars else ""
+    return join_sentences(tr("search.kept-yours", targets=join_names(kept)), fitted)
+
+
+def describe_cheap_stars(result: SearchResult) -> str:
+    """Warn of a low third star. The lint's advice to raise it would put it out of the reference's reach."""
+    if isinstance(result.targets, Obstacle) or result.targets.stars[1] >= THIRD_STAR_MIN:
+        return ""
+    return tr("search.cheap-stars", third=result.targets.stars[1])
+
+
+def describe_findings(level: Level, result: SearchResult) -> list[str]:
+    """Word the lint's findings, without its advice to search, or its rules of thumb where remedies are measured."""
+    rules = (*SEARCHED_RULES, *(IDLE_RULES if lacks_useful_move(level, result) else ()))
+    lines = []
+    for finding in result.unmet:
+        happened = finding.measured if finding.rule in rules else finding.happened
+        lines.append(f"{finding.rule}: {finding.tried}: {happened}")
+    return lines
+
+
+def _worst(play: FoundPlay, name: str) -> float:
+    """Return a play's lowest uptime or correctness."""
+    return float(min(getattr(night, name) for night in play.nights))
 
 
 def _describe_obstacle(level: Level, result: SearchResult) -> str:
@@ -81,21 +128,19 @@ def _describe_obstacle(level: Level, result: SearchResult) -> str:
 
 def _describe_unmet_promise(level: Level, result: SearchResult) -> str:
     """Name a promise that no play keeps, or else both, with the worst figures of the play that comes closest."""
-    promises, written = Promises.of_level(level), written_promises(level)
+    promises = Promises.of_level(level)
+    written = TargetOwners.of_level(level).given_promises or PROMISE_NAMES
     plays = [play for play in result.plays if all(night.keeps_contracts for night in play.nights)]
     if not plays:  # every run crashed
         return tr("search.no-targets")
 
-    def worst(play: FoundPlay, name: str) -> float:
-        return float(min(getattr(night, name) for night in play.nights))
-
-    names = [name for name in written if all(worst(play, name) < getattr(promises, name) for play in plays)] or written
+    names = [name for name in written if all(_worst(play, name) < getattr(promises, name) for play in plays)] or written
     closest = min(
-        plays, key=lambda play: max((1 - worst(play, name)) / (1 - getattr(promises, name)) for name in names)
+        plays, key=lambda play: max((1 - _worst(play, name)) / (1 - getattr(promises, name)) for name in names)
     )
     return tr(
         "search.obstacle-promise-unmet",
         promises=join_names([f"`{name}: {promises.texts[name]}`" for name in names]),
-        figures=join_names([format_fraction(worst(closest, name)) for name in names]),
+        figures=join_names([format_fraction(_worst(closest, name)) for name in names]),
         play=describe_play(closest),
     )

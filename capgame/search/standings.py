@@ -10,6 +10,8 @@ from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
 from capgame.search.frontier import FoundPlay, SearchResult
 from capgame.search.targets import Obstacle, Targets
 
+IDLE_RULES = ("stars", "left-alone")  # they object to a win without a move
+
 
 @dataclass(frozen=True, slots=True)
 class Standing:
@@ -41,6 +43,14 @@ def best_standings(level: Level, result: SearchResult) -> list[Standing]:
         if standings:
             best.append(max(standings, key=rank))
     return sorted(best, key=rank, reverse=True)
+
+
+def lacks_useful_move(level: Level, result: SearchResult) -> bool:
+    """Return whether the search stopped, or the lint objects, because no play beats an offer that is left alone."""
+    if isinstance(result.targets, Obstacle):
+        return result.targets in (Obstacle.NOTHING_TO_VARY, Obstacle.IDLE_AS_GOOD)
+    has_finding = any(finding.rule in IDLE_RULES for finding in result.unmet)
+    return has_finding and best_standings(level, result)[0].play.is_idle
 
 
 def idle_standing(result: SearchResult, offer: str) -> Standing | None:

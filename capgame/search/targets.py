@@ -62,7 +62,7 @@ class Obstacle(StrEnum):
     NOTHING_TO_VARY = "nothing-to-vary"
     CONTRACT_BROKEN = "contract-broken"
     IDLE_AS_GOOD = "idle-as-good"
-    PROMISE_UNMET = "promise-unmet"  # this and the next only where the author's promises are kept
+    PROMISE_UNMET = "promise-unmet"  # this and the next only when writing
     REFERENCE_LOSES = "reference-loses"
 
 
@@ -96,7 +96,7 @@ def propose_targets(
     grid = (Promises(*pair) for pair in product(*shares))
     rated = [rated for promises in grid if (rated := _rate(promises, current, plays, idle, tricks))]
     if not rated:
-        return Obstacle.PROMISE_UNMET if kept and not idle else Obstacle.IDLE_AS_GOOD
+        return Obstacle.IDLE_AS_GOOD if idle else Obstacle.PROMISE_UNMET
     _, promises, reference = min(rated, key=lambda entry: entry[0])
     stars = _stars(promises, reference)
     return Targets(promises, stars, winning_offers(promises, plays), reference.choices)
@@ -148,9 +148,10 @@ def _rate(
     reference = next(play for play in winners if play.choices == chosen)
     wins = (*reference.nights, *reference.vetting.other_nights)
     margin = min(ENOUGH_MARGIN, *(load(night) - 1 for night in idle), *(1 - load(night) for night in wins))
+    losing_offers = {play.choices.offer for play in plays} - {play.offer for play in scores}
     rating = _Rating(
         findings + sum(load(night) <= 1 for night in tricks),
-        len({play.choices.offer for play in plays} - {play.offer for play in scores}),
+        len(losing_offers) if idle else 0,  # with nothing that must lose, promises would sink until every offer won
         max(0, THIRD_STAR_WANTED - _stars(promises, reference)[1]),
         chosen != best_play(scores),
         flaws[chosen][1],

@@ -39,6 +39,7 @@ class Tuner:
         self.plays: dict[RunChoices, ConfirmedPlay] = {}
         self.tricks: list[TrialOutcome] = []
         self.plans_ahead = False  # whether a slow player answers the forecast in time
+        self.starting_promises = Promises.of_level(level)  # proposals stay near them
         self.kept_promises: tuple[str, ...] = ()
         self.kept_reference: RunChoices | None = None
 
@@ -60,7 +61,7 @@ class Tuner:
             plays = [play for play in self.plays.values() if play.choices not in losers]
             plays = [*map(_without_worst_nights, plays)] if forgiving else plays
             references = [play for play in plays if self.kept_reference in (None, play.choices)]
-            targets = propose_targets(references, Promises.of_level(self._level), idle, self.tricks, self.kept_promises)
+            targets = propose_targets(references, self.starting_promises, idle, self.tricks, self.kept_promises)
             if isinstance(targets, Obstacle):
                 return targets
             if (play := self.plays[targets.reference]).vetting != Vetting():

@@ -11,28 +11,23 @@ from typing import Any
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.levels.editing.found_plays import FOUND_MARK, found_play_names, is_authors_comment
+from capgame.levels.editing.found_plays import found_play_names, is_authors_comment
+from capgame.levels.editing.found_targets import FOUND_MARK, STARS, with_targets_marked
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
-from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.reader import MERGE_KEY
 from capgame.levels.yaml.writer import CommentedItem
-from capgame.lint.promises import PROMISE_NAMES, Promises
+from capgame.lint.promises import Promises
 from capgame.search.by_cause import written_choices
+from capgame.search.edits import edit_of_targets
+from capgame.search.ownership import TargetOwners
 from capgame.search.targets import Targets
 
 NUMBERED_PLAY = "frontier"
-OTHER_SPELLINGS = {"uptime": "availability", "correctness": "truth"}
 PlayKeys = Mapping[str, Any]
-
-
-def written_promises(level: Level) -> tuple[str, ...]:
-    """Return the names of the promises that the level's file sets, under either spelling."""
-    score = read_level_tree(level.source.encode(), level.path).get("score", ())
-    return tuple(name for name in PROMISE_NAMES if name in score or OTHER_SPELLINGS[name] in score)
 
 
 def own_play_names(level: Level) -> list[str]:
@@ -41,20 +36,21 @@ def own_play_names(level: Level) -> list[str]:
 
 
 def with_proposal(level: Level, targets: Targets, plays: Sequence[PlayKeys]) -> str:
-    """Return the level's text with the targets, and these plays in place of those found earlier. Raises BadInput."""
+    """Return the level's text with the targets, and these plays in place of those found earlier. Raises BadInput.
+
+    What it writes is marked as found.
+    """
     own = own_play_names(level)
     scripts = _scripts(level, own).values()
     best_names = [best_play_name(offer.name) for offer in level.offers if level.lesson.choice]
     missing = {REFERENCE_PLAY, *best_names}.difference(own)  # the lint looks for these names
     new = [play for play in plays if play["name"] in missing or _script(play) not in scripts]
-    current = Promises.of_level(level).texts
-    written = read_layout(level.source).root.data.get("score") or {}
-    values: dict[str, str | list[str]] = {}
-    for name, text in targets.promises.texts.items():
-        if text != current[name]:
-            key = OTHER_SPELLINGS[name] if OTHER_SPELLINGS[name] in written else name
-            values[key] = text
-    return _edited(level, values | {"stars": [*map(str, targets.stars)]}, new, own)
+    owners = TargetOwners.of_level(level)
+    values: dict[str, str | list[str]] = {**targets.promises.texts_that_differ(Promises.of_level(level))}
+    if STARS not in owners.author or targets.stars != level.score.stars:
+        values[STARS] = [*map(str, targets.stars)]
+    text = _edited(level, edit_of_targets(level, values).keys, new, own)
+    return with_targets_marked(text, [*owners.search, *values])
 
 
 def with_play(level: Level, play: PlayKeys) -> str:

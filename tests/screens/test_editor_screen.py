@@ -19,6 +19,7 @@ from capgame.tui.app.application import CapgameApp
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.editor.text_area import LevelTextArea
 from capgame.tui.shift.screen import ShiftScreen
+from tests.search.test_advice import LIBRARY
 from tests.search.test_frontier_search import LEVEL
 from tests.support.players import ManualFrameClock, Player
 from tests.support.quotes import quote
@@ -210,3 +211,17 @@ async def test_the_search_inserts_its_plays_in_one_edit(tmp_path, monkeypatch, r
         await player.until(lambda: f"name: {play}," in editor(player).text)
         await player.press("ctrl+z")
         assert editor(player).text == text == (tmp_path / "night.yaml").read_text()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+async def test_the_searchs_advice_is_shown_whole_and_stays_until_escape(tmp_path, size):
+    async with writing(tmp_path, LIBRARY.replace("id: mine", "id: night"), size) as player:
+        await player.press("f12")
+        await player.until(lambda: quote("editor.advice-head") in player.text)
+        await player.press("down", "#")
+        for message in ("obstacle-promise-unmet", "harm-of", "name-leader", "not-enough", "loosen"):
+            assert quote(f"search.{message}") in player.text
+        assert "#capgame: 1" in player.text
+        await player.press("escape")
+        assert quote("editor.advice-head") not in player.text

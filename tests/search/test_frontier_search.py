@@ -365,9 +365,12 @@ def test_a_proposal_for_a_level_that_says_truth_can_be_pasted():
 
 @pytest.mark.parametrize(("third", "expected"), [(649, 720), (650, 650), (651, 651)])
 def test_a_choice_gets_a_second_try_only_if_its_third_star_is_low(third, expected):
-    plays = {RunChoices(offer): SimpleNamespace(nights=[SimpleNamespace(balance=0)]) for offer in ("refuse", "pay-all")}
+    plays = {
+        RunChoices(offer): SimpleNamespace(nights=confirmed(offer, (1, 1)).nights) for offer in ("refuse", "pay-all")
+    }
 
     def propose(idle):
         return Targets(None, (510, third if len(idle) > 1 else 720), (), idle[0])
 
-    assert _targets(load_text(ATM, "atm.yaml"), SimpleNamespace(plays=plays, propose=propose)).stars[1] == expected
+    tuner = SimpleNamespace(plays=plays, propose=propose, starting_promises=Promises(0.9, 0.9))
+    assert _targets(load_text(ATM, "atm.yaml"), tuner).stars[1] == expected

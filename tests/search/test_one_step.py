@@ -2,6 +2,7 @@
 
 import re
 import shlex
+import site
 import sys
 from pathlib import Path
 
@@ -12,11 +13,10 @@ from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.editing.found_plays import load_without_found_scripts, replaceable_play_indexes
-from capgame.levels.editing.inherited import has_inherited_targets
+from capgame.levels.editing.inherited import inherited_target_names
 from capgame.levels.loader import load_file, load_text
 from capgame.levels.template import copied_level_text, load_template, new_level_text
 from capgame.levels.yaml.layout import read_layout
-from capgame.lint.promises import SHARES
 from capgame.playback.weaker_model import describe_weaker_model
 from capgame.render.text import text_width
 from capgame.reruns.trials import run_play
@@ -48,18 +48,7 @@ STALE = TICKETS + "plays:\n  - {name: reference, strategy: gone}  # found by --s
 TEMPLATE = new_level_text("mine")
 SMALL_TEMPLATE = re.sub(r"  pb-async:.*\n", "", TEMPLATE).replace("12/s", "2/s").replace("8/s", "6/s")
 
-
-@pytest.fixture(autouse=True)
-def _in_empty_folder(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("capgame.search.saved_runs.user_folder", lambda name: tmp_path / "cache" / name)
-    monkeypatch.setattr("capgame.search.saved_runs.default_cache_folder", lambda: tmp_path / "cache" / "lint")
-
-
-@pytest.fixture
-def few_promises(monkeypatch):
-    """Let the search choose among a few promises. Rating all 10,000 pairs takes longer than a small level's runs."""
-    monkeypatch.setattr("capgame.search.targets.SHARES", SHARES[::10])
+pytestmark = pytest.mark.usefixtures("in_empty_folder")
 
 
 def search(text, *words, runs=6):
@@ -147,7 +136,7 @@ def test_one_search_replaces_the_templates_invalid_plays_and_promises_but_not_th
 def test_the_authors_promise_stays_and_the_advised_one_works():
     done = search(SMALL_TEMPLATE.replace("89%", "99.9%"), "--write", runs=30)
     assert (done.returncode, "99.9%" in FILE.read_text()) == (1, True)
-    advised = re.search(r"fit `uptime: (\S+)` and `correctness: 99%`", unwrapped(done.stdout))[1]
+    advised = re.search(r"To use them, set `uptime: (\S+)` under", unwrapped(done.stdout))[1]
     assert search(SMALL_TEMPLATE.replace("89%", advised), "--write", runs=30).returncode == 0
 
 
@@ -234,15 +223,27 @@ def test_no_run_is_reused_after_an_edit_that_changes_results(old, new):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("edited", ["strategy.py", "strategy_helper.py"])
+@pytest.mark.parametrize(
+    ("edited", "use"),
+    [
+        ("strategy.py", "import strategy_helper"),
+        ("strategy_helper.py", "import strategy_helper"),
+        ("strategy_helper.py", "__import__('strategy_helper')"),
+        ("strategy_helper.py", "def later():\n    import strategy_helper"),
+    ],
+)
 @pytest.mark.usefixtures("few_promises")
-def test_no_run_is_reused_after_an_edit_of_a_loaded_strategy(edited, monkeypatch, tmp_path):
+def test_no_run_is_reused_after_an_edit_of_a_strategy_in_the_root_of_its_venv(edited, use, monkeypatch, tmp_path):
     def is_reused():
         match_loaded_files([])
         return "Reused" in search(TICKETS.replace("escrow", "own"), "--load=strategy.py").stdout
 
-    Path("strategy_helper.py").write_text("from capgame.strategies import STRATEGIES\n")
-    Path("strategy.py").write_text('from strategy_helper import *\nclass Own(STRATEGIES["escrow"]):\n    id = "own"\n')
+    Path("strategy_helper.py").write_text("LIMIT = 3\n")
+    strategy = 'from capgame.strategies import STRATEGIES\nclass Own(STRATEGIES["escrow"]):\n    id = "own"\n'
+    Path("strategy.py").write_text(f"{strategy}{use}\n")
+    libraries = site.getsitepackages()
+    monkeypatch.setattr(site, "getsitepackages", lambda: libraries)
+    monkeypatch.setattr(sys, "prefix", str(tmp_path))
     monkeypatch.syspath_prepend(tmp_path)
     sys.modules.pop("strategy_helper", None)
     assert [is_reused(), is_reused()] == [False, True]
@@ -255,8 +256,8 @@ def test_no_run_is_reused_after_an_edit_of_a_loaded_strategy(edited, monkeypatch
 @pytest.mark.usefixtures("few_promises")
 def test_a_damaged_or_unwritable_cache_changes_nothing(is_writable):
     expected = search(TICKETS, "--write").stdout, FILE.read_text()
-    (saved,) = Path("cache/search").iterdir()
-    saved.write_bytes(saved.read_bytes()[:-9])
+    for saved in Path("cache/search").iterdir():
+        saved.write_bytes(saved.read_bytes()[:-9])
     if not is_writable:
         Path("cache").rename("moved")
         Path("cache").touch()
@@ -265,10 +266,10 @@ def test_a_damaged_or_unwritable_cache_changes_nothing(is_writable):
 
 def test_promises_that_equal_the_templates_by_chance_are_the_authors():
     by_hand = REGISTER.replace("95%", "89%, correctness: 99%, stars: [700, 850]")
-    assert not has_inherited_targets(read_layout(by_hand))
+    assert not inherited_target_names(read_layout(by_hand))
     copy = copied_level_text("mine", find_level("first-cut"))
     for text in (TEMPLATE, TEMPLATE.replace("`capgame schema", ""), load_template("failover", "mine"), copy):
-        assert has_inherited_targets(read_layout(text))
+        assert inherited_target_names(read_layout(text)) == ["uptime", "correctness", "stars"]
 
 
 @pytest.mark.slow
@@ -279,14 +280,6 @@ def test_inherited_promises_are_not_replaced_by_bad_ones(offer, lesson):
     text = REGISTER.replace("95%", "89%, correctness: 99%, stars: [700, 850]").replace("raft, crdt", offer)
     search(f"# `capgame schema > level.schema.json`{text}{lesson}", "--write", runs=4)
     assert "uptime: 89%, correctness: 99%" in FILE.read_text()
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("lesson", ["", "lesson: {without: [reads]}"])
-@pytest.mark.usefixtures("few_promises")
-def test_an_idle_win_under_a_weak_promise_gets_advice_to_raise_it(lesson):
-    output = search(REGISTER.replace("95%", "95%, correctness: 2%") + lesson, runs=4).stdout
-    assert "raise `correctness: 2%` above" in unwrapped(output)
 
 
 @pytest.mark.parametrize(

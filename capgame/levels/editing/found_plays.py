@@ -10,14 +10,13 @@ from dataclasses import replace
 from difflib import SequenceMatcher
 
 from capgame.errors import BadInput, Problem
+from capgame.levels.editing.found_targets import FOUND_MARK
 from capgame.levels.editing.inherited import inherited_play_indexes
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.writer import CommentedItem
-
-FOUND_MARK = "found by --search"
 
 
 def replaceable_play_indexes(text: str) -> list[int]:

@@ -7,17 +7,17 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
 from capgame.errors import BadInput
 from capgame.levels.catalogue import find_level
+from capgame.levels.editing.found_targets import STARS, TARGET_SPELLINGS, written_target_keys
 from capgame.levels.template_files import FAILOVER_TEMPLATE_NAME, TEMPLATE_NAME, load_template
 from capgame.levels.yaml.layout import Layout, read_layout
 
 COPY_MARK = "copied from"  # in a comment, before the id of a shipped level
-TARGET_KEYS = ("uptime", "availability", "correctness", "truth", "stars")  # in either spelling
 
 _COPIED_LEVEL = re.compile(rf"^# {COPY_MARK} ([a-z][a-z0-9-]*(?:@\d+)?)\s*$", re.MULTILINE)
 _TEMPLATE_HEAD = "`capgame schema "  # in its first comment, in every language
@@ -45,13 +45,25 @@ def inherited_play_indexes(layout: Layout) -> list[int]:
     return indexes if 2 * len(indexes) > len(originals) else []
 
 
-def has_inherited_targets(layout: Layout) -> bool:
-    """Return whether both promises and the stars are as `new` wrote them."""
+def inherited_target_names(layout: Layout, found: Collection[str] = ()) -> list[str]:
+    """Name the targets that are as `new` wrote them, apart from those that a search has `found` since.
+
+    An author who has edited any target has looked at the promises, so only the stars can then be inherited.
+    """
     if copied := _copied_level(layout):
-        return _targets(copied) == _targets(layout)
-    if _TEMPLATE_HEAD not in layout.text and not inherited_play_indexes(layout):
-        return False  # an author may choose the same figures
-    return any(_targets(_template(name)) == _targets(layout) for name in (TEMPLATE_NAME, FAILOVER_TEMPLATE_NAME))
+        origins = [copied]
+    elif _TEMPLATE_HEAD in layout.text or inherited_play_indexes(layout):
+        origins = [_template(TEMPLATE_NAME), _template(FAILOVER_TEMPLATE_NAME)]
+    else:  # an author may choose the same figures
+        return []
+    written = _targets(layout)
+    unmarked = [name for name in written if name not in found]
+    originals = [_targets(origin) for origin in origins]
+    for original in originals:
+        if all(written.get(name) == original.get(name) for name in TARGET_SPELLINGS if name not in found):
+            return unmarked
+    has_same_stars = STARS in unmarked and any(written[STARS] == original.get(STARS) for original in originals)
+    return [STARS] if has_same_stars else []
 
 
 def _template(name: str) -> Layout:
@@ -67,9 +79,8 @@ def _copied_level(layout: Layout) -> Layout | None:
     return None
 
 
-def _targets(layout: Layout) -> list[object]:
-    score = layout.root.data.get("score") or {}
-    return [score.get(key) for key in TARGET_KEYS]
+def _targets(layout: Layout) -> dict[str, object]:
+    return {name: layout.root.data["score"][key] for name, key in written_target_keys(layout).items()}
 
 
 def _cluster_words(layout: Layout) -> set[str]:

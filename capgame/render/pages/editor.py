@@ -7,6 +7,7 @@ completions in the footer have targets such as `("word", "route ")`.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -169,6 +170,21 @@ def draw_editor_title(width: int, title: EditorTitle, state: RenderState) -> Can
     else:
         validity = Span(tr("editor.valid") + " ", palette.ok)
     canvas.put_right(width - 1, 0, validity, bg=palette.panel)
+    return canvas
+
+
+def draw_search_advice(width: int, max_height: int, paragraphs: Sequence[str], state: RenderState) -> Canvas:
+    """Draw a search's advice on a canvas that is as tall as it needs."""
+    lines = []
+    for paragraph in paragraphs:
+        first, *others = wrap(paragraph, width - 4)
+        lines += [f"- {first}", *(f"  {line}" for line in others)]
+    if len(lines) >= max_height:
+        lines = [*lines[: max_height - 2], tr("editor.advice-cut")]
+    canvas = state.canvas(width, 1 + len(lines))
+    canvas.heading(0, 0, width, tr("editor.advice-head"), tr("editor.advice-close"))
+    for row, line in enumerate(lines, 1):
+        canvas.put(1, row, line, canvas.palette.text)
     return canvas
 
 

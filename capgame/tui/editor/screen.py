@@ -8,7 +8,7 @@ Rules:
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from textual import events
 from textual.app import ComposeResult
@@ -28,6 +28,7 @@ from capgame.render.pages.editor import (
     draw_editor_footer,
     draw_editor_panel,
     draw_editor_title,
+    draw_search_advice,
 )
 from capgame.render.state import RenderState
 from capgame.tui.editor.completion import WordCompleter
@@ -124,7 +125,10 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self._parser = BackgroundParser(file, lambda: self._text.text, self._on_parsed)
         self._preview = LevelPreview(self.repaint)
         self._linter = BackgroundLinter(self.repaint)
-        self._search = BackgroundSearch(self._text, self._set_status)
+        self._search = BackgroundSearch(self._text, self._set_status, self._set_advice)
+        self._advice: Sequence[str] = ()  # of the last search
+        self._advice_panel = CanvasWidget("advice")
+        self._panel_rows = 0
         self._painted: object = None  # the inputs from which the preview was last painted
         self._title, self._preview_panel, self._footer = (
             CanvasWidget("title"),
@@ -136,6 +140,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         yield self._title
         yield self._text
         yield self._preview_panel
+        yield self._advice_panel
         yield self._footer
 
     def on_mount(self) -> None:
@@ -148,7 +153,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             self._set_status(FOLLOWING_TEXT)
 
     def on_screen_resume(self) -> None:
-        self.repaint()  # the theme may have changed during a shift
+        self._lay_out(*self.app.size)  # the theme may have changed during a shift
 
     def on_unmount(self) -> None:
         self._parser.stop()
@@ -170,17 +175,30 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         else:
             text_width = width
         rows = max(1, height - 1 - EDITOR_FOOTER_HEIGHT)
+        rows -= self._show_advice(width, rows)
         self._title.place(0, 0, width, 1)
         self._footer.place(0, height - EDITOR_FOOTER_HEIGHT, width, EDITOR_FOOTER_HEIGHT)
         self._text.styles.offset = (0, 1)
         self._text.styles.width, self._text.styles.height = max(1, text_width), rows
         self._text.display, self._text.read_only = not preview_only, preview_only
         left = text_width + 1 if text_width else 0
+        self._panel_rows = rows
         self._preview_panel.place(left, 1, max(0, width - left), rows)
         self._preview_panel.display = left < width
         if not preview_only:
             self._text.focus()
         self.repaint()
+
+    def _show_advice(self, width: int, rows: int) -> int:
+        """Put the search's advice at the bottom of the `rows` below the title, and return how many it takes."""
+        self._advice_panel.display = bool(self._advice)
+        if not self._advice:
+            return 0
+        appearance = self.game.appearance
+        canvas = draw_search_advice(width, rows - 1, self._advice, RenderState(appearance.palette, appearance.ink))
+        self._advice_panel.place(0, 1 + rows - canvas.height, width, canvas.height)
+        self._advice_panel.show(canvas)
+        return canvas.height
 
     def repaint(self) -> None:
         """Repaint whatever has changed."""
@@ -218,7 +236,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             view = EditorPanelView(
                 last_valid, parsed.mistakes, self._cursor_us, offer, *previews, self._linter.view, parsed.notes
             )
-            size = int(self._preview_panel.styles.width.value), height - 1 - EDITOR_FOOTER_HEIGHT
+            size = int(self._preview_panel.styles.width.value), self._panel_rows
             if self._painted != (size, appearance, view):  # most keys do not affect the preview
                 self._painted = size, appearance, view
                 self._preview_panel.show(draw_editor_panel(size, view, render_state))
@@ -226,6 +244,13 @@ class EditorScreen(GameScreen, inherit_bindings=False):
     def _set_status(self, text: str) -> None:
         self._status = str(text)
         self.repaint()
+
+    def _set_advice(self, paragraphs: Sequence[str]) -> None:
+        self._advice = paragraphs
+        self._lay_out(*self.size)
+        # Otherwise the text's next repaint covers its old rows, and blanks a wide character that lies across its edge.
+        self.call_after_refresh(self._text.refresh)
+        self.call_after_refresh(self._advice_panel.refresh)
 
     def on_level_text_area_touched(self, _: LevelTextArea.Touched) -> None:
         """Clear the status message on any key press."""
@@ -339,7 +364,9 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self._set_status(INVALID_LEVEL_TEXT if self._parser.is_current else self._parser.error or WAIT_TEXT)
 
     def action_back(self) -> None:
-        if self._returns_to_list:
+        if self._advice:
+            self._set_advice(())
+        elif self._returns_to_list:
             self.action_leave()
         else:
             self._set_status(tr("terminal.nothing-behind"))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from capgame.errors import BadInput, sanitize
 from capgame.i18n import current_language, tr
@@ -18,10 +18,16 @@ WORKER_SCRIPT = "import sys; from capgame.search.editor_worker import main; main
 
 
 class BackgroundSearch:
-    """Its result replaces the text in one edit, which can be undone. `report` shows a status message."""
+    """Its result replaces the text in one edit, which can be undone.
 
-    def __init__(self, text: LevelTextArea, report: Callable[[str], None]) -> None:
+    `report` shows a status message. `advise` shows paragraphs that stay while the author edits; none removes them.
+    """
+
+    def __init__(
+        self, text: LevelTextArea, report: Callable[[str], None], advise: Callable[[Sequence[str]], None]
+    ) -> None:
         self._text, self._report = text, report
+        self._advise = advise
         self._task: asyncio.Task[None] | None = None
         self._searched = self._found = ""  # the text as it was, and with what has been found so far
         self.is_open = False  # it is running, or its result waits to be taken
@@ -31,6 +37,7 @@ class BackgroundSearch:
         self._searched, self._found = self._text.text, ""
         self.stop()
         self.is_open, self._is_done = True, False
+        self._advise(())
         self._task = asyncio.create_task(self._search(source))
         self._report(tr("search.editor-running", status=""))
 
@@ -71,8 +78,9 @@ class BackgroundSearch:
             self._report(tr("search.editor-failed", error=sanitize(str(error))))
 
     def _on_line(self, line: bytes) -> None:
-        is_done, status, self._found = json.loads(line)
+        is_done, status, self._found, advice = json.loads(line)
         if is_done:
+            self._advise([sanitize(paragraph) for paragraph in advice])
             self._finish(sanitize(status))
         else:
             self._report(tr("search.editor-running", status=sanitize(status)))

@@ -1,0 +1,29 @@
+"""What the command line and the editor both advise after a search."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.levels.level import Level
+from capgame.runtime.pools.base import Pool
+from capgame.search.diagnosis import Diagnosis, diagnose_result
+from capgame.search.frontier import SearchResult
+from capgame.search.messages import describe_idle_win, describe_kept_targets, describe_other_promises
+from capgame.search.remedies import find_remedies
+from capgame.search.saved_runs import SavedRuns
+
+
+@dataclass(frozen=True, slots=True)
+class Advice:
+    diagnosis: Diagnosis | None = None
+    steps: tuple[str, ...] = ()  # the paragraphs that follow the diagnosis
+
+
+def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> Advice:
+    """Explain what went wrong, and measure the edits that would help."""
+    diagnosis = diagnose_result(level, result, pool)
+    steps = find_remedies(level, result, diagnosis, pool, saved)
+    if not (diagnosis and diagnosis.edit):  # that edit would change all the figures
+        steps += [describe_idle_win(level, result), describe_other_promises(level, result)]
+    steps.append(describe_kept_targets(level, result))
+    return Advice(diagnosis, tuple(filter(None, steps)))

@@ -1,0 +1,166 @@
+"""Each piece of the search's advice helps when it is followed to the letter."""
+
+import io
+import re
+import shlex
+
+import pytest
+from ruamel.yaml import YAML
+
+from capgame.game.headless import run_level
+from capgame.levels.loader import load_file, load_text
+from tests.search.test_one_step import CLUSTER, FILE, REGISTER, TICKETS, search, unwrapped
+from tests.support.command import capgame
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("in_empty_folder")]
+
+LIBRARY = """
+capgame: 1
+id: mine
+cluster: {regions: {north: {nodes: n1 n2, clients: 20/s}, south: {nodes: n3, clients: 20/s}}}
+score: {uptime: 90%}
+duration: 12s
+workload: {kind: tickets, list: 60%, reserve: 40%, seats: 20}
+faults: [{at: 4s, for: 4s, cut: north | south}]
+strategies: [raft]
+"""
+FERRY = f"""{CLUSTER}
+strategies: {{raft: {{leader: n1}}}}
+workload: {{kind: register, keys: 3}}
+faults: [{{at: 2s, for: 12s, cut: n3 | n1 n2}}]
+score: {{availability: 80%}}
+"""
+LOST_ADDS = f"""{CLUSTER}
+strategies: {{quorum: {{r: 1, w: 1}}}}
+workload: {{kind: counter, keys: 1, add: 80%, read: 20%}}
+faults: [{{at: 2s, for: 10s, cut: us | eu}}]
+score: {{uptime: 90%, model: eventual, contracts: [no-lost-writes, no-split-brain]}}
+"""
+
+
+def follow(text, output, opening):
+    """Return a level's text with the edit of the advice that starts with `opening`, made by another YAML library."""
+    advice = re.search(rf"{opening}.*? set ((?:`[^`]+`(?:,| and)? ?)+)(?:under `(\w+)`)?", unwrapped(output))
+    assert advice, output
+    yaml = YAML()
+    level = yaml.load(text)
+    for key in re.findall("`([^`]+)`", advice[1]):
+        (level[advice[2]] if advice[2] else level).update(yaml.load(key))
+    edited = io.StringIO()
+    yaml.dump(level, edited)
+    return edited.getvalue()
+
+
+def search_on_stdin(text):
+    return capgame("frontier", "-", "--search", "--runs=20", "--seeds=1", "--jobs=1", given=text).stdout
+
+
+@pytest.mark.parametrize("offers", ["[raft]", "{mine: {is: raft, election-timeout: 2s}}"])
+def test_a_named_leader_and_the_advised_uptime_give_a_win(offers):
+    text = LIBRARY.replace("[raft]", offers)
+    output = search(text, "--write").stdout
+    assert FILE.read_text() == text
+    items = re.findall(r"- (\d+) failed requests", output)
+    assert len(items) == 2
+    assert int(items[0]) >= int(items[1])
+    with_leader = follow(text, output, "To name a leader")
+    promised = float(re.search(r"uptime is then ([\d.]+)%", unwrapped(output))[1])
+    assert 100 * run_level(load_text(with_leader)).result.uptime.value == pytest.approx(promised, abs=0.01)
+    assert promised > 100 * run_level(load_text(text)).result.uptime.value + 5
+    assert search(follow(with_leader, output, "To let"), "--write").stdout.startswith("Winnable")
+    assert run_level(load_file(FILE)).result.won
+
+
+@pytest.mark.parametrize("plan", ["{place: on}", "{knobs: [leader]}"])
+def test_no_leader_is_advised_if_the_player_chooses_it(plan):
+    done = search(f"{LIBRARY.replace('90%', '99%')}plan: {plan}\n", "--write", runs=1)
+    assert "To name a leader" not in unwrapped(done.stdout + done.stderr)
+
+
+def test_the_advised_verb_wins_under_the_authors_promise():
+    output = search(FERRY, "--write").stdout
+    text = follow(FERRY, output, "To give the player a move")
+    move = re.search(r"correctness: raft, (.*?)\. ", unwrapped(output))[1]
+    assert run_level(load_text(text), moves=move.split(", ")).result.won
+    assert search(text, "--write", runs=40).stdout.startswith("Winnable")
+    assert load_file(FILE).score.uptime_ppm == 800_000
+
+
+def test_the_advised_promise_is_spelled_as_in_the_level():
+    text = follow(FERRY, search(FERRY, "--write").stdout, "To let")
+    assert search(text, "--write").stdout.startswith("Winnable")
+
+
+def test_only_the_broken_contract_is_advised_away():
+    text = follow(LOST_ADDS, search(LOST_ADDS, "--write").stdout, "To let")
+    assert load_text(text).score.contracts == ("no-split-brain",)
+    assert search(text, "--write").stdout.startswith("Winnable")
+
+
+def test_the_advised_verb_removes_the_finding_on_three_stars_without_a_move():
+    text = FERRY.replace("80%", "30%")
+    first = search(text, "--write")
+    assert (first.returncode, "stars: raft, left alone" in first.stdout) == (1, True)
+    second = search(follow(FILE.read_text(), first.stdout, "To give the player a move"), "--write", runs=40)
+    assert "left alone: won" not in second.stdout
+
+
+@pytest.mark.parametrize("moves", ["", "moves: {allow: [clock]}\n"], ids=["nothing to vary", "idle is as good"])
+def test_the_advised_verb_gives_promises_that_separate_play_from_idling(moves):
+    output = search_on_stdin(FERRY + moves)
+    assert output.startswith("The search has no stars")
+    assert search_on_stdin(follow(FERRY + moves, output, "To give the player a move")).startswith("Winnable")
+
+
+def test_the_advised_lesson_makes_a_level_about_the_choice_pass_the_lint():
+    text = REGISTER.replace("95%", "95%, model: eventual").replace("moves: {allow: [reads]}\n", "")
+    first = search(text, "--write")
+    assert first.returncode == 1
+    assert search(follow(FILE.read_text(), first.stdout, "To make the choice"), "--write").returncode == 0
+
+
+def test_the_advised_model_gives_a_win_under_the_authors_correctness():
+    text = TICKETS.replace("80%", "80%, correctness: 99%")
+    output = search(text, "--write").stdout
+    assert search(follow(text, output, "To allow them"), "--write").stdout.startswith("Winnable")
+
+
+def test_the_advised_higher_promise_makes_the_idle_offer_lose():
+    text = FERRY.replace("80%", "20%") + "moves: {allow: [route]}\nlesson: {choice: on}\n"
+    text = text.replace("{raft: {leader: n1}}", "{raft: {leader: n1}, slow: {is: raft, leader: n3}}")
+    output = search(text, "--write", runs=40).stdout
+    loser = re.search(r"Left alone, (\w+) wins", unwrapped(output))[1]
+    raised = follow(text, output, "To make it lose")
+    assert not run_level(load_text(raised), strategy=loser).result.won
+    assert search(raised, "--write", runs=40).stdout.startswith("Winnable")
+
+
+def test_no_higher_promise_is_advised_if_no_play_would_keep_it():
+    output = search(REGISTER.replace("95%", "95%, correctness: 2%"), runs=4).stdout
+    assert "promises little" in output
+    assert "To make it lose" not in unwrapped(output)
+
+
+def test_stars_that_the_reference_misses_get_other_stars_and_no_advice_to_search_again():
+    text = FERRY.replace("80%", "50%, stars: [990, 1000]") + "moves: {allow: [route]}\n"
+    output = unwrapped(search(text, "--write", runs=40).stdout)
+    assert ("winnable:" in output, "capgame frontier" in output) == (True, False)
+    fitted = re.search(r"fit `stars: (.*?)`", output)[1]
+    assert "winnable:" not in search(FILE.read_text().replace("[990, 1000]", fitted), "--write", runs=40).stdout
+
+
+def test_renaming_a_reference_that_loses_lets_the_search_write_its_own():
+    text = FERRY + "moves: {allow: [route]}\nplays: [{name: reference}]\n"
+    assert "Rename or remove yours" in unwrapped(search(text, "--write", runs=40).stdout)
+    assert search(text.replace("reference", "lazy"), "--write", runs=40).stdout.startswith("Winnable")
+
+
+def test_the_longer_search_that_is_printed_finds_the_win():
+    output = search(FERRY + "moves: {allow: [route]}\n", "--write", runs=1).stdout
+    command = re.search("(?m)^  capgame (.*--runs.*)", output)[1]
+    assert capgame(*shlex.split(command), "--jobs=1").stdout.startswith("Winnable")
+
+
+def test_the_lints_advice_spells_a_promise_as_the_level_does():
+    FILE.write_text(FERRY + "plays: [{name: reference}]\n")
+    assert "passes with `availability: " in unwrapped(capgame("lint", str(FILE), "--jobs=1", "--no-cache").stdout)
