@@ -199,9 +199,14 @@ def search_frontier(
         text=proposal.text,
         other_promises=proposal.other_promises,
         reused=runner.reused,
-        kept=TargetOwners.of_level(level).author if writes else (),
+        kept=_kept_targets(level, proposal.targets) if writes else (),
         other_stars=proposal.other_stars,
     )
+
+
+def _kept_targets(level: Level, targets: Targets | Obstacle) -> tuple[str, ...]:
+    has_other_stars = isinstance(targets, Targets) and targets.stars != level.score.stars
+    return tuple(name for name in TargetOwners.of_level(level).author if not (name == STARS and has_other_stars))
 
 
 def find_shortcut(
@@ -330,14 +335,18 @@ class _Proposer:
         return replace(kept, other_promises=promises)
 
     def _with_authors_stars(self, proposal: _Proposal) -> _Proposal:
-        """Put the author's stars in place of the fitted ones, and redo the claims and the lint that depend on them."""
+        """Put the author's stars in place of the fitted ones, unless the lint then has more findings.
+
+        Stars follow from the promises and the plays, and the searches of earlier releases left theirs unmarked.
+        """
         fitted = proposal.targets
         stars = self._level.score.stars
         if STARS not in self._owners.author or isinstance(fitted, Obstacle) or fitted.stars == stars:
             return proposal
         targets = replace(fitted, stars=stars)
         plays = _found_plays(self._level, self._runner, self._tuner, targets, self._on_frontier)
-        return self._linted(replace(proposal, targets=targets, plays=plays, other_stars=fitted.stars), writes=True)
+        kept = self._linted(replace(proposal, targets=targets, plays=plays, other_stars=fitted.stars), writes=True)
+        return kept if len(kept.unmet) <= len(proposal.unmet) else proposal
 
     def _confirm(self, plays: Iterable[RunChoices]) -> None:
         """Run plays on every seed, without their needless moves."""

@@ -141,12 +141,11 @@ def test_no_higher_promise_is_advised_if_no_play_would_keep_it():
     assert "To make it lose" not in unwrapped(output)
 
 
-def test_stars_that_the_reference_misses_get_other_stars_and_no_advice_to_search_again():
+def test_unmarked_stars_that_the_reference_misses_are_replaced_as_in_earlier_releases():
     text = FERRY.replace("80%", "50%, stars: [990, 1000]") + "moves: {allow: [route]}\n"
     output = unwrapped(search(text, "--write", runs=40).stdout)
-    assert ("winnable:" in output, "capgame frontier" in output) == (True, False)
-    fitted = re.search(r"fit `stars: (.*?)`", output)[1]
-    assert "winnable:" not in search(FILE.read_text().replace("[990, 1000]", fitted), "--write", runs=40).stdout
+    assert ("winnable:" in output, "[990, 1000] (yours" in output) == (False, False)
+    assert load_file(FILE).score.stars[1] < 990
 
 
 def test_renaming_a_reference_that_loses_lets_the_search_write_its_own():
