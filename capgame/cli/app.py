@@ -17,6 +17,7 @@ from importlib import import_module
 from capgame import __version__
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED
+from capgame.cli.ascii_fallback import replace_unencodable
 from capgame.cli.language import choose_language
 from capgame.cli.load_option import apply_load_option
 from capgame.cli.output import print_error
@@ -109,7 +110,8 @@ def run(argv: Sequence[str], language: str = "") -> int:
 
     `language` overrides the usual choice. The game passes it to get translated messages from `--json`.
     """
-    _replace_unencodable_output()
+    replace_unencodable(sys.stdout)
+    replace_unencodable(sys.stderr)
     if COMPLETION_VARIABLE in os.environ:
         return _answer_completion()
     with guarded_streams() as stdout, printing_notices_with(print_error):
@@ -148,13 +150,6 @@ def _describe_crash(error: Exception) -> str:
     from capgame.runtime.user_errors import as_user_error
 
     return str(as_user_error(error) or tr("cli.crashed", name=type(error).__name__, traceback=traceback.format_exc()))
-
-
-def _replace_unencodable_output() -> None:
-    """Print a question mark, instead of raising, for characters that the locale cannot encode."""
-    for stream in (sys.stdout, sys.stderr):
-        if hasattr(stream, "reconfigure"):
-            stream.reconfigure(errors="replace")
 
 
 def _dispatch(argv: Sequence[str]) -> int:

@@ -14,9 +14,14 @@ from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdo
 from pathlib import Path
 from typing import Any, TextIO, cast
 
+from capgame.cli.ascii_fallback import fit_drawings
+
 
 class GuardedStream:
-    """A text stream whose writes never raise OSError. `error` is the first that occurred."""
+    """A text stream whose writes never raise OSError. `error` is the first that occurred.
+
+    It writes drawings in ASCII if its encoding needs that.
+    """
 
     def __init__(self, stream: TextIO) -> None:
         self._stream = stream
@@ -24,10 +29,10 @@ class GuardedStream:
 
     def write(self, text: str) -> int:
         try:
-            return self._stream.write(text)
+            self._stream.write(fit_drawings(text, getattr(self._stream, "encoding", None)))
         except OSError as error:
             self._discard(error)
-            return len(text)
+        return len(text)
 
     def flush(self) -> None:
         try:

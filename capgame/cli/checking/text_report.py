@@ -24,7 +24,7 @@ from capgame.history.skipped import AffectedVerdicts
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.history_slice import draw_slice, slice_height
-from capgame.render.glyphs import RenderMode, to_ascii
+from capgame.render.glyphs import RenderMode
 from capgame.render.palette import MONOCHROME_PALETTE
 from capgame.render.text import pad, text_width, to_printable
 
@@ -75,7 +75,7 @@ def report_lines(
         lines.append(tr("check.charged", fewest=minimum_anomalies, count=len(result.anomalies)))
     lines += [f"  {note}" for note in (*caveats(recorded, result), *recorded.notes)]
     lines += _parts_line("check.decided", result.decided) + _parts_line("check.undecided", result.undecided)
-    lines += [f"  {line if _stdout_is_unicode() else to_ascii(line)}" for line in result.lines]
+    lines += [f"  {line}" for line in result.lines]
     if explanation is not None:
         lines += [*_explanation_lines(explanation, recorded), ""]
     lines += _completion_table(stats)
@@ -159,7 +159,7 @@ def _explanation_lines(explanation: AnomalyExplanation, recorded: RecordedHistor
             [f"{describe_operation(step.operation, explanation.versions)}  → {step.state}" for step in story.lines]
         )
     lines += ["", *(f"{'':{INDENT}}{line}".rstrip() for line in _slice_for_stdout(explanation.slice))]
-    return lines if _stdout_is_unicode() else [to_ascii(line) for line in lines]
+    return lines
 
 
 def _stdout_is_unicode() -> bool:

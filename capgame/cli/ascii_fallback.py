@@ -1,0 +1,50 @@
+"""Fits a command's text to an output whose encoding lacks some of our glyphs, such as a pipe on Windows.
+
+1. Drawings become ASCII as a whole, so that a meter is not half blocks and half substitutes.
+2. Letters and punctuation stay if the encoding has them, since they may be part of a name.
+3. Any other character becomes the closest ASCII, or a question mark. Nothing raises.
+"""
+
+from __future__ import annotations
+
+import codecs
+import re
+from functools import cache
+from typing import TextIO
+
+from capgame.render.glyphs import ASCII_SUBSTITUTES, to_ascii
+
+_ERROR_HANDLER = "capgame-ascii"
+_FIRST_SYMBOL = "←"  # the glyphs before it in Unicode are punctuation and digits
+_SYMBOLS = "".join(glyph for glyph in ASCII_SUBSTITUTES if glyph >= _FIRST_SYMBOL)
+_DRAWING = re.compile(f"[{_SYMBOLS}·]{{2,}}|[{_SYMBOLS}]")  # a single dot is punctuation
+_SPELLED_OUT = str.maketrans({"≤": "<=", "≥": ">="})  # in a sentence, their one-cell substitutes would be false
+
+
+def replace_unencodable(stream: TextIO | None) -> None:
+    """Make the stream write a substitute for each character that its encoding lacks."""
+    codecs.register_error(_ERROR_HANDLER, _substitute)
+    if stream is not None and hasattr(stream, "reconfigure"):
+        stream.reconfigure(errors=_ERROR_HANDLER)
+
+
+def fit_drawings(text: str, encoding: str | None) -> str:
+    """Return the text with its drawings in ASCII, unless the encoding has every symbol. None means any text will do."""
+    if encoding is None or _has_all_symbols(encoding):
+        return text
+    return _DRAWING.sub(lambda drawing: to_ascii(drawing[0].translate(_SPELLED_OUT)), text)
+
+
+@cache
+def _has_all_symbols(encoding: str) -> bool:
+    try:
+        _SYMBOLS.encode(encoding)
+    except UnicodeError:
+        return False
+    return True
+
+
+def _substitute(error: UnicodeError) -> tuple[str, int]:
+    if not isinstance(error, UnicodeEncodeError):
+        raise error
+    return to_ascii(error.object[error.start : error.end]), error.end
