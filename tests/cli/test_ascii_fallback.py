@@ -1,0 +1,47 @@
+"""A command's drawings become ASCII where the output's encoding lacks our symbols."""
+
+import io
+import re
+from contextlib import redirect_stdout
+
+import pytest
+
+from capgame.cli.app import run
+from capgame.cli.ascii_fallback import replace_unencodable
+from capgame.cli.streams import GuardedStream
+
+
+def written(text, encoding):
+    stream = io.TextIOWrapper(io.BytesIO(), encoding, write_through=True)
+    replace_unencodable(stream)
+    GuardedStream(stream).write(text)
+    return stream.buffer.getvalue().decode(encoding)
+
+
+@pytest.mark.parametrize("encoding", ["cp1252", "ascii", "cp437", "gbk"])
+def test_a_run_has_ascii_meters_and_stars(encoding):
+    stream = io.TextIOWrapper(io.BytesIO(), encoding)
+    with redirect_stdout(stream):
+        run(["run", "two-rooms"])
+    text = stream.buffer.getvalue().decode(encoding)
+    assert "?" not in text
+    assert re.search(r"\(uptime\) +#+\|#+ ", text)
+    assert re.search(r"\(correctness\) +#\.+\| ", text)
+    assert re.search(r"\*[*.]{2} \d+", text)
+
+
+@pytest.mark.parametrize(
+    ("encoding", "text", "expected"),
+    [
+        ("cp1252", "▕██··▏ Zoë · O’Neil – Jiří 王", "|##..| Zoë · O’Neil – Jirí ?"),
+        ("ascii", "▕██··▏ Zoë · O’Neil – Jiří 王", "|##..| Zoe . O'Neil - Jiri ?"),
+        ("cp437", "▕██··▏ ─│ ★☆", "|##..| -| *."),
+        ("gbk", "★★☆ “买买提·艾力”……", "**. “买买提·艾力”……"),
+        ("cp1252", "R + W ≤ N", "R + W <= N"),
+        ("ascii", "bad\udcffname", "bad?name"),
+        ("utf-8", "▕██··▏ ≤ bad\udcffname", "▕██··▏ ≤ bad?name"),
+        ("gb18030", "▕██··▏ ♛", "▕██··▏ ♛"),
+    ],
+)
+def test_drawings_are_replaced_whole_and_other_text_only_if_it_must_be(encoding, text, expected):
+    assert written(text, encoding) == expected
