@@ -13,7 +13,7 @@ from capgame.runtime.named_files import ZIP_MAGIC, decode_named_file
 from capgame.submissions.path_owners import tokenize
 
 # The first of each list is the Western one, which is assumed unless another is much more likely.
-_EAST_ASIAN = ("gb18030", "big5", "cp932", "cp949", "cp874")
+_EAST_ASIAN = ("gb18030", "cp950", "big5hkscs", "cp932", "cp949", "cp874")
 TEXT_ENCODINGS = ("cp1252", "cp1250", "cp1251", "cp1253", "cp1254", "cp1255", "cp1256", "mac-roman", *_EAST_ASIAN)
 ZIP_NAME_ENCODINGS = ("cp437", "cp850", "cp852", "cp866", *_EAST_ASIAN)
 
@@ -97,6 +97,17 @@ def _detect(data: bytes, candidates: tuple[str, ...]) -> str:
     for guess in chardet.detect_all(
         sample, ignore_threshold=True, include_encodings=candidates, no_match_encoding=western
     ):
-        encoding = codecs.lookup(guess["encoding"] or western).name
+        encoding = _candidate_for(guess["encoding"] or western, sample)
         scores[encoding] = max(scores.get(encoding, 0), guess["confidence"] * weights.get(encoding, 1))
     return max(scores, key=scores.__getitem__)
+
+
+def _candidate_for(answer: str, sample: bytes) -> str:
+    """Return our name for an encoding that chardet has named.
+
+    It has one model for all kinds of Big5, and names it by the rarest character. We prefer that of Windows.
+    """
+    encoding = codecs.lookup(answer).name
+    if encoding not in ("big5", "big5hkscs"):
+        return encoding
+    return "big5hkscs" if "\ufffd" in sample.decode("cp950", "replace") else "cp950"

@@ -142,4 +142,5 @@ def _candidate_names(recording: Recording, needs_folder: bool) -> Iterator[str]:
     if owner := folder_owner(path.parent):
         yield from (f"{owner}{position}", f"{owner}/{path.stem}{position}")
     for parts in ((*path.parts[:-1], path.stem), path.parts):
-        yield from (f"{PurePath(*parts[-count:])}{position}" for count in range(1 + needs_folder, len(parts) + 1))
+        for count in range(1 + needs_folder, len(parts) + 1):
+            yield PurePath(*parts[-count:]).as_posix() + position

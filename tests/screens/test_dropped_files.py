@@ -35,7 +35,7 @@ from tests.support.players import FIRST_CUT, idle_result, playing
 STYLES = {
     "bare": str,
     "quoted": lambda path: f"{shlex.quote(str(path))} ",
-    "escaped": lambda path: re.sub(r"([^\w/.-])", r"\\\1", str(path)) + " ",
+    "escaped": lambda path: re.sub(r"([^\w/.:-])", r"\\\1", path.as_posix()) + " ",
     "double-quoted": lambda path: f'"{path}"',
     "powershell": lambda path: "& '{}'".format(str(path).replace("'", "''")),
     "address": lambda path: f"{path.as_uri()}\r\n",

@@ -134,7 +134,7 @@ def windows_zip(path, extra=b""):
 
 STUDENTS = {
     "王玥": "gbk", "王芳": "gbk", "郑伟": "gbk", "許功": "big5", "김민": "cp949", "Jiří Novák": "cp852",
-    "Søren Dahl": "cp850", "李娜": "utf-8",
+    "Søren Dahl": "cp850", "陳恒": "cp950", "李娜": "utf-8",
 }  # fmt: skip
 
 
