@@ -26,6 +26,19 @@ def _original_ctype(current: str) -> str:
     try:
         variables = Path("/proc/self/environ").read_bytes().split(b"\0")  # as they were when the process started
     except OSError:
-        return "" if sys.flags.utf8_mode else current  # the C locale also turns on UTF-8 mode (PEP 540)
+        return "" if _has_coerced_locale() else current
     values = dict(os.fsdecode(variable).partition("=")[::2] for variable in variables)
     return values.get("LC_CTYPE", "")
+
+
+def _has_coerced_locale() -> bool:
+    """Return whether Python has set LC_CTYPE itself."""
+    if sys.version_info >= (3, 14):
+        import ctypes
+
+        get_option = ctypes.PYFUNCTYPE(ctypes.py_object, ctypes.c_char_p)(("PyConfig_Get", ctypes.pythonapi))
+        return bool(get_option(b"coerce_c_locale"))  # PEP 741
+    else:  # noqa: RET505 (mypy skips only this form of a check of the version)
+        # The C locale also turns on UTF-8 mode (PEP 540). That is a sign of it unless the user asked for the mode.
+        is_requested = bool(os.environ.get("PYTHONUTF8")) or "utf8" in sys._xoptions
+        return bool(sys.flags.utf8_mode) and not is_requested
