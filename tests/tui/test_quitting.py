@@ -41,5 +41,5 @@ def test_input_thread_does_not_wait_for_keys_on_exit(monkeypatch: pytest.MonkeyP
     from capgame.tui.compat import posix_driver
 
     monkeypatch.setattr(selectors.SelectSelector, "select", lambda *_: ["waited"])
-    assert posix_driver.PromptExitSelector().select(0.1) == []
-    assert posix_driver.linux_driver.selectors.SelectSelector is posix_driver.PromptExitSelector
+    assert posix_driver.TerminalSelector().select(0.1) == []
+    assert posix_driver.linux_driver.selectors.SelectSelector is posix_driver.TerminalSelector

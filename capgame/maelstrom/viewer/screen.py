@@ -80,7 +80,7 @@ def _run_viewer(screen: MaelstromScreen, saves: str | None, ink: str) -> None:
     app = CapgameApp(find_level(FIRST_LEVEL_ID), Progress(saves_folder(saves)), options=options, home_screen=screen)
 
     async def until_it_ends() -> None:
-        with handle_exit_signals(asyncio.get_running_loop(), lambda code: app.exit(code, code)):
+        with handle_exit_signals(asyncio.get_running_loop(), lambda code: app.exit(code, code), app.abandon_terminal):
             await app.run_async()
 
     asyncio.run(until_it_ends())

@@ -35,6 +35,7 @@ from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME, Palette
 from capgame.render.palette_256 import to_256_colours
 from capgame.reruns.jobs import job
+from capgame.runtime.job_control import suspend_job
 from capgame.tui.app.input_queue import InputQueue
 from capgame.tui.app.navigation import Navigator
 from capgame.tui.app.palette import PaletteProvider
@@ -58,7 +59,6 @@ from capgame.tui.terminal.ambiguous_width import AmbiguousWidthDetector, configu
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.terminal.crashes import CrashRecord, replay_command, save_crash_report, save_run_crash
 from capgame.tui.terminal.keyboard_layouts import normalize_key
-from capgame.tui.terminal.signals import suspend_job
 from capgame.tui.terminal.size import forget_stale_size
 from capgame.tui.terminal.startup_locale import startup_environment
 from capgame.tui.widgets.appearance import (
@@ -286,6 +286,11 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         from capgame.tui.compat.posix_driver import PosixDriver
 
         return PosixDriver
+
+    def abandon_terminal(self) -> None:
+        """Restore the terminal from another thread, because the app doesn't respond. Only `PosixDriver` can."""
+        if abandon := getattr(active_driver(self), "abandon_terminal", None):
+            abandon()
 
     def get_theme_variable_defaults(self) -> dict[str, str]:
         """Define `$wrong` for Textual's built-in themes."""

@@ -124,7 +124,7 @@ async def _run_until_exit(app: CapgameApp, *, warm_up: bool) -> None:
     warm_up_timer = loop.call_later(WARM_UP_DELAY_S, app.warm_up)
     if not warm_up:
         warm_up_timer.cancel()
-    with holding_notices(), handle_exit_signals(loop, lambda code: app.exit(code, code)):
+    with holding_notices(), handle_exit_signals(loop, lambda code: app.exit(code, code), app.abandon_terminal):
         await app.run_async()
     warm_up_timer.cancel()
 

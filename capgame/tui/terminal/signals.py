@@ -4,8 +4,7 @@ asyncio handles signals only between loop iterations, which queued keys can dela
 Windows. So Python's own handlers are used, and they wake the loop as another thread would. Windows has no SIGHUP and
 reports a closed window as SIGBREAK.
 
-A lost terminal can block the writer thread forever, so the process is killed after a grace period. A hang-up also comes
-with SIGCONT, on which Textual may restart threads that would outlive the game and spin.
+A lost terminal can block the writer thread forever, so the process is killed after a grace period.
 """
 
 from __future__ import annotations
@@ -19,18 +18,27 @@ from contextlib import contextmanager
 from threading import Event, Thread
 from types import FrameType
 
+from capgame.runtime.job_control import RECEIVED_EXIT_SIGNALS
+
 EXIT_GRACE_S = 10.0  # time allowed for a clean shutdown
-EXIT_SIGNAL_NAMES = ("SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK")
+RESTORE_GRACE_S = 1.0  # time allowed after that for restoring the terminal
+EXIT_SIGNAL_NAMES = ("SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGBREAK")
 
 
 @contextmanager
-def handle_exit_signals(loop: AbstractEventLoop, end: Callable[[int], object]) -> Iterator[None]:
-    """Within this context, an exit signal calls `end` in the loop with its exit code, such as 130 for SIGINT."""
+def handle_exit_signals(
+    loop: AbstractEventLoop, end: Callable[[int], object], restore_terminal: Callable[[], None] = lambda: None
+) -> Iterator[None]:
+    """Within this context, an exit signal calls `end` in the loop with its exit code, such as 130 for SIGINT.
+
+    If the context hasn't ended after the grace period, another thread calls `restore_terminal` and ends the process.
+    """
     finished = Event()
 
     def on_signal(number: int, _: FrameType | None) -> None:
         code = 128 + number
-        Thread(target=_force_exit_after_grace, args=(finished, code), daemon=True).start()
+        RECEIVED_EXIT_SIGNALS.append(number)
+        Thread(target=_force_exit_after_grace, args=(finished, code, restore_terminal), daemon=True).start()
         loop.call_soon_threadsafe(end, code)
 
     previous_handlers = {number: signal.signal(number, on_signal) for number in _exit_signals()}
@@ -38,6 +46,7 @@ def handle_exit_signals(loop: AbstractEventLoop, end: Callable[[int], object]) -
         yield
     finally:
         finished.set()
+        RECEIVED_EXIT_SIGNALS.clear()
         for number, handler in previous_handlers.items():
             signal.signal(number, handler)
 
@@ -53,22 +62,13 @@ def schedule_exit(code: int) -> None:
     Thread(target=_force_exit_after_grace, args=(Event(), code), daemon=True).start()
 
 
-def suspend_job() -> None:
-    """Stop the process group as a terminal's ctrl+z does, and return when it continues. POSIX only.
-
-    Textual sends SIGSTOP to this process alone. That hangs under a launcher such as `uv run`, which the shell is
-    waiting for, and where no shell can continue the game. There the kernel discards an unhandled SIGTSTP.
-    """
-    previous_handler = signal.signal(signal.SIGTSTP, signal.SIG_DFL)
-    try:
-        os.killpg(os.getpgrp(), signal.SIGTSTP)
-    finally:
-        signal.signal(signal.SIGTSTP, previous_handler)
-
-
-def _force_exit_after_grace(finished: Event, code: int) -> None:
-    if not finished.wait(EXIT_GRACE_S):
-        os._exit(code)
+def _force_exit_after_grace(finished: Event, code: int, restore_terminal: Callable[[], None] = lambda: None) -> None:
+    if finished.wait(EXIT_GRACE_S):
+        return
+    restoring = Thread(target=restore_terminal, daemon=True)  # it blocks if nothing reads the terminal
+    restoring.start()
+    restoring.join(RESTORE_GRACE_S)
+    os._exit(code)
 
 
 def _exit_signals() -> list[signal.Signals]:
