@@ -56,7 +56,7 @@ class RandomGame:
         with (
             chdir(folder),
             mock.patch.dict(os.environ, EDITOR="true", VISUAL="true", BROWSER="true"),
-            mock.patch.object(clipboard, "run_python", mock.AsyncMock(return_value=None)),
+            mock.patch.object(clipboard, "_run_pyperclip", mock.AsyncMock(return_value=None)),
             mock.patch.object(nights, "os", mock.Mock(urandom=random.Random(self.rng.random()).randbytes)),
         ):
             try:

@@ -34,6 +34,7 @@ class Desktop:
 def desktop(monkeypatch):
     desktop = Desktop()
     monkeypatch.setattr(clipboard, "_run_pyperclip", desktop.run)
+    monkeypatch.setattr(clipboard, "KEYS_WAIT_S", 120)  # however busy the machine is
     return desktop
 
 

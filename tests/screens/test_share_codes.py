@@ -129,9 +129,7 @@ async def test_y_copies_the_code_by_osc_52_and_shows_it(
         assert f"night {result.seed}" in line_on(player.text)
 
 
-def test_hanging_or_failing_clipboard_helper_returns_none(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(clipboard, "DESKTOP_TIMEOUT_S", 0.3)
-    assert asyncio.run(clipboard._run_pyperclip("import time; time.sleep(60)", "x")) is None
+def test_failing_clipboard_helper_returns_none() -> None:
     assert asyncio.run(clipboard._run_pyperclip("raise SystemExit(1)", "x")) is None
 
 

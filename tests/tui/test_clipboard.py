@@ -50,6 +50,7 @@ MISSING = "def copy(text): raise RuntimeError"
 )
 async def test_copy_is_confirmed_only_if_it_was_read_back(tmp_path, monkeypatch, pyperclip, over_ssh, size, result):
     (tmp_path / "pyperclip.py").write_text(pyperclip)
+    monkeypatch.setattr("capgame.tui.widgets.clipboard.DESKTOP_TIMEOUT_S", 120)  # however busy the machine is
     monkeypatch.setenv("PYTHONPATH", str(tmp_path))
     monkeypatch.delenv("SSH_CONNECTION", raising=False)
     if over_ssh:

@@ -71,7 +71,7 @@ from capgame.tui.widgets.appearance import (
     game_themes,
     key_label_overrides,
 )
-from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext, GameScreen
+from capgame.tui.widgets.game_screen import GameContext, GameScreen
 from capgame.tui.widgets.pointer import Pointer
 
 if TYPE_CHECKING:
@@ -452,12 +452,8 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self._means_to_copy |= bool(self.screen.selections)
 
     def action_paste(self) -> None:
-        """Paste as the terminal would have, had it not passed ctrl+v through. Later keys wait for the text."""
-
-        async def paste() -> None:
-            self.input.put_first(events.Paste(await self.shared_clipboard.read()))
-
-        self.run_worker(paste(), group=BLOCKS_INPUT)
+        """Paste as the terminal would have, had it not passed ctrl+v through."""
+        self.shared_clipboard.paste(lambda text: self.input.put_first(events.Paste(text)))
 
     async def action_interrupt(self) -> None:
         """Quit. If a shift would be lost, ask first; a second press confirms."""

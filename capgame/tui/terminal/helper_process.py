@@ -6,11 +6,15 @@ A thread waits for it, so that nothing has to be awaited on exit: killing the pr
 from __future__ import annotations
 
 import asyncio
+import os
+import signal
 import subprocess
 import sys
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from tempfile import TemporaryFile
+
+from capgame.runtime.guarded_processes import signal_group
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,7 +29,8 @@ async def run_python(
 ) -> ProcessOutput | None:
     """Run Python with arguments `args` and `stdin_data` on stdin. Return None on timeout. Raises OSError.
 
-    Turn off `capture_output` if the process leaves children behind, which would keep the pipes open.
+    Turn off `capture_output` if the process leaves children behind, which would keep the pipes open. Its children
+    are killed with it on timeout or cancellation.
     """
     output = subprocess.PIPE if capture_output else subprocess.DEVNULL
     # -P keeps the current directory off sys.path. In its own session, xclip outlives the terminal.
@@ -34,8 +39,9 @@ async def run_python(
     )
     try:
         return await asyncio.to_thread(_communicate, process, stdin_data.encode("utf-8", "replace"), timeout_s)
-    finally:
-        process.kill()  # harmless if it has already exited
+    except BaseException:
+        _kill_with_children(process)
+        raise
 
 
 async def python_output_lines(args: Sequence[str], stdin_data: str, on_line: Callable[[bytes], None]) -> None:
@@ -62,6 +68,12 @@ def _communicate(process: subprocess.Popen[bytes], stdin_data: bytes, timeout_s:
         try:
             stdout, stderr = process.communicate(stdin_data, timeout_s)
         except subprocess.TimeoutExpired:
-            process.kill()
+            _kill_with_children(process)
             return None
     return ProcessOutput(process.returncode, stdout or b"", stderr or b"")
+
+
+def _kill_with_children(process: subprocess.Popen[bytes]) -> None:
+    if hasattr(os, "killpg"):
+        signal_group(process, signal.SIGKILL)
+    process.kill()

@@ -6,7 +6,7 @@
    it in wrapped pieces, because it prints whatever overflows its buffer.
 3. Terminals drop or truncate long sequences, so none is sent above the size that all are known to accept.
 4. pyperclip has no timeout, hangs on stale displays and writes to the terminal, so it runs in a subprocess. Await it
-   in a worker so that the screen does not wait for it.
+   in a worker so that the screen does not wait for it. A tool that doesn't answer is killed, and the player is told.
 5. In a browser, the desktop clipboard is the server's and is not used.
 """
 
@@ -14,8 +14,9 @@ from __future__ import annotations
 
 import asyncio
 import base64
+import math
 import os
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from enum import Enum, auto
 from typing import Any, Protocol, cast
 
@@ -24,13 +25,22 @@ from textual.app import App
 from capgame.i18n import tr
 from capgame.tui.compat.common import active_driver
 from capgame.tui.terminal.helper_process import run_python
+from capgame.tui.widgets.game_screen import BLOCKS_INPUT
 
 OSC52_MAX_CHARS = 100_000  # characters of the whole sequence: 74,994 bytes of text
 GNU_SCREEN_PIECE_CHARS = 200  # well within its buffer, which is 768 bytes in version 4.9
-DESKTOP_TIMEOUT_S = 8.0  # under WSL, pyperclip starts PowerShell
+DESKTOP_TIMEOUT_S = 8 if "WSL_DISTRO_NAME" in os.environ else 4  # under WSL, pyperclip starts PowerShell
+KEYS_WAIT_S = 0.4  # how long keys typed after ctrl+v stay behind its text
 MAX_PASTE_CHARS = 1_000_000
 NOTIFICATION_S = 15
 
+# The script ends itself and its tool if the game was killed or suspended, and so can't.
+_WATCHDOG_SCRIPT = """
+import os, signal
+if hasattr(signal, "alarm"):
+    signal.signal(signal.SIGALRM, lambda *_: os.killpg(0, signal.SIGKILL))
+    signal.alarm({seconds})
+"""
 _COPY_SCRIPT = "import sys, pyperclip; pyperclip.copy(sys.stdin.buffer.read().decode())"
 _PASTE_SCRIPT = "import sys, pyperclip; sys.stdout.buffer.write(pyperclip.paste().encode())"
 
@@ -64,6 +74,7 @@ class Clipboard:
         self._desktop_after_copy: str | None = None  # older text, if the desktop didn't take ours
         self._last_copy: asyncio.Task[CopyResult] | None = None
         self._desktop_lock = asyncio.Lock()  # two quick copies must arrive in their order
+        self._is_pasting = False
 
     def copy(self, text: str) -> asyncio.Task[CopyResult]:
         """Copy at once for the game and the terminal. The task copies for the desktop, even if the screen closes."""
@@ -71,6 +82,41 @@ class Clipboard:
         is_sent = self._copy_via_terminal(text)
         self._last_copy = asyncio.create_task(self._copy_via_desktop(text, is_sent=is_sent))
         return self._last_copy
+
+    def paste(self, deliver: Callable[[str], None]) -> None:
+        """Read the clipboard and call `deliver`, unless the focus moves first. Later keys wait only for a moment."""
+        if self._is_pasting:
+            return
+        self._is_pasting = True
+        finished = asyncio.Event()
+        self._app.run_worker(self._paste(deliver, finished))
+        self._app.run_worker(self._wait_briefly(finished), group=BLOCKS_INPUT)
+
+    async def _paste(self, deliver: Callable[[str], None], finished: asyncio.Event) -> None:
+        target = self._app.focused or self._app.screen
+        try:
+            text = await self.read()
+        except TimeoutError:
+            self._report_timeout()
+            if not self.text:
+                return
+            text = self.text
+        finally:
+            self._is_pasting = False
+            finished.set()
+        if target is (self._app.focused or self._app.screen):
+            deliver(text)
+        else:
+            self._app.notify(tr("terminal.clipboard-late"), markup=False)
+
+    async def _wait_briefly(self, finished: asyncio.Event) -> None:
+        try:
+            await asyncio.wait_for(finished.wait(), KEYS_WAIT_S)
+        except TimeoutError:
+            self._app.notify(tr("terminal.clipboard-waiting"), timeout=DESKTOP_TIMEOUT_S - KEYS_WAIT_S, markup=False)
+
+    def _report_timeout(self) -> None:
+        self._app.notify(tr("terminal.clipboard-no-answer"), severity="warning", markup=False)
 
     async def read(self) -> str:
         """Return the desktop's text if it has changed since the game's last copy, and otherwise the game's."""
@@ -99,8 +145,13 @@ class Clipboard:
         """
         if self._has_desktop:
             async with self._desktop_lock:
-                await _run_pyperclip(_COPY_SCRIPT, text)
-                pasted = self._desktop_after_copy = await _run_pyperclip(_PASTE_SCRIPT, capture_output=True)
+                try:
+                    await _run_pyperclip(_COPY_SCRIPT, text)
+                    pasted = await _run_pyperclip(_PASTE_SCRIPT, capture_output=True)
+                except TimeoutError:
+                    self._report_timeout()
+                    pasted = None
+                self._desktop_after_copy = pasted
             if pasted is not None and pasted.splitlines() == text.splitlines():
                 # Over SSH this may be the remote desktop's clipboard, not the player's.
                 return CopyResult.UNCONFIRMED if "SSH_CONNECTION" in os.environ else CopyResult.COPIED
@@ -141,9 +192,12 @@ def _is_gnu_screen(environment: Mapping[str, str]) -> bool:
 
 
 async def _run_pyperclip(program: str, stdin_data: str = "", *, capture_output: bool = False) -> str | None:
-    """Run a pyperclip script and return its output; None if it fails or times out."""
+    """Run a pyperclip script and return its output; None if it fails. Raises TimeoutError."""
+    script = _WATCHDOG_SCRIPT.format(seconds=math.ceil(DESKTOP_TIMEOUT_S) + 1) + program
     try:
-        output = await run_python(("-c", program), stdin_data, DESKTOP_TIMEOUT_S, capture_output=capture_output)
+        output = await run_python(("-c", script), stdin_data, DESKTOP_TIMEOUT_S, capture_output=capture_output)
     except OSError:
         return None
-    return None if output is None or output.exit_code else output.stdout.decode("utf-8", "replace")
+    if output is None:
+        raise TimeoutError
+    return None if output.exit_code else output.stdout.decode("utf-8", "replace")
