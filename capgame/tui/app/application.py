@@ -39,6 +39,7 @@ from capgame.runtime.job_control import suspend_job
 from capgame.tui.app.input_queue import InputQueue
 from capgame.tui.app.navigation import Navigator
 from capgame.tui.app.palette import PaletteProvider
+from capgame.tui.app.update_watcher import POLL_INTERVAL_S, UpdateWatcher
 from capgame.tui.compat.common import BaseApp, SafeCommandPalette, active_driver
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
@@ -150,6 +151,8 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             self.exit(Crashed.exit_code)
 
         def on_run_crash(crash: RunCrash) -> None:
+            if self._updates.explains_error():
+                return
             if crash.command not in self.failure.contained:  # a projection meets the same crash again and again
                 self.failure.contained[crash.command] = str(crash)
                 message = save_run_crash(crash, self.progress.folder)
@@ -180,6 +183,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self._navigation = Navigator(
             self, campaign, self.scheduler, folders, skip_home=skip_home, home_screen=home_screen
         )
+        self._updates = UpdateWatcher(self, self._navigation, self.scheduler, progress)
         self._first_screen, self._tonight, self._link = first_screen, tonight, link
         self._tutorial = is_first_launch(progress) if tutorial is None else tutorial
         self._ambiguous_width = AmbiguousWidthDetector(configured_width() if self.platform.desktop else 1)
@@ -333,6 +337,8 @@ class CapgameApp(BaseApp, inherit_bindings=False):
                 self.progress.choose(theme=theme.name)
 
         self._check_glyph_width()
+        if self.platform.desktop:  # a player in a browser can't restart the server
+            self.set_interval(POLL_INTERVAL_S, self._updates.poll)
         self.theme_changed_signal.subscribe(self, apply_theme)
         first = None if self._first_screen is None else self._first_screen(self)
         await self._navigation.open_first_screen(first, self._tonight, self._link, tutorial=self._tutorial)
@@ -347,14 +353,23 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     def record_crash(self, error: BaseException | None) -> None:
         """Record a crash, to be reported after the terminal has been restored."""
-        self.failure.record(error or RuntimeError(describe_guest_error(error)), self._running_session)
+        if self._updates.explains_error():
+            self.failure.record(self._updates.error, None)
+        else:
+            self.failure.record(error or RuntimeError(describe_guest_error(error)), self._running_session)
+
+    def exit(self, *args: Any, **kwargs: Any) -> None:
+        self._updates.keep_moves()
+        super().exit(*args, **kwargs)
 
     def report_contained(self, error: Exception, title: str) -> None:
         """Write a report and tell the player, once: a preview fails again in every frame."""
         frame, line = list(traceback.walk_tb(error.__traceback__))[-1]
         origin = title, type(error), frame.f_code, line
-        if origin not in self.failure.contained:
-            self.failure.contained[origin] = "".join(traceback.format_exception(error))
+        if origin in self.failure.contained:
+            return
+        self.failure.contained[origin] = "".join(traceback.format_exception(error))
+        if not self._updates.explains_error():
             command = replay_command(self._running_session)
             message = sanitize(str(save_crash_report(error, self.progress.folder, command, tr("terminal.this-part"))))
             self.notify(message, title=title, severity="warning", timeout=RUN_CRASH_NOTICE_S, markup=False)
@@ -383,6 +398,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     async def on_shift_over(self, message: ShiftOver) -> None:
         """Open the debrief, and drop the keys that were meant for the shift. If opening it fails, go home."""
+        self._updates.keep_moves()
         with contain_errors(Extra.ANALYSIS):
             await self._navigation.shift_over(message, offers_servers=self.platform.offers_servers)
             if message.left or message.ran_plan:
@@ -459,7 +475,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         """Quit. If a shift would be lost, ask first; a second press confirms."""
         from capgame.tui.widgets.confirm_screen import ConfirmScreen
 
-        if self._navigation.has_unsaved_shift and self.screen.name != "quit":
+        if self._navigation.has_unsaved_shift and self.screen.name != "quit" and not self._updates.keep_moves():
             self.push_screen(
                 ConfirmScreen(tr("game.quit-question"), tr("game.quit-text"), tr("keys.quit"), self.exit, "quit")
             )

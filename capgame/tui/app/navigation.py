@@ -23,6 +23,7 @@ from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.index import full_name, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, Level
+from capgame.tui.app.interrupted_shifts import find_kept_shift, forget_kept_shift
 from capgame.tui.engine.scheduler import Priority, Scheduler
 from capgame.tui.messages import (
     CodePasted,
@@ -48,6 +49,7 @@ from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
 if TYPE_CHECKING:
     from capgame.game.headless import RunChoices
+    from capgame.game.past import RewindableRun
     from capgame.playback.tutorial.steps import Tutorial
     from capgame.records.achievements import Achievement
     from capgame.records.links import ShareLink
@@ -97,6 +99,17 @@ class Navigator:
     def has_unsaved_shift(self) -> bool:
         """Whether leaving now would lose a shift that the player is playing."""
         return (shift := self.running_shift) is not None and not (self._watching or shift.try_to_save())
+
+    @property
+    def intended_run(self) -> RewindableRun | None:
+        """The player's own shift on screen, with the moves that they have made or planned."""
+        from capgame.tui.shift.screen import ShiftScreen
+
+        shifts = [screen for screen in self._app.screen_stack if type(screen) is ShiftScreen and screen.is_mounted]
+        if not shifts or self._watching or self._borrowed:
+            return None
+        attempt = shifts[-1].attempt
+        return attempt.past._replace(moves=attempt.intended_moves)
 
     async def handle(self, message: Navigation) -> None:
         handlers: dict[type, Callable[[Any], Awaitable[None]]] = {
@@ -226,8 +239,25 @@ class Navigator:
     def _make_briefing(self, campaign: Campaign) -> Screen[None]:
         from capgame.tui.briefing.screen import BriefingScreen
 
+        self._restore_interrupted_shift(campaign)
         self.campaign, self._briefing = campaign, BriefingScreen(campaign)
         return self._briefing
+
+    def _restore_interrupted_shift(self, campaign: Campaign) -> None:
+        """Make the next shift a retry of one that an update interrupted, unless the player wants another night."""
+        level = campaign.level
+        run = None if campaign.backend else find_kept_shift(self._progress, level)
+        if run is None or campaign.current_night not in ("", run.config.seed):
+            return
+        night, offer = run.config.seed, run.config.offer.name
+        if self._attempts.retry(level, night, offer) != Retry():  # it has been restored or played since
+            return
+        campaign.request_level(level, "", night)
+        if campaign.selected_offer in ("", offer):
+            campaign.set_plan(offer, {name: value for name, value in run.choices.knobs if value})
+        self._attempts.record(level, night, offer, run.moves, run.until, placement=run.config.placement)
+        if run.moves:
+            self._app.notify(tr("crashes.moves-restored"), markup=False)
 
     def _make_shift(
         self, *, night: str = "", watch: bool = False, lesson: str = "", from_best: bool = False
@@ -239,6 +269,8 @@ class Navigator:
         seed = campaign.next_night(night, watch=watch)
         retry = self._attempts.retry(campaign.level, seed, campaign.offer, campaign.best_plan, from_best=from_best)
         self._kept = retry
+        if not watch:
+            forget_kept_shift(self._progress, campaign.level, seed)
         return ShiftScreen(
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
@@ -374,6 +406,7 @@ class Navigator:
                 placement=config.placement,
                 kept=self._kept,
             )
+        self._restore_interrupted_shift(self.campaign)
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
         self.campaign.save_plan()
@@ -573,6 +606,7 @@ class Navigator:
         if not (message.watched or message.left or self._borrowed):
             samples = None if message.played is None else message.played.race.samples
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
+            forget_kept_shift(self._progress, campaign.level, result.seed)
             self._show_save_warning()
         last_try = self._attempts.result(campaign.level, result.seed)
         if not (message.watched or self._borrowed):

@@ -14,6 +14,7 @@ from capgame import __version__
 from capgame.errors import Crashed, shorten
 from capgame.i18n import tr
 from capgame.runtime.files import write_atomically
+from capgame.runtime.updates import Updated
 from capgame.runtime.user_errors import as_user_error
 
 if TYPE_CHECKING:
@@ -40,6 +41,8 @@ class CrashRecord:
 
 def replay_command(session: Session | None) -> str:
     """Return the shell command that replays a session up to its current time; empty if there is none."""
+    if session is None:  # before the imports, which may fail after an update
+        return ""
     from capgame.game.rerun import rerun_command, self_contained_command
     from capgame.game.results.builder import build_result
     from capgame.game.scoring.budgets import RunOutcome
@@ -47,10 +50,9 @@ def replay_command(session: Session | None) -> str:
 
     if isinstance(session, WeekSession):
         return "capgame week"  # a week resumes from the save file
-    if session is not None:
-        with suppress(Exception):  # a broken session may be unable to describe itself
-            result = dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING)
-            return self_contained_command(session.level, partial(rerun_command, result, session.level))
+    with suppress(Exception):  # a broken session may be unable to describe itself
+        result = dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING)
+        return self_contained_command(session.level, partial(rerun_command, result, session.level))
     return ""
 
 
@@ -59,6 +61,8 @@ def save_crash_report(error: BaseException, folder: Path, command: str, who: str
 
     The report goes into `folder`, or else the temporary folder. If neither is writable, the message contains it.
     """
+    if isinstance(error, Updated):
+        return error
     if user_error := as_user_error(error):
         return Crashed(str(user_error))
     report = format_crash_report(error, command)
