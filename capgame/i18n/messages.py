@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
-from functools import cache, reduce
+from functools import cache, lru_cache, reduce
 from string import Formatter
 from typing import Any
 
@@ -21,7 +21,7 @@ from capgame.i18n.catalogues import (
     translation,
     unit_messages,
 )
-from capgame.i18n.nouns import LevelWords, Unit, level_words
+from capgame.i18n.nouns import LevelWords, OwnTerm, Unit, level_words
 
 Wording = tuple[str, LevelWords]
 
@@ -75,10 +75,46 @@ def tr(id_: str, /, **named: Any) -> str:
         return text
     if _language != ENGLISH and (translated := translation(_language, id_.partition(".")[0]).get(id_)):
         try:
-            return _fill(translated[plural_rule(_language)(named["count"]) if len(translated) > 1 else 0], named)
+            form = translated[plural_rule(_language)(named["count"]) if len(translated) > 1 else 0]
+            return _fill(_with_own_terms(id_, form, _language), named)
         except (LookupError, ValueError):
             pass  # a faulty translation must not end the game; `capgame words` reports it
-    return _english(id_, named)
+    return _with_own_terms(id_, _english_form(id_, named), ENGLISH).format_map(named)
+
+
+def _with_own_terms(id_: str, template: str, language: str) -> str:
+    """Put the level's nouns in place of the default ones, in a message that has no parameters filled in yet."""
+    if id_.startswith("judge."):  # results store the checker's sentences, which must not depend on a level's words
+        return template
+    for term in level_words().terms:
+        template = _replace_term(template, term, language)
+    return template
+
+
+@lru_cache(maxsize=4096)
+def _replace_term(template: str, term: OwnTerm, language: str) -> str:
+    messages = catalogue("words") if language == ENGLISH else translation(language, "words")
+    forms = messages.get(f"words.{term.default}")
+    if forms is None:
+        return template
+
+    def own_word(match: re.Match[str]) -> str:
+        if not match["noun"]:
+            return match[0]
+        is_plural = match["noun"].lower() != forms[0]
+        word = term.many if is_plural else term.one
+        if match["article"]:
+            word = f"{term.article} {word}".lstrip()
+        if match[0].isupper():
+            word = word.upper()
+        elif match[0][0].isupper():
+            word = capitalize(word)
+        return word.replace("{", "{{").replace("}", "}}")
+
+    # A placeholder or a command is matched as a whole, so that it stays as it is.
+    nouns = "|".join(map(re.escape, forms))
+    pattern = rf"\{{[^{{}}]*\}}|`[^`]*`|(?<![a-z])(?P<article>an? )?(?P<noun>{nouns})(?![a-z])"
+    return re.sub(pattern, own_word, template, flags=re.IGNORECASE)
 
 
 def _with_unit(id_: str, named: dict[str, Any]) -> str:
@@ -92,7 +128,7 @@ def _with_unit(id_: str, named: dict[str, Any]) -> str:
     number = named.get("count", named.get("amount"))
     try:
         form = forms[plural_rule(language)(named["count"]) if len(forms) > 1 else 0]
-        return _fill(form, _unit_parameters(unit, is_single=number == 1) | named)
+        return _fill(_with_own_terms(id_, form, language), _unit_parameters(unit, is_single=number == 1) | named)
     except (LookupError, ValueError):
         return ""  # a faulty translation, as in `tr`
 
@@ -116,11 +152,15 @@ def _unit_parameters(unit: Unit, *, is_single: bool) -> dict[str, Any]:
 
 
 def _english(id_: str, named: dict[str, Any]) -> str:
+    return _english_form(id_, named).format_map(named)
+
+
+def _english_form(id_: str, named: dict[str, Any]) -> str:
     name = id_.partition(".")[0]
     forms = catalogue(name).get(id_)
     if forms is None:
         raise KeyError(f"there is no message {id_}; add it to capgame/i18n/{name}.po and its translations")
-    return forms[len(forms) > 1 and named["count"] != 1].format_map(named)
+    return forms[len(forms) > 1 and named["count"] != 1]
 
 
 def _template(id_: str, named: dict[str, Any]) -> str:
@@ -129,9 +169,8 @@ def _template(id_: str, named: dict[str, Any]) -> str:
     if _language != ENGLISH and (translated := translation(_language, catalogue_name).get(id_)):
         with suppress(LookupError, ValueError):
             _fill(form := translated[plural_rule(_language)(named["count"]) if len(translated) > 1 else 0], named)
-            return form
-    forms = catalogue(catalogue_name)[id_]
-    return forms[len(forms) > 1 and named["count"] != 1]
+            return _with_own_terms(id_, form, _language)
+    return _with_own_terms(id_, _english_form(id_, named), ENGLISH)
 
 
 def tr_capitalized(id_: str, /, **named: Any) -> str:

@@ -1,4 +1,4 @@
-"""The words of the level that is being shown: its units and the names of its places.
+"""The words of the level that is being shown: its units, and its nouns for places, people and things.
 
 Like the language, they are state of the process, and a pool task takes them along. A screen sets them with
 `set_level_words`, and a function that words a level outside the game has `@in_level_words`. Headless runs and their
@@ -21,7 +21,7 @@ Function = TypeVar("Function", bound=Callable[..., Any])
 class Unit:
     """What one kind of workload counts."""
 
-    workload: str  # "tickets"
+    workload: str  # "tickets"; or "add", for the messages that counters and carts share
     one: str  # "room"
     many: str  # "rooms"
     article: str  # "a", "an", or empty for a word that takes none
@@ -29,9 +29,22 @@ class Unit:
 
 
 @dataclass(frozen=True, slots=True)
+class OwnTerm:
+    """A level's noun for something that many messages mention. It replaces the message `words.DEFAULT` in them."""
+
+    default: str  # "customer"
+    one: str  # "voter"
+    many: str  # "voters"
+    article: str
+
+
+@dataclass(frozen=True, slots=True)
 class LevelWords:
     units: tuple[Unit, ...] = ()
     places: tuple[tuple[str, str], ...] = ()  # (region, name)
+    people: tuple[tuple[str, str], ...] = ()  # (operation, who sends it)
+    things: tuple[tuple[str, str], ...] = ()  # (operation, what it is about)
+    terms: tuple[OwnTerm, ...] = ()
 
     def unit_of(self, workload: str) -> Unit | None:
         """Return the unit of a kind of workload, or the first one for "any"."""
@@ -50,7 +63,7 @@ _block_words: ContextVar[LevelWords | None] = ContextVar("block_words", default=
 
 
 def level_words() -> LevelWords:
-    """Return the units and place names in use: those of the enclosing `using_level_words`, or else the process's."""
+    """Return the words in use: those of the enclosing `using_level_words`, or else the process's."""
     return _block_words.get() or _process_words
 
 

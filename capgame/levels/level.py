@@ -51,11 +51,12 @@ from capgame.levels.sections.rules import (
 )
 from capgame.levels.sections.unit import UNIT_SCHEMA, UnitSpec, expand_units
 from capgame.levels.sections.workload import WORKLOAD_EXAMPLE, WorkloadSpec, read_workload, workload_schema
+from capgame.levels.words import build_level_words
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.targets import hits_nothing
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US, format_duration
-from capgame.values.wire import wire
+from capgame.values.wire import UNSTORED, wire
 
 
 def checks_split_brain(level: Level) -> bool:
@@ -106,6 +107,15 @@ class AllCausesScript:
     faults: tuple[Fault, ...]
     pages: tuple[ScriptedPage, ...]
     regions: tuple[RegionSpec, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Hazards:
+    """What can happen to an acknowledged update in a level; by default, anything. See `hazards.find_hazards`."""
+
+    loses: bool = True  # it can be lost, or left on only some replicas
+    repeats: bool = True  # it can be applied twice
+    refunds: bool = True  # the operator can take it back
 
 
 @wire(
@@ -305,6 +315,7 @@ class Level:
         FileKey("unit", tr_lazy("unit.key"), takes="`room`, `{one: loaf, many: loaves}`", hashed=False),
     ] = ()
     placement: PlacementRules | None = None  # from `plan.place`; in a run's level, `cluster` has that run's layout
+    hazards: Hazards = field(default=Hazards(), metadata=UNSTORED)
 
     @classmethod
     def of_file(cls, **keys: Any) -> Self:
@@ -318,9 +329,10 @@ class Level:
 
     @property
     def words(self) -> LevelWords:
-        """The units and the place names that messages about this level use."""
+        """The units and nouns that messages about this level use."""
         units = tuple(unit.resolve(self.workload.kind) for unit in self.units)
-        return LevelWords(units, tuple(self.debrief.nouns.places.items()))
+        workloads = [part.workload.kind for part in self.products or (self,)]
+        return build_level_words(units, self.debrief.nouns, workloads)
 
     @property
     def effective_faults(self) -> tuple[Fault, ...]:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from capgame.errors import BadInput, Problem
 from capgame.levels.hashing import compute_level_hash
+from capgame.levels.hazards import find_hazards
 from capgame.levels.level import PRODUCTS_KEY, Level
 from capgame.levels.nights import draw_night, force_cause, resolve_play
 from capgame.levels.spellings import describe_as_written, normalize_level
@@ -58,7 +59,7 @@ def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:
     _check_whole_level(level, tree, name)
     plays = tuple(resolve_play(level, play) for play in level.plays)
     warnings = (*find_unused_keys(level, tree, name), *size_warnings(level, tree, name))
-    return replace(level, plays=plays, warnings=warnings)
+    return replace(level, plays=plays, warnings=warnings, hazards=find_hazards(level))
 
 
 def _check_whole_level(level: Level, tree: YamlMapping, name: str) -> None:

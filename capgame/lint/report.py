@@ -14,6 +14,7 @@ from capgame.lint.play_names import play_name_notes
 from capgame.lint.puzzle_rules import PuzzleAudit, find_skeleton_keys
 from capgame.lint.rules import NightStatistics
 from capgame.lint.score_notes import score_notes
+from capgame.lint.unit_notes import unit_notes
 
 REPORT_FORMAT = "capgame-lint-1"
 
@@ -45,7 +46,7 @@ def unused_key_findings(level: Level) -> tuple[LintFinding, ...]:
         LintFinding(SCHEMA_RULE, warning.where, warning.thing, warning.complaint, is_note=True, advice=warning.advice)
         for warning in level.warnings
     )
-    return (*unused, *score_notes(level), *play_name_notes(level))
+    return (*unused, *score_notes(level), *unit_notes(level), *play_name_notes(level))
 
 
 def schema_only_report(level: Level) -> LintReport:

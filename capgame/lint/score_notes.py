@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from capgame.analyses.possible_harms import possible_harms
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import NO_LOST_WRITES
-from capgame.i18n import tr
-from capgame.levels.level import Level
+from capgame.game.config import product_level
+from capgame.i18n import join_names, tr
+from capgame.levels.level import Hazards, Level
+from capgame.levels.validation.unused_keys import possible_anomalies
 from capgame.lint.findings import SCHEMA_RULE, LintFinding
 from capgame.lint.promises import THIRD_STAR_MIN
 from capgame.values.sequential import BLIND_UPDATES
@@ -21,3 +25,25 @@ def score_notes(level: Level) -> Iterator[LintFinding]:
         )
         if overwrites and NO_LOST_WRITES in part.score.contracts:
             yield LintFinding(SCHEMA_RULE, level.path, "score.contracts", tr("unused.overwrites"), is_note=True)
+    if not level.products:
+        yield from _price_notes(level, "score.prices")
+    for product in level.products:
+        yield from _price_notes(product_level(level, product), f"products.{product.name}.score.prices")
+
+
+def _price_notes(level: Level, key: str) -> Iterator[LintFinding]:
+    """Note each price for a harm that can't happen, unless the loader has warned of it."""
+    possible = possible_harms(level)
+    worth_pricing = sorted(possible - {AnomalyKind.PHANTOM_READ})
+    advice = tr("linter.remove-price")
+    if worth_pricing:
+        advice = tr("linter.possible-harms", kinds=join_names(worth_pricing, "or"))
+    for kind, _ in level.score.prices:
+        has_warning = kind not in possible_anomalies(level) or kind == AnomalyKind.REFUND
+        if kind in possible or has_warning:
+            continue
+        if kind in possible_harms(level, Hazards(refunds=level.hazards.refunds)):
+            reason = tr("linter.price-without-hazard", anomaly=kind)
+        else:
+            reason = tr("linter.price-without-operation", anomaly=kind)
+        yield LintFinding(SCHEMA_RULE, level.path, f"{key}.{kind}", reason, is_note=True, advice=advice)

@@ -10,7 +10,7 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.game.operator.rules import check_move
 from capgame.game.past import RewindableRun
 from capgame.game.script import TimedMoves
-from capgame.levels.level import Level, has_traffic
+from capgame.levels.level import Hazards, Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.sections.display import DisplaySpec, ScreenDetail
 from capgame.levels.sections.rules import MoveRules
@@ -109,6 +109,8 @@ def with_unlimited_moves(level: Level) -> Level:
     details = [ScreenDetail.KNOBS.value]  # until the player asks for all
     if has_traffic(level) and not is_free_play(level):
         details.append(ScreenDetail.SCORE.value)
+    else:  # the player makes up the night and switches strategies, which must not rename the meter
+        level = replace(level, hazards=Hazards())
     return replace(level, moves=moves, show=DisplaySpec(tuple(details), level.show.values if level.show else ()))
 
 

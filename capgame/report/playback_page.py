@@ -39,6 +39,7 @@ from capgame.views.shift.view import NodeView, ShiftView
 from capgame.views.wording.anomalies import anomaly_name, can_quote_checker, describe_anomaly
 from capgame.views.wording.correctness import (
     format_cost,
+    format_figure,
     name_unit,
 )
 from capgame.views.wording.dirty_reads import describe_dirty_read
@@ -189,7 +190,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
         ),
         "uptime": format_fraction(result.uptime.value),
         "uptime_slo": format_fraction(result.uptime.slo),
-        "truth": format_cost(usage.used),
+        "truth": format_figure(usage.used, usage.other),
         "truth_slo": f"{format_cost(usage.allowed)} {name_unit(usage)}",
         "duration": format_clock(data["until"], tenths=False),
         "closing": overview_html.closing(captured, file_name or f"{overview.default_file_stem(result)}.html", site),

@@ -299,7 +299,7 @@ def test_it_assumes_no_clean_up_that_would_still_be_under_way_where_it_stops():
     faults = "{at: 2s, for: 9s, cut: door | web, told: story}, {at: 12s, crash: n3, told-start: story}"
     answer = outlook(hall(faults, ""), 3, "promote n2")
     assert clean_up(answer) == []
-    assert answer.products[0].charges == (("lost-seat", 4),)
+    assert set(answer.products[0].charges) == {("lost-seat", 4)}
 
 
 def test_once_that_fault_has_begun_it_is_assumed_to_last():

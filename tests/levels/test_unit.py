@@ -28,7 +28,7 @@ from capgame.runtime.pools.base import pack_task, run_packed_task, unpack_result
 from capgame.views.debrief.notes import describe_first_case, illustrate_item
 from capgame.views.wording.values import format_value
 from tests.support.command import capgame
-from tests.support.own_units import ARCADE, FORBIDDEN, HOTEL, forbidden_lines
+from tests.support.own_units import ARCADE, FORBIDDEN, HOTEL, STORIES, clinic, default_nouns, forbidden_lines
 
 BARE = """\
 capgame: 1
@@ -77,6 +77,9 @@ def capture(source, **choices):
         ("box of eggs", "a box of eggs", "boxes of eggs"),
         ("{one: lens, many: lenses}", "a lens", "lenses"),
         ("{one: SUV, article: an}", "an SUV", "SUVs"),
+        ("room for two", "a room for two", "rooms for two"),
+        ("pop quiz", "a pop quiz", "pop quizzes"),
+        ("номер", "номер", "номер"),
         ("客房", "客房", "客房"),
         ("'{count}'", "a {count}", "{count}s"),
     ],
@@ -199,7 +202,7 @@ def test_reports_use_the_unit_and_the_places(source, language):
 @pytest.mark.parametrize(("promise", "ticks"), [("99%", ["0", ">0"]), ("50%", ["0", "5", ">5"])])
 def test_harm_axis_has_distinct_labels(promise, ticks):
     """Half of 115 requests is 57 points, which is five rooms at 10 each."""
-    captured = capture(HOTEL.replace(", lost-seat: 10}", f"}}, correctness: {promise}"))
+    captured = capture(HOTEL.replace("seat: 10}", f"seat: 10, resurrected-item: 10}}, correctness: {promise}"))
     assert re.findall(r"(\S*)┤", "\n".join(comparison_text(captured))) == ticks
 
 
@@ -207,6 +210,55 @@ def test_harm_axis_has_distinct_labels(promise, ticks):
 def test_failed_test_explains_a_wrong_answer_in_the_unit(source, words):
     lines = explain_failure([run_with_api(load(source))], "")
     assert re.search(words, " ".join(" ".join(lines[-3:]).split()))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+@pytest.mark.parametrize("kind", STORIES)
+def test_run_and_reports_have_no_default_noun(kind, language, tmp_path):
+    path = tmp_path / "clinic.yaml"
+    path.write_text(clinic(kind), encoding="utf-8")
+    with using_language(language):
+        captured = capture(clinic(kind))
+        texts = [markdown_report(captured).replace(captured.code, ""), social_card(captured), asciicast(captured)]
+        wrongs = playback_data(captured)["products"][0]["wrongs"]
+    texts += [wrong["sentence"] + wrong["why"] + wrong["name"] for wrong in wrongs]
+    texts.append(capgame("run", str(path), "--account", "--lang", language).stdout)
+    assert wrongs
+    assert default_nouns(kind, "\n".join(texts)) == []
+
+
+@pytest.mark.slow
+def test_people_change_no_stored_sentence():
+    level = load(clinic("tickets"))
+    plain = run_level(level, strategy="crdt").result
+    with using_level_words(level.words):  # as in the game
+        played = run_level(level, strategy="crdt").result
+    assert (played.digest, played.anomalies) == (plain.digest, plain.anomalies)
+    assert any("customer" in wrong.sentence for wrong in plain.anomalies)
+
+
+def test_lost_update_is_told_with_the_levels_unit_person_and_thing(tmp_path):
+    path = tmp_path / "clinic.yaml"
+    path.write_text(clinic("counter").replace("add: 80%, read: 20%, retry: 1", "add: 100%"), encoding="utf-8")
+    text = " ".join(capgame("run", str(path)).stdout.split())
+    assert "LOST DOSES (correctness)" in text
+    assert re.search(r"A nurse in \w+ added a dose to the chart, but it disappeared", text)
+
+
+@pytest.mark.parametrize(
+    ("people", "sentence"),
+    [
+        ("{list: the matron, reserve: an orderly}", "Orderlies in EU still go to n1, the former primary."),
+        ("{reserve: Dad, list: a passer-by}", "Passers-by in EU still go to n1, the former primary."),
+        ("{reserve: 'a {role}'}", "{role}s in EU still go to n1, the former primary."),
+        ("{reserve: Dad}", "Customers in EU still go to n1, the former primary."),
+    ],
+)
+def test_first_kind_of_person_stands_for_all_customers(people, sentence):
+    level = load(HOTEL.replace("things:", f"people: {people}, things:"))
+    with using_level_words(level.words):
+        assert tr("headline.still-asks", group="EU", node="n1", role="primary") == sentence
 
 
 def test_customer_is_named_by_region_and_not_by_session():

@@ -12,8 +12,9 @@ from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import GoHome, StartShift
 from capgame.tui.shift.screen import ShiftScreen
-from tests.support.own_units import ARCADE, HOTEL, SIMPLE, forbidden_lines
+from tests.support.own_units import ARCADE, HOTEL, SIMPLE, STORIES, clinic, default_nouns, forbidden_lines
 from tests.support.players import playing
+from tests.support.sampling import soak_except
 
 pytestmark = pytest.mark.slow
 
@@ -50,7 +51,7 @@ async def tour(player, offer, move):
             await visit("tab")
         await visit(key)
         await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))
-        await player.until(lambda: re.search(r"\bn1\b|escrow", str(player.text)))  # it has finished loading
+        await player.until(lambda: re.search(r"\bn[1-4]\b|escrow|raft", str(player.text)))  # it has finished loading
         screens.append(str(player.text))
         for step in (*inside, "escape"):
             if not isinstance(player.app.screen, DebriefScreen):
@@ -80,3 +81,14 @@ async def test_no_screen_has_the_default_unit_or_a_bare_region(source, offer, mo
         player.app.post_message(GoHome())
         await player.until(lambda: isinstance(player.app.screen, HomeScreen))
         assert level_words() == NO_WORDS
+
+
+@pytest.mark.parametrize(("size", "language"), [(LARGE, "en"), pytest.param(SMALL, "zh_CN", marks=pytest.mark.soak)])
+@pytest.mark.parametrize("kind", soak_except(STORIES, "counter"))
+async def test_no_screen_has_a_default_noun(kind, size, language, tmp_path):
+    set_language(language)
+    level = load_text(clinic(kind) + SIMPLE * (size == SMALL), "level.yaml")
+    async with playing(tmp_path, level=level, size=size) as player:
+        text = await tour(player, level.offers[0].name, "route us n2")
+    assert default_nouns(kind, text) == []
+    assert "nurse" in text

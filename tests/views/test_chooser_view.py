@@ -116,7 +116,7 @@ def test_weights_are_stated_only_where_they_count():
     ("highest", "price", "is_shown"), [("0.1", "0.001", False), ("0.09", "0.001", True), ("8", "0.0011", True)]
 )
 def test_a_price_is_left_out_if_it_is_tiny_beside_the_highest_and_the_budget(highest, price, is_shown):
-    level = find_level("first-cut")
+    level = find_level("man-overboard")
     rules = replace(level.score, truth_ppm=990_000, prices=(("lost-write", highest), ("stale-read", price)))
     assert (price in choice(replace(level, score=rules)).limits.prices) == is_shown
 

@@ -16,7 +16,7 @@ from capgame.views.wording.correctness import describe_usage
         ("overbooked", [("oversold", "3")] * 42, "179.46", "42 of 59 oversold seats"),
         ("overbooked", [("lost-seat", "1"), ("oversold", "3")], "179", "1 oversold seat × 3 + 1 lost seat = 4 of 179"),
         ("payday", [("overdraft", "3"), ("overdraft", "6")], "30", "1 overdraft × 6 + 1 overdraft × 3 = 9 of 30"),
-        ("go-on-without-me", [("stale-read", "1"), ("lost-write", "1")], "9.5", "2 of 9 wrong answers"),
+        ("rolling-blackouts", [("stale-read", "1"), ("lost-write", "1")], "9.5", "2 of 9 wrong answers"),
         ("man-overboard", [], "60.5", "0 of 60 penalty points"),
         (
             "man-overboard",

@@ -11,7 +11,7 @@ from capgame.game.config import configure_run
 from capgame.game.session import Session
 from capgame.i18n import tr, using_language
 from capgame.levels.catalogue import find_level
-from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.levels.level import MAIN_CAMPAIGN, Hazards
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
 from capgame.render.shift.screen import draw_shift
@@ -197,13 +197,14 @@ def test_the_uptime_budget_can_be_recomputed():
     assert f"{allowed} is 40% of {offered} requests" in text
 
 
-def test_wrong_answers_are_counted_where_each_costs_one():
+def test_stale_reads_are_counted_where_each_costs_one():
     session = run(prices(), "eventual", 6)
-    assert re.search(rf"\b{len(session.judge.charges)} WRONG ANSWERS", screen(session, (200, 24)))
+    assert re.search(rf"\b{len(session.judge.charges)} STALE READS", screen(session, (200, 24)))
 
 
 def test_priced_answers_are_added_up():
-    session = run(prices("40%}", "10%, prices: {stale-read: 3, new-old-inversion: 2}}"), "eventual", 4)
+    level = prices("40%}", "10%, prices: {stale-read: 3, new-old-inversion: 2}}")
+    session = run(replace(level, hazards=Hazards(loses=True)), "eventual", 4)
     usage = build_shift_view(session).truth.usage
     terms, total = usage.working.split(" = ")
     assert sum(int(term.split()[0]) * int(term.split()[-1]) for term in terms.split(" + ")) == int(total) > 0

@@ -151,6 +151,6 @@ def test_a_row_has_its_strategys_label_unless_the_moves_contradict_it(moves, lab
     result = run_level(level, strategy="raft", moves=moves, traced=False).result
     analysis = DebriefAnalysis(level, result, best=None, unlocked=["raft"])
     view = analysis.trade_off
-    assert play_row("raft", view.yours, view.yours).label is label
+    assert play_row("raft", view.yours).label is label
     texts = [part.text for part in table_row(analysis.report, view, view.yours, None) if isinstance(part, Span)]
     assert ("(CP)" in texts) == (label is CapLabel.CP)

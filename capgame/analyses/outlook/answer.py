@@ -34,7 +34,7 @@ class ProductOutlook:
 
     failed: Decimal  # of the uptime budget
     charged: Decimal  # of the correctness budget
-    charges: tuple[tuple[str, Decimal], ...]  # each pair of a kind and a price that occurs
+    charges: tuple[tuple[str, Decimal], ...]  # the kind and the price of each
     broken: tuple[str, ...]  # the names of the broken contracts
 
 

@@ -141,6 +141,6 @@ def _product_outlook(service: Service) -> ProductOutlook:
     return ProductOutlook(
         failed=tally.uptime.spent,
         charged=tally.truth.spent,
-        charges=tuple(sorted({(charge.anomaly.kind, charge.price) for charge in service.judge.charges})),
+        charges=tuple((charge.anomaly.kind, charge.price) for charge in service.judge.charges),
         broken=tuple(name for name, kept in tally.contracts.items() if not kept),
     )

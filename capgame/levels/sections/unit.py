@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass
 from functools import partial
 from typing import Annotated
 
-from capgame.i18n import Unit, has_han, tr_lazy
+from capgame.i18n import Unit, tr_lazy
+from capgame.levels.inflection import article_of, plural_of
 from capgame.levels.schema.json_schema import any_of_schema, enum_schema, object_schema
 from capgame.levels.schema.keys import FileKey
 from capgame.levels.schema.value_types import choice_type, scalar_type
@@ -30,7 +30,6 @@ _ENTRY_SCHEMA = any_of_schema(NOUN_SCHEMA, object_schema(_KEY_SCHEMAS, ("one",))
 UNIT_SCHEMA = any_of_schema(_ENTRY_SCHEMA, {"type": "array", "items": _ENTRY_SCHEMA})
 
 _Word = Annotated[str, scalar_type(partial(read_noun, example="room"), NOUN_SCHEMA)]
-_VOWEL_SOUND = re.compile(r"(?!eu|one\b|uni|u[rst][aeiou])[aeiou]|hour|hono|heir", re.IGNORECASE)
 
 
 @wire("UnitSpec", "one many article measure workload")
@@ -60,8 +59,8 @@ class UnitSpec:
         return Unit(
             workload="register" if workload == "config" else workload,  # the two have the same messages
             one=self.one,
-            many=self.many or _regular_plural(self.one),
-            article=self.article or _article(self.one),
+            many=self.many or plural_of(self.one),
+            article=self.article or article_of(self.one),
             measure=self.measure,
         )
 
@@ -81,22 +80,3 @@ def _expand_word(node: YamlNode) -> YamlNode:
     expanded.mark = node.mark
     expanded.key_marks = {"one": node.mark}
     return expanded
-
-
-def _regular_plural(noun: str) -> str:
-    if has_han(noun):
-        return noun
-    head, of, rest = noun.partition(" of ")
-    if of:
-        return _regular_plural(head) + of + rest
-    if noun.endswith(("s", "x", "z", "ch", "sh")):
-        return f"{noun}es"
-    if re.search(r"[^aeiou]y$", noun):
-        return f"{noun[:-1]}ies"
-    return f"{noun}s"
-
-
-def _article(noun: str) -> str:
-    if has_han(noun):
-        return ""
-    return "an" if _VOWEL_SOUND.match(noun) else "a"

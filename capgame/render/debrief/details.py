@@ -17,6 +17,7 @@ from capgame.views.debrief.view import DebriefView, FinalBudgetView
 from capgame.views.wording.correctness import (
     describe_usage,
     usage_wordings,
+    with_other_points,
 )
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
@@ -32,16 +33,17 @@ def standing_text(report: DebriefView) -> StyledText:
 def draw_final_budgets(canvas: Canvas, report: DebriefView) -> int:
     """Draw the uptime and correctness meters with their final usage and points. Return their height."""
 
-    def meter(name: MeterName, budget: FinalBudgetView, used: Decimal, allowed: Decimal) -> Meter:
-        count = usage_wordings(used, allowed)[-1]
+    def meter(name: MeterName, budget: FinalBudgetView, count: str) -> Meter:
         return Meter(name, budget.left_ppm, (tr("result.scores", usage=count, points=budget.points), count))
 
     spent = Decimal(str(report.uptime.spent))
     limit = displayed_budget(spent, Decimal(str(report.uptime.budget)))
     failed = sum(count for status, count in report.counts if status is not ResponseStatus.IN_TIME)
     unit = "" if failed == spent else tr("display.unit-weighted")
-    uptime = meter(uptime_name(unit), report.uptime, spent, limit)
-    correctness = meter(correctness_name(report.harm), report.truth, report.harm.used, report.harm.allowed)
+    uptime = meter(uptime_name(unit), report.uptime, usage_wordings(spent, limit)[-1])
+    harm = report.harm
+    count = with_other_points(usage_wordings(harm.used, harm.allowed)[-1], harm.other)
+    correctness = meter(correctness_name(harm), report.truth, count)
     return draw_meter_pair(canvas, uptime, correctness)
 
 

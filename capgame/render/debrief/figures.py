@@ -76,4 +76,4 @@ def draw_runs(
 
 
 def _kept_promises(point: PlayPoint, axes: ChartAxes) -> tuple[bool, bool]:
-    return point.uptime_ppm >= axes.uptime_ppm, point.harm.used <= point.harm.allowed and not point.broken
+    return point.uptime_ppm >= axes.uptime_ppm, not point.judged.truth.overspent and not point.broken

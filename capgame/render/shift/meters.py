@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.i18n import punctuate, tr
+from capgame.i18n import join_names, punctuate, tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.budget import BUDGET_COLOURS, Gauge, draw_bar
 from capgame.render.canvas import Canvas, Span
@@ -18,7 +18,7 @@ from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width, wrap_whole_sentences
 from capgame.values.units import WHOLE_PPM, format_clock
 from capgame.views.shift.outlook import OutlookRow
-from capgame.views.shift.view import BudgetView, MeterLabel, ShiftView
+from capgame.views.shift.view import BudgetView, ShiftView
 
 METER_ROWS = 2  # the headings and one row of bars
 SPENT_GLYPH, OUTLOOK_GLYPH = "█", "░"
@@ -69,10 +69,9 @@ def draw_meters(canvas: Canvas, y: int, view: ShiftView, state: RenderState) -> 
     """Draw both budgets' headings, and below them the outlook's rows or, without one, what is spent so far."""
     columns = meter_columns(canvas, view)
     outlook = state.outlook
-    labels = outlook.meters if outlook and outlook.meters else (view.uptime.usage.label, view.truth.usage.label)
     _draw_row_label(canvas, y, columns[0].x, SPENT_GLYPH, (_spent_label(view),))
-    for column, label in zip(columns, labels, strict=True):
-        _draw_heading(canvas, y, column, label)
+    for column in columns:
+        _draw_heading(canvas, y, column, shows_risk=outlook is not None)
     if outlook is None:
         _draw_spent_row(canvas, y + 1, columns, view, state)
         return
@@ -105,14 +104,23 @@ def _draw_row_label(canvas: Canvas, y: int, end: int, glyph: str, wordings: tupl
     canvas.put(x, y, _fit(wordings, end - x - 1), canvas.palette.text)
 
 
-def _draw_heading(canvas: Canvas, y: int, column: Column, label: MeterLabel) -> None:
-    """Draw what is spent and its unit, then the budget's name if there is room."""
-    link = punctuate("{} ({})", "", column.budget.name.lower())
+def _draw_heading(canvas: Canvas, y: int, column: Column, *, shows_risk: bool) -> None:
+    """Draw what is spent and its unit. Then draw what that figure leaves out, or else the budget's name if it fits.
+
+    Set `shows_risk` if an outlook has the place of the row that would say what is at risk.
+    """
+    label = column.budget.usage.label
+    notes = [note for note in (label.other, label.at_risk if shows_risk else "") if note]
+    if notes:
+        suffixes = [punctuate("{}, {}", "", text) for text in (join_names(notes, ""), *notes)]
+    else:
+        suffixes = [punctuate("{} ({})", "", column.budget.name.lower())]
     units = (label.singular,) if label.used == "1" else label.units
     headings = tuple(tr("harm.count", used=label.used, unit=unit.upper()) for unit in units)
-    heading = first_that_fits(column.width - text_width(link), *headings) or _fit(headings, column.width)
+    heading = first_that_fits(column.width - text_width(suffixes[0]), *headings) or _fit(headings, column.width)
     x = canvas.put(column.x, y, heading, column.colour, bold=True)
-    canvas.put(x, y, first_that_fits(column.x + column.width - x, link), canvas.palette.muted)
+    suffix = first_that_fits(column.x + column.width - x, *suffixes)
+    canvas.put(x, y, suffix, column.colour if notes else canvas.palette.muted)
 
 
 def _spent_left_ppm(budget: BudgetView) -> int:

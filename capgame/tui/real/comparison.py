@@ -41,7 +41,7 @@ def comparison_rows(server: str, real: TradeOffView, simulated: TradeOffView | N
         plays.append((tr("servers.same-play"), simulated.yours))
         if simulated.without_moves:
             plays.append((tr("result.without-moves", count=len(real.yours.result.moves_done)), simulated.without_moves))
-    own, *others = (replace(play_row(name, play, real.yours), label=CapLabel.UNKNOWN) for name, play in plays)
+    own, *others = (replace(play_row(name, play), label=CapLabel.UNKNOWN) for name, play in plays)
     table = table_of_plays(real.config.level, real.yours, [replace(own, is_own=True)], others)
     return replace(table, heading=tr("servers.in-simulator"))
 

@@ -14,6 +14,7 @@ from capgame.checkers.final_state import is_disagreement
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
 from capgame.i18n import capitalize, level_words, region_name, tr, tr_prose, tr_term
+from capgame.levels.inflection import is_name, without_determiner
 from capgame.values import sequential as spec
 from capgame.values.sequential import READ_OPERATIONS, State
 from capgame.views.case.selection import Case, is_overtaken_list
@@ -49,7 +50,11 @@ class CaseWording:
         first = next((other for other in earlier if self._person_of(other.f) == noun), op)
         if first.process == op.process:
             return noun
-        return tr_prose(self._nouns.others[op.f]) if op.f in self._nouns.others else tr("case.another-customer")
+        if op.f in self._nouns.others:
+            return tr_prose(self._nouns.others[op.f])
+        if op.f in self._nouns.people and not is_name(self._nouns.people[op.f]):
+            return tr("case.another", person=without_determiner(noun))
+        return tr("case.another-customer")
 
     def thing(self, op: Operation) -> str:
         """Return what a request is about. All operations on a key are about the same thing, so any noun serves."""

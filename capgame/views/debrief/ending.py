@@ -23,11 +23,10 @@ from capgame.levels.level import Level
 from capgame.values.units import format_amount, format_seconds
 from capgame.views.analysis.claims import ChargedTotal, Statement, UnservedTotal, join_statements
 from capgame.views.shift.budget_usage import request_weights
-from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     describe_usage,
+    describe_used,
     format_total,
-    name_unit,
 )
 
 NEAR_PERFECT_POINTS = 990  # a budget with this many points lost next to nothing
@@ -79,9 +78,7 @@ def _describe_broken_limits_of(level: Level, result: RunResult | ProductResult) 
         exceeded.append(tr("account.over-limit", used=_count_failures(result), limit=limit))
     if result.truth.overspent and not broken:  # "max 5" would seem to contradict "forbids"
         usage = result_correctness(level, result)
-        unit = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else name_unit(usage)
-        used = tr("account.amount", amount=format_total(usage.used), unit=unit)
-        exceeded.append(tr("account.over-limit", used=used, limit=format_total(usage.allowed)))
+        exceeded.append(tr("account.over-limit", used=describe_used(usage), limit=format_total(usage.allowed)))
     if exceeded:
         sentences.append(punctuate("{}.", join_names(exceeded)))
     if result.uptime.overspent:

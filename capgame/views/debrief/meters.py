@@ -49,5 +49,5 @@ def _uptime(level: Level, result: RunResult) -> FinalMeter:
 
 def _correctness(level: Level, result: RunResult) -> FinalMeter:
     usage = correctness_usage(level, result)
-    reading = Reading.of(format_total(usage.used), result.truth.spent, result.truth.budget)
+    reading = Reading.of_harm(usage, result.truth)
     return FinalMeter(correctness_name(usage), reading, format_limit(usage.allowed), result.truth.points)

@@ -24,8 +24,9 @@ def result_items(level: Level, result: RunResult, account: Account) -> tuple[Ite
     """Word the items in the units of their products' meters."""
     prices = {}
     for name, part in product_results(result).items():
-        if unit := result_correctness(level_of_product(level, name), part).unit:
-            prices[name] = unit.price
+        usage = result_correctness(level_of_product(level, name), part)
+        if usage.unit and not usage.other:
+            prices[name] = usage.unit.price
     return item_views(account, as_placed(level, result.knobs), prices)
 
 
@@ -36,8 +37,9 @@ def count_harms(level: Level, result: RunResult) -> str:
     failed = sum(part.uptime.offered - part.uptime.in_time for part in parts.values())
     wrong = Counter[str]()
     for name, part in parts.items():
-        unit = result_correctness(level_of_product(level, name), part).unit
-        wrong[unit.kind if unit else ANY_KIND] += sum(bool(anomaly.price) for anomaly in part.anomalies)
+        usage = result_correctness(level_of_product(level, name), part)
+        kind = usage.unit.kind if usage.unit and not usage.other else ANY_KIND
+        wrong[kind] += sum(bool(anomaly.price) for anomaly in part.anomalies)
     return describe_counts(failed, wrong)
 
 

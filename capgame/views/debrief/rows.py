@@ -7,8 +7,9 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from math import floor
 
-from capgame.analyses.correctness import displayed_budget
+from capgame.analyses.correctness import CorrectnessUsage, displayed_budget
 from capgame.analyses.plays import PlayPoint
+from capgame.game.results.schema import SloResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, tr, tr_term
 from capgame.levels.level import Level
@@ -18,7 +19,7 @@ from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss
 from capgame.views.debrief.view import OfferView
 from capgame.views.shift.budget_usage import uptime_units
-from capgame.views.wording.correctness import format_limit, format_total
+from capgame.views.wording.correctness import format_figure, format_limit, format_total
 from capgame.views.wording.designs import design_label, name_with_design
 from capgame.views.wording.meter_names import MeterName, correctness_name, uptime_name
 
@@ -35,6 +36,13 @@ class Reading:
         if not budget:
             return cls(figure, -WHOLE_PPM if spent else WHOLE_PPM)
         return cls(figure, floor((budget - spent) / budget * WHOLE_PPM))
+
+    @classmethod
+    def of_harm(cls, usage: CorrectnessUsage, correctness: SloResult) -> Reading:
+        figure = format_figure(usage.used, usage.other)
+        if usage.unit and usage.unit.is_forbidden and usage.used:
+            return cls(figure, -WHOLE_PPM)
+        return cls.of(figure, correctness.spent, correctness.budget)
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,24 +89,22 @@ def result_table(
     plays' placements are named only if `is_revealed`.
     """
     yours = view.yours
-    own = replace(play_row(tr("result.you", offer=_name_with_design(yours)), yours, yours), is_own=True)
+    own = replace(play_row(tr("result.you", offer=_name_with_design(yours)), yours), is_own=True)
     runs = [replace(own, verdict=own.verdict.replace("★", "✧")) if rewound else own]
     if view.without_moves:
         name = tr("result.without-moves", count=len(yours.result.moves_done))
-        runs.append(replace(play_row(name, view.without_moves, yours), label=CapLabel.UNKNOWN))
+        runs.append(replace(play_row(name, view.without_moves), label=CapLabel.UNKNOWN))
     if view.rival:
-        runs.append(
-            play_row(tr("result.rival", name=view.rival_name, offer=_name_with_design(view.rival)), view.rival, yours)
-        )
+        runs.append(play_row(tr("result.rival", name=view.rival_name, offer=_name_with_design(view.rival)), view.rival))
     for play in view.earlier_designs:
         name = tr("placement.earlier", design=_name_with_design(play))
-        runs.append(play_row(name, play, yours))
+        runs.append(play_row(name, play))
     others = []
     for offer in offers:
         best = view.best_with(offer.name)
         if best and (not offer.chosen or _deserves_row(best, view)):
             name = f"{offer.name} ({tr('screens.new')})" if offer.newly_unlocked else offer.name
-            row = replace(play_row(name, best, yours), key=offer.key, label=best.labels[0])
+            row = replace(play_row(name, best), key=offer.key, label=best.labels[0])
             if best.design:
                 is_shown = is_revealed or _is_familiar(best, view)
                 row = replace(row, remark=design_label(best.design) if is_shown else _hidden_placement(best))
@@ -131,13 +137,10 @@ def table_of_plays(
     )
 
 
-def play_row(name: str, play: PlayPoint, yours: PlayPoint) -> ResultRow:
-    """Return a row that counts harm in the unit of the player's run, or else says that it counts points."""
-    uptime, correctness = play.judged.uptime, play.judged.truth
-    harm = format_total(play.harm.used if yours.harm.unit else Decimal(str(correctness.spent)))
-    if yours.harm.unit and not play.harm.unit:
-        harm = tr("result.points", points=harm)
-    reading = Reading.of(harm, correctness.spent, correctness.budget)
+def play_row(name: str, play: PlayPoint) -> ResultRow:
+    """Return a play's row."""
+    uptime = play.judged.uptime
+    reading = Reading.of_harm(play.harm, play.judged.truth)
     if play.broken:  # a contract allows no harm at all
         reading = Reading(tr("result.broken"), -WHOLE_PPM)
     is_unexplained = reading.left_ppm >= 0 and not uptime.overspent

@@ -178,8 +178,11 @@ def chart_axes(config: RunConfig, points: Sequence[PlayPoint]) -> ChartAxes:
 
 def harm_scale(usages: Sequence[CorrectnessUsage]) -> HarmScale:
     """Return the level's unit, or penalty points if some run did other harm too."""
-    usage = next((usage for usage in usages if usage.unit is None), usages[0])
-    return HarmScale(name_unit(usage), float(usage.unit.price) if usage.unit else 1, float(usage.allowed))
+    usage = usages[0]
+    if usage.unit is None or any(run.unit != usage.unit or run.other for run in usages):
+        points = usage.in_points()
+        return HarmScale(name_unit(points), 1, float(points.allowed))
+    return HarmScale(name_unit(usage), float(usage.unit.price), float(usage.budget // usage.unit.price))
 
 
 def describe_hidden_loss(point: PlayPoint) -> str:

@@ -75,24 +75,24 @@ def uptime_label(level: Level, budget: ErrorBudget) -> MeterLabel:
     return MeterLabel(format_total(budget.spent), units, singular, limits, limits)
 
 
-def correctness_label(tally: Tally, projected: Tally, unit: HarmUnit | None) -> MeterLabel:
+def correctness_label(tally: Tally, projected: Tally, usage: CorrectnessUsage) -> MeterLabel:
     """Return the correctness meter's texts: the amount spent, its unit, its limit and its status.
 
-    Count in `unit`, or in points if that is None. `projected` is the tally if the shift ended now.
+    `usage` measures `tally`, and `projected` is the tally if the shift ended now.
     """
-    budget = tally.truth
-    at_risk = projected.truth.spent - budget.spent
-    if unit is None:
-        usage = CorrectnessUsage(budget.spent, displayed_budget(budget.spent, budget.size), None, ())
-    else:
-        usage = CorrectnessUsage(budget.spent / unit.price, budget.size // unit.price, unit, ())
+    unit = usage.unit
+    at_risk = projected.truth.spent - tally.truth.spent
+    if unit:
         at_risk = Decimal(ceil(at_risk / unit.price))
+    risk = tr("display.more-at-risk", count=format_total(at_risk)) if at_risk > 0 else ""
     limit = format_limit(usage.allowed)
-    status = _correctness_status(tally, projected, limit, at_risk, unit)
+    status = _correctness_status(tally, projected, limit, risk, unit)
     singular = anomaly_name(unit.kind, 1) if unit else tr("outlook.one-point")
     units = (anomaly_name(unit.kind, 2),) if unit else unit_names(usage)
-    limits = (tr("outlook.limit-and-promise", limit=limit), limit) if tally.contracts else (limit,)
-    return MeterLabel(format_total(usage.used), units, singular, limits, status)
+    has_promise = tally.contracts and not (unit and unit.is_forbidden)
+    limits = (tr("outlook.limit-and-promise", limit=limit), limit) if has_promise else (limit,)
+    other = tr("harm.other-points", points=format_total(usage.other)) if usage.other else ""
+    return MeterLabel(format_total(usage.used), units, singular, limits, status, risk, other)
 
 
 def is_apart_from_contracts(unit: HarmUnit | None) -> bool:
@@ -101,7 +101,7 @@ def is_apart_from_contracts(unit: HarmUnit | None) -> bool:
 
 
 def _correctness_status(
-    tally: Tally, projected: Tally, limit: str, at_risk: Decimal, unit: HarmUnit | None
+    tally: Tally, projected: Tally, limit: str, risk: str, unit: HarmUnit | None
 ) -> tuple[str, ...]:
     """Word the worst news: a broken contract, a threatened one, harm at risk, or else what holds."""
     if broken := _name_contracts(tally, kept=False):
@@ -112,13 +112,14 @@ def _correctness_status(
         )
     if threatened := _name_contracts(projected, kept=False):
         return tr("display.contract-at-risk", contracts=threatened), tr("display.at-risk")
-    if at_risk > 0:
-        risk = tr("display.more-at-risk", count=format_total(at_risk))
+    if risk:
         return tr("display.both", first=risk, second=limit), risk
     contracts = _name_contracts(tally, kept=True)
     if not contracts:
         return (limit,)
     kept = tr("display.contract-kept-short", contracts=contracts)
+    if unit and unit.is_forbidden:
+        return tr("display.both", first=limit, second=kept), limit
     if tally.truth.spent or is_apart_from_contracts(unit):
         return tr("display.both", first=limit, second=kept), tr("outlook.limit-and-promise", limit=limit), limit
     return kept, tr("display.kept-short")  # "max 5" would suggest that the contract may be broken five times
@@ -139,7 +140,7 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
     name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else name_unit(usage)
     harm = tr("harm.count", used=format_total(usage.used), unit=name) if usage.is_priced else ""
-    described = partial(BudgetUsage, harm=harm, label=correctness_label(tally, projected, usage.unit))
+    described = partial(BudgetUsage, harm=harm, label=correctness_label(tally, projected, usage))
     contracts = {tr_term(name.replace("-", " ")): kept for name, kept in tally.contracts.items()}
     if broken := [name for name, kept in contracts.items() if not kept]:
         texts = (tr("display.contract-broken", contracts=join_names(broken)), tr("display.broken"))
@@ -175,11 +176,11 @@ def _charges_up_to(session: Session, spent: Decimal) -> Iterator[tuple[str, Deci
 
 
 def _describe_working(service: Service, budget: ErrorBudget, usage: CorrectnessUsage) -> str:
-    if usage.unit is None:
-        return f"{describe_sum(usage)} = {format_cost(usage.used)}" if usage.terms else describe_prices(service.level)
+    if usage.unit is None or usage.other:
+        return f"{describe_sum(usage)} = {format_cost(budget.spent)}" if usage.terms else describe_prices(service.level)
     if declines := len(service.judge.free_declines):
         return tr("display.free-declines", count=declines)
-    return _describe_allowance(service, budget) if usage.unit.price == 1 else ""
+    return _describe_allowance(service, budget) if usage.unit.price == 1 and not usage.unit.is_forbidden else ""
 
 
 def _with_contracts(counts: tuple[str, ...], contracts: list[str]) -> tuple[str, ...]:

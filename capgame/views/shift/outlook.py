@@ -29,7 +29,7 @@ from capgame.analyses.outlook.clean_up import undoing_moves
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.recovery import affordable_recoveries
 from capgame.game.refunds import customers_cancel
-from capgame.game.scoring.budgets import ONE, ErrorBudget
+from capgame.game.scoring.budgets import ZERO, ErrorBudget
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr
@@ -40,7 +40,7 @@ from capgame.moves.plan import TimedMove
 from capgame.values.units import WHOLE_PPM, format_clock
 from capgame.views.shift.budget_usage import correctness_label, uptime_label
 from capgame.views.shift.view import MeterLabel
-from capgame.views.wording.correctness import format_total
+from capgame.views.wording.correctness import format_figure, format_total
 
 Wordings = tuple[str, ...]  # longest first
 
@@ -64,7 +64,6 @@ class OutlookRow:
 @dataclass(frozen=True, slots=True)
 class OutlookView:
     rows: tuple[OutlookRow, ...]
-    meters: tuple[MeterLabel, ...] = ()  # in the unit of the rows
     note: Wordings = ()  # what the last row assumes
     products: tuple[Wordings, ...] = ()  # for each product: what changes or is in trouble, if anything
 
@@ -76,6 +75,7 @@ class _Reading:
     amount: Decimal  # in the meter's unit
     left_ppm: int
     breaks_contract: bool = False
+    other: Decimal = ZERO  # the points for harm that the unit doesn't count
 
     @property
     def is_over(self) -> bool:
@@ -130,7 +130,6 @@ def outlook_view(
         note = _describe_clean_up(tried.clean_up)
     return OutlookView(
         rows=tuple(rows),
-        meters=tuple(meter.label for meter in meters),
         note=note,
         products=tuple(_summarize_product(product, mark) for product in by_product),
     )
@@ -178,7 +177,7 @@ def _meters(
 ) -> tuple[_Meter, _Meter]:
     """Return a product's uptime and correctness meters, without the move and with it.
 
-    They use tonight's limits, which the player sees, and a unit that fits the charges of every row.
+    They use tonight's limits, which the player sees.
     `is_refund_open` means that the player can still refund, and that the outlook has not done it for them.
     """
     tally = service.judge.meters.tally
@@ -187,31 +186,37 @@ def _meters(
         _reading(tally.uptime, before.failed),
         _reading(tally.uptime, after.failed),
     )
-    charges = [(charge.anomaly.kind, charge.price) for charge in service.judge.charges]
-    unit = measure_correctness(service.level, [*charges, *before.charges, *after.charges], tally.truth.size).unit
-    price = unit.price if unit else ONE
-    label = correctness_label(tally, tally, unit)
+    label = correctness_label(tally, tally, measure_correctness(service.level, (), tally.truth.size))
     lacks_seats = any(kind == AnomalyKind.NO_SEAT for kind, _ in before.charges)
     if is_refund_open and lacks_seats and customers_cancel(service):
-        so_far = _reading(tally.truth, tally.truth.spent, price)
+        charges = [(charge.anomaly.kind, charge.price) for charge in service.judge.charges]
+        so_far = _correctness_reading(service, tally.truth.spent, charges)
         return uptime, _Meter(label, so_far, so_far, is_withheld=True)
     correctness = _Meter(
         label,
-        _reading(tally.truth, before.charged, price, before.broken),
-        _reading(tally.truth, after.charged, price, after.broken),
+        _correctness_reading(service, before.charged, before.charges, before.broken),
+        _correctness_reading(service, after.charged, after.charges, after.broken),
     )
     return uptime, correctness
 
 
-def _reading(budget: ErrorBudget, spent: Decimal, price: Decimal = ONE, broken: Sequence[str] = ()) -> _Reading:
-    """Measure `spent` against a budget, in units that cost `price`. A `broken` contract is always over the limit."""
-    if broken:
-        return _Reading(spent / price, -WHOLE_PPM, breaks_contract=True)
-    return _Reading(spent / price, replace(budget, spent=spent).left_ppm)
+def _reading(budget: ErrorBudget, spent: Decimal) -> _Reading:
+    return _Reading(spent, replace(budget, spent=spent).left_ppm)
+
+
+def _correctness_reading(
+    service: Service, spent: Decimal, charges: Sequence[tuple[str, Decimal]], broken: Sequence[str] = ()
+) -> _Reading:
+    """Measure `spent` in the level's unit. A `broken` contract is always over the limit."""
+    budget = service.judge.meters.tally.truth
+    usage = measure_correctness(service.level, charges, budget.size)
+    amount = (spent - usage.other) / usage.unit.price if usage.unit else spent
+    left_ppm = -WHOLE_PPM if broken else replace(budget, spent=spent).left_ppm
+    return _Reading(amount, left_ppm, breaks_contract=bool(broken), other=usage.other)
 
 
 def _figure(reading: _Reading, mark: str) -> str:
-    return mark + format_total(reading.amount)
+    return mark + format_figure(reading.amount, reading.other)
 
 
 def _broken_remarks() -> Wordings:

@@ -218,6 +218,8 @@ class MeterLabel(NamedTuple):
     singular: str = ""  # "failed request"
     limits: tuple[str, ...] = ("",)  # "max 60"
     status: tuple[str, ...] = ("",)  # the limit, with what is at risk and how the contracts stand
+    at_risk: str = ""  # "81 at risk"
+    other: str = ""  # "+3 pts other harm": what the unit doesn't count
 
 
 class BudgetUsage(NamedTuple):

@@ -14,12 +14,14 @@ from capgame.game.requests import RequestReport
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
-from capgame.i18n import join_names, punctuate, region_name, tr, tr_term
+from capgame.i18n import capitalize, join_names, level_words, punctuate, region_name, tr, tr_prose, tr_term
+from capgame.levels.inflection import without_determiner
 from capgame.levels.level import Level, WorkloadSpec
 from capgame.values import sequential
 from capgame.views.wording.refusals import explain_refusal
 from capgame.views.wording.values import format_value, value_subject
 from capgame.workloads import WORKLOADS
+from capgame.workloads.lock import WORK
 
 
 def anomaly_name(kind: str, count: int) -> str:
@@ -32,7 +34,8 @@ def can_quote_checker(level: Level) -> bool:
 
     They speak of seats whatever its unit, and they call session 1 in `eu-west-1` "eu-west-11".
     """
-    return not level.units and not any(region.name[-1].isdigit() for region in level.cluster.regions)
+    has_own_words = bool(level.units or level.words.terms)
+    return not has_own_words and not any(region.name[-1].isdigit() for region in level.cluster.regions)
 
 
 def as_shown(service: Service, anomaly: Anomaly) -> Anomaly:
@@ -71,6 +74,7 @@ def describe_incident(
 ) -> str:
     """Say what happened to the customer who sent `operation`. `effect` replaces the usual clause about that."""
     params = {
+        "who": _describe_sender(workload, operation),
         "group": region_name(operation.group),
         "where": _describe_key(workload, operation),
         "value": f"{operation.value:,}" if isinstance(operation.value, int) else "",
@@ -81,7 +85,7 @@ def describe_incident(
         return tr("trouble.disagreed", nodes=join_names(nodes), **params)
     incident_id = ANOMALY_MESSAGES[anomaly.kind].incident
     workload_id = WORKLOADS[workload.kind].words.old.get(operation.f)
-    description = effect or tr(incident_id or workload_id or _stale_message_id(workload), **params)
+    description = capitalize(effect or tr(incident_id or workload_id or _stale_message_id(workload), **params))
     # A leak is not blamed on the fault: that only delays data, and showing it out of order is the strategy's choice.
     if because and anomaly.kind is not AnomalyKind.LEAK:
         return punctuate("{}: {}.", description, because)
@@ -92,10 +96,19 @@ def describe_incident(
 
 def _describe_stale_value(service: Service, operation: Operation) -> str:
     """Describe a stale read with its value formatted as on the map."""
+    workload = service.level.workload
+    who = _describe_sender(workload, operation)
     group, value = region_name(operation.group), format_value(service, operation.value)
     if service.workload.demand.parameters[service.workload.words.keys] == 1:
-        return tr("display.saw-old-only", group=group, value=value)
-    return tr("display.saw-old", group=group, value=value, where=_describe_key(service.level.workload, operation))
+        return tr("display.saw-old-only", who=who, group=group, value=value)
+    return tr("display.saw-old", who=who, group=group, value=value, where=_describe_key(workload, operation))
+
+
+def _describe_sender(workload: WorkloadSpec, operation: Operation) -> str:
+    """Return the level's noun for whoever sent an operation, or `a customer`."""
+    f = WORK if WORKLOADS[workload.kind].takes_locks else operation.f  # a job's steps are all the same worker's
+    person = dict(level_words().people).get(f)
+    return tr_prose(person) if person else tr("harm.a-customer")
 
 
 def stores_only_totals(service: Service) -> bool:
@@ -126,9 +139,23 @@ def _describe_key(workload: WorkloadSpec, operation: Operation) -> str:
     words = WORKLOADS[workload.kind].words
     if not words.key:
         return operation.key
+    thing = _thing_of_keys(workload)
     if _key_count(workload) == 1:
-        return tr("trouble.the-only", thing=tr_term(words.key))
-    return f"{tr_term(words.key)} {operation.key.removeprefix(WORKLOADS[workload.kind].letter)}"
+        return thing or tr("trouble.the-only", thing=tr_term(words.key))
+    noun = without_determiner(thing) or tr_term(words.key)
+    return f"{noun} {operation.key.removeprefix(WORKLOADS[workload.kind].letter)}"
+
+
+def _thing_of_keys(spec: WorkloadSpec) -> str:
+    """Return the level's noun for what a key holds, such as `the tally`, or "" if it has none."""
+    workload = WORKLOADS[spec.kind]
+    things = dict(level_words().things)
+    operations = [sequential.VIEW] if sequential.VIEW in workload.operations else workload.operations  # not its items
+    thing = next((things[f] for f in operations if f in things), "")
+    unit = level_words().unit_of(spec.kind)
+    if not thing or (unit and thing.endswith((unit.one, unit.many))):  # no "a room that a room no longer had"
+        return ""
+    return tr_prose(thing)
 
 
 class AnomalyMessages(NamedTuple):

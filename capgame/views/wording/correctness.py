@@ -1,7 +1,7 @@
 """Words for the correctness budget.
 
-A level that is about one kind of harm counts that: `42 of 59 oversold seats`. Any other shows the priced sum, largest
-cost first: `12 lost writes × 3 + 5 stale reads = 41 of 60`.
+A level that has a unit of harm counts that: `42 of 59 oversold seats`. Any other shows the priced sum, largest cost
+first: `12 lost writes × 3 + 5 stale reads = 41 of 60`.
 """
 
 from __future__ import annotations
@@ -28,13 +28,36 @@ def unit_names(usage: CorrectnessUsage) -> tuple[str, ...]:
 
 def describe_total(usage: CorrectnessUsage) -> str:
     """Return `42 of 59 oversold seats`, or `41 of 60 penalty points`."""
-    return tr(
+    total = tr(
         "harm.count-of", used=format_total(usage.used), allowed=format_total(usage.allowed), unit=name_unit(usage)
     )
+    return _with_other_harm(total, usage)
+
+
+def describe_used(usage: CorrectnessUsage) -> str:
+    """Return `42 oversold seats`, or `41 penalty points`."""
+    name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else name_unit(usage)
+    return _with_other_harm(tr("account.amount", amount=format_total(usage.used), unit=name), usage)
+
+
+def _with_other_harm(text: str, usage: CorrectnessUsage) -> str:
+    """Add the points that the unit doesn't count, if there are any."""
+    return tr("harm.and-other", counted=text, points=format_total(usage.other)) if usage.other else text
+
+
+def format_figure(used: Decimal, other: Decimal) -> str:
+    """Return a meter's figure: `42`, or `42 +3 pts` if it was also charged for harm that its unit doesn't count."""
+    return with_other_points(format_total(used), other)
+
+
+def with_other_points(figure: str, other: Decimal) -> str:
+    return tr("harm.plus-points", used=figure, points=format_total(other)) if other else figure
 
 
 def describe_usage(usage: CorrectnessUsage) -> str:
     """Like `describe_total`, but with the sum that leads to the points."""
+    if usage.other:
+        usage = usage.in_points()
     if usage.unit or not usage.terms:
         return describe_total(usage)
     return tr(

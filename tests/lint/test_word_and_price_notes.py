@@ -1,0 +1,73 @@
+"""Notes on a unit whose forms were guessed, and on a price for a harm that can't happen."""
+
+import pytest
+
+from capgame.levels.loader import load_text
+from capgame.lint.report import schema_only_report
+from tests.support.own_units import small_level
+
+
+def notes(key, **parts):
+    report = schema_only_report(load_text(small_level(**parts), "level.yaml"))
+    assert report.clean
+    return [f"{note.tried}: {note.happened} {note.advice}" for note in report.findings if note.tried.startswith(key)]
+
+
+@pytest.mark.parametrize(
+    ("unit", "one", "many"),
+    [
+        ("A room", "an A room", "A rooms"),
+        ("The room", "a The room", "The rooms"),
+        ("ROOMS", "a ROOMS", "ROOMSs"),
+        ("quiz", "a quiz", "quizzes"),
+        ("room for two", "a room for two", "rooms for two"),
+        ("номер", "номер", "номер"),
+        ("sheep", "a sheep", "sheeps"),
+        ("scarf", "a scarf", "scarfs"),
+        ("menus", "a menus", "menuses"),
+    ],
+)
+def test_doubtful_unit_gets_a_note_with_its_forms(unit, one, many):
+    (note,) = notes("unit", unit=unit)
+    assert f"“{one}” and “3 {many}”" in note
+    assert "`many`" in note
+
+
+@pytest.mark.parametrize(
+    "unit",
+    ["room", "dose", "vote", "entry", "day pass", "box of eggs", "photo", "video", "客房", "{one: ox, many: oxen}"],
+)
+def test_regular_or_spelled_out_unit_gets_no_note(unit):
+    assert notes("unit", unit=unit) == []
+
+
+@pytest.mark.parametrize(
+    ("parts", "reason"),
+    [
+        ({"prices": "stale-read: 2"}, "none of this level's operations can cause stale-read"),
+        ({"prices": "resurrected-item: 2", "strategies": "[quorum]"}, "operations can cause resurrected-item"),
+        ({"prices": "lost-seat: 2"}, "lost-seat can't happen with this level's strategies, faults and moves"),
+    ],
+)
+def test_price_of_an_impossible_harm_gets_a_note(parts, reason):
+    (note,) = notes("score.prices", **parts)
+    assert reason in note
+    assert "oversold" in note
+
+
+@pytest.mark.parametrize(
+    "parts",
+    [
+        {"prices": "oversold: 2"},
+        {"prices": "stale-read: 2", "workload": "tickets, seats: 20, reserve: 90%, list: 10%"},
+        {"prices": "stale-read: 2", "workload": "tickets, seats: 20, reserve: 90%, cancel: 10%"},
+        {"prices": "lost-seat: 2", "fault": "crash: n3, disk: wipe"},
+        {"prices": "lost-seat: 2", "strategies": "[primary-backup]", "allow": "promote"},
+    ],
+)
+def test_price_of_a_possible_harm_gets_no_note(parts):
+    assert notes("score.prices", **parts) == []
+
+
+def test_price_that_the_loader_warns_of_is_noted_once():
+    assert len(notes("score.prices", prices="overdraft: 2")) == 1
