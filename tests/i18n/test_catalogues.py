@@ -87,3 +87,15 @@ def test_messages_that_go_into_digests_are_unchanged() -> None:
     ]
     frozen.remove(i18n.catalogue("reasons")["reasons.cannot-decline"][0])  # in histories, but in no digest
     assert (len(frozen), zlib.crc32("".join(frozen).encode())) == (79, 4216076092)
+
+
+def test_chinese_has_one_word_for_each_term() -> None:
+    """The words are 用户, 错误结果 and 策略. 客户端 is a client program, and stays."""
+    synonym = re.compile("顾客|客户(?!端)|错误(回答|响应|答案)|方案")
+    found = [
+        f"{path.name}: {line}"
+        for path in sorted((i18n.CATALOGUE_FOLDER / "zh_CN").glob("*.po"))
+        for line in path.read_text(encoding="utf-8").splitlines()
+        if synonym.search(line)
+    ]
+    assert found == []
