@@ -18,7 +18,7 @@ from capgame.game.decisions import unoffered_knobs
 from capgame.game.headless import RunChoices
 from capgame.game.sweep import sweep_seeds
 from capgame.levels.editing.found_plays import found_play_names
-from capgame.levels.editing.found_targets import STARS
+from capgame.levels.editing.found_targets import STARS, edited_target_names
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -335,9 +335,9 @@ class _Proposer:
         return replace(kept, other_promises=promises)
 
     def _with_authors_stars(self, proposal: _Proposal) -> _Proposal:
-        """Put the author's stars in place of the fitted ones, unless the lint then has more findings.
+        """Put the author's stars in place of the fitted ones.
 
-        Stars follow from the promises and the plays, and the searches of earlier releases left theirs unmarked.
+        Stars that were never marked may be an earlier release's, so those stay only if they add no lint finding.
         """
         fitted = proposal.targets
         stars = self._level.score.stars
@@ -346,7 +346,8 @@ class _Proposer:
         targets = replace(fitted, stars=stars)
         plays = _found_plays(self._level, self._runner, self._tuner, targets, self._on_frontier)
         kept = self._linted(replace(proposal, targets=targets, plays=plays, other_stars=fitted.stars), writes=True)
-        return kept if len(kept.unmet) <= len(proposal.unmet) else proposal
+        is_edited = STARS in edited_target_names(self._level)
+        return kept if is_edited or len(kept.unmet) <= len(proposal.unmet) else proposal
 
     def _confirm(self, plays: Iterable[RunChoices]) -> None:
         """Run plays on every seed, without their needless moves."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from capgame.levels.editing.found_targets import STARS, found_target_names, written_target_keys
+from capgame.levels.editing.found_targets import STARS, edited_target_names, found_target_names, written_target_keys
 from capgame.levels.editing.inherited import inherited_target_names
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
@@ -27,7 +27,7 @@ class TargetOwners:
     def of_level(cls, level: Level) -> TargetOwners:
         layout = read_layout(level.source)
         found = found_target_names(level)
-        inherited = inherited_target_names(layout, found)
+        inherited = [] if edited_target_names(level) else inherited_target_names(layout, found)
         own = [name for name in written_target_keys(layout) if name not in (*found, *inherited)]
         return cls(tuple(own), tuple(inherited), tuple(found))
 

@@ -96,6 +96,22 @@ def test_the_templates_promises_stay_replaceable_after_a_search_has_written_othe
     assert owners(text) == TargetOwners((), ("uptime", "correctness"), ("stars",))
 
 
+@pytest.mark.parametrize("stars", ["[750, 980]", "[700, 850]"], ids=["new", "the template's"])
+def test_edited_stars_stay_the_authors_through_later_searches(stars):
+    targets = Targets(Promises(0.89, 0.99), (610, 720), (), RunChoices("raft"))
+    edited = with_proposal(load_text(new_level_text("mine")), targets, []).replace("[610, 720]", stars)
+    assert owners(edited).author == ALL
+    assert owners(with_targets_marked(edited, ())).author == ALL
+
+
+@pytest.mark.slow
+def test_edited_stars_stay_even_if_the_reference_misses_them():
+    search(ELECTION, "--write")
+    output = search(re.sub(r"stars: \[.*?\]", "stars: [999, 1000]", FILE.read_text()), "--write").stdout
+    assert load_file(FILE).score.stars == (999, 1000)
+    assert "fit `stars:" in unwrapped(output)
+
+
 def test_a_new_playgrounds_promises_are_not_saved_as_the_authors():
     text = export_level_text(PlaygroundState(level_text_from_form({})), "mine", "Mine", "", "")
     assert owners(text).author == ()

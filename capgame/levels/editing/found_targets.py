@@ -30,15 +30,26 @@ def written_target_keys(layout: Layout) -> dict[str, str]:
 
 def found_target_names(level: Level) -> list[str]:
     """Name the targets that are written as a search marked them."""
-    layout = read_layout(level.source)
-    marked = [entry for line in _mark_lines(layout) for entry in line[1].split()]
-    entries = _mark_entries(level)
-    return [name for name in written_target_keys(layout) if entries[name] in marked]
+    present = _mark_entries(level)
+    return [name for name, entry in _written_entries(level).items() if entry == present[name]]
+
+
+def edited_target_names(level: Level) -> list[str]:
+    """Name the targets that a search marked, and that the author has changed since."""
+    present = _mark_entries(level)
+    return [name for name, entry in _written_entries(level).items() if entry != present[name]]
 
 
 def with_targets_marked(text: str, names: Collection[str]) -> str:
-    """Return a level's text with a mark for just these targets, at their present values. Raises BadInput."""
-    entries = [entry for name, entry in _mark_entries(load_text(text)).items() if name in names]
+    """Return a level's text with a mark for these targets, at their present values. Raises BadInput.
+
+    The mark keeps the old value of any other target that was edited, since that shows it to be the author's.
+    """
+    level = load_text(text)
+    written = _written_entries(level)
+    marks = {name: written[name] for name in edited_target_names(level)}
+    marks |= {name: entry for name, entry in _mark_entries(level).items() if name in names}
+    entries = [marks[name] for name in TARGET_SPELLINGS if name in marks]
     layout = read_layout(_without_marks(text))
     if not entries:
         return layout.text
@@ -59,6 +70,13 @@ def _mark_entries(level: Level) -> dict[str, str]:
         "correctness": f"correctness={score.truth_ppm / WHOLE_PPM}",
         STARS: f"{STARS}={second},{third}",
     }
+
+
+def _written_entries(level: Level) -> dict[str, str]:
+    """Return the mark's entry for each target that the text both sets and marks."""
+    layout = read_layout(level.source)
+    marked = {entry.partition("=")[0]: entry for line in _mark_lines(layout) for entry in line[1].split()}
+    return {name: marked[name] for name in written_target_keys(layout) if name in marked}
 
 
 def _mark_lines(layout: Layout) -> list[re.Match[str]]:
