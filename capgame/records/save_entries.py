@@ -8,9 +8,11 @@ from __future__ import annotations
 
 from copy import deepcopy
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import Any
 
 from capgame.game.results.schema import RunResult
+from capgame.game.scoring.budgets import compute_points
 from capgame.levels.index import is_shipped_key
 from capgame.records.save_file import SaveDocument, is_count, is_valid_save
 from capgame.values.units import WHOLE_PPM
@@ -157,7 +159,10 @@ def assign_old_results(document: SaveDocument, key: str, replayed: RunResult | N
 
 
 def rescore_best_run(document: SaveDocument, key: str, replayed: RunResult) -> None:
-    """Give the best run on a text the result of its replay. The level's own entry keeps the stars that were earned."""
+    """Give the best run on a text the result of its replay.
+
+    The level's own entry keeps the stars that were earned, and the other offers keep their results.
+    """
     entry = text_entries(_level_entry(document, key)).get(replayed.level.hash)
     if entry is None or not _changed_figures(table_at(entry, "best"), replayed):
         return
@@ -166,9 +171,13 @@ def rescore_best_run(document: SaveDocument, key: str, replayed: RunResult) -> N
     if NO_REWIND_KEY in entry and best_without_rewind(entry) >= min(before, stars_and_score(today)):
         entry[NO_REWIND_KEY] = dict(today)
     entry["best"] = _run_summary(replayed)
-    for totals in (entry, table_at(table_at(entry, "offers"), replayed.offer)):
-        totals |= today
-        totals["won"] = max(1, totals.get("won", 0)) if replayed.won else 0
+    entry |= today
+    offers = table_at(entry, "offers")
+    totals = table_at(offers, replayed.offer)
+    totals |= today
+    totals["won"] = max(1, totals.get("won", 0)) if replayed.won else 0
+    other_wins = sum(table_at(offers, name).get("won", 0) for name in offers if name != replayed.offer)
+    entry["won"] = totals["won"] + other_wins
     if replayed.stars < ALL_STARS:
         entry.pop(FEWEST_MOVES_KEY, None)
 
@@ -181,9 +190,24 @@ def _may_be_same_text(saved: SaveEntry, result: RunResult) -> bool:
     """
     changed = _changed_figures(saved, result)
     has_other_night = not changed.isdisjoint(("moves", "uptime", "uptime_ppm"))
-    has_other_target = "truth" in changed and "truth_ppm" in saved and "truth_ppm" not in changed
+    has_other_target = "truth" in changed and not _fits_promise(saved, result.truth.slo)
     has_other_stars = "stars" in changed and "score" not in changed
     return not (has_other_night or has_other_target or has_other_stars)
+
+
+def _fits_promise(saved: SaveEntry, promise: float) -> bool:
+    """Return whether this promise gives a saved run's share of right answers the points that it got.
+
+    The share is rounded, and is 0 for any run that was charged more than its traffic. The oldest saves lack it.
+    """
+    right_ppm, points = saved.get("truth_ppm"), saved.get("truth")
+    if not (isinstance(right_ppm, int) and isinstance(points, int)):
+        return True
+    wrong = Decimal(WHOLE_PPM - right_ppm)
+    allowed = Decimal(WHOLE_PPM - round(promise * WHOLE_PPM))
+    fewest = compute_points(wrong + 1, allowed) if right_ppm else 0
+    most = compute_points(max(wrong - 1, Decimal(0)), allowed)
+    return fewest <= points <= most
 
 
 def _changed_figures(saved: SaveEntry, result: RunResult) -> set[str]:

@@ -1,12 +1,15 @@
 """The best run of a user's level outlasts a change of rules. Both saves have 988 points for the same idle run."""
 
+import json
 import shutil
 from pathlib import Path
 
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.loader import load_text
+from capgame.levels.yaml.layout import read_layout
 from capgame.records.progress import Progress
 from capgame.records.replay_file import parse_replay
 from capgame.records.share_code import decode_run
@@ -53,6 +56,29 @@ def test_an_edit_is_still_told_from_a_change_of_rules(tmp_path, release):
     best = best_shown(with_save_of(release, tmp_path), edited)
     assert (best.score, best.is_from_earlier_text) == (988, True)
     assert not best_shown(tmp_path).is_from_earlier_text
+
+
+def test_an_edited_promise_is_noticed_although_the_rules_changed_too(tmp_path):
+    save = json.loads((HERE / "b8a2705f" / "own-level.save").read_text("utf-8"))
+    allowed_ppm = 1_000_000 - LEVEL.score.truth_ppm
+    save["levels"][LEVEL.id]["best"] |= {"truth_ppm": 1_000_000 - allowed_ppm, "truth": 500}  # the whole budget
+    for name, promise, is_edit in (("same", LEVEL.score.truth_ppm, False), ("edited", 500_000, True)):
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "progress.json").write_text(json.dumps(save), "utf-8")
+        score = read_layout(TEXT).root.data["score"] | {"correctness": f"{promise // 10_000}%"}
+        level = load_text(replace_keys(TEXT, {"score": score}))
+        assert best_shown(tmp_path / name, level).is_from_earlier_text == is_edit
+
+
+def test_wins_with_other_strategies_outlast_the_rescoring(tmp_path):
+    save = json.loads((HERE / "f81d6103" / "own-level.save").read_text("utf-8"))
+    text = save["levels"][LEVEL.id]["texts"][LEVEL.hash]
+    text["offers"]["other"] = {"played": 4, "won": 4, "stars": 3, "score": 950}
+    text |= {"played": 5, "won": 5}
+    (tmp_path / "progress.json").write_text(json.dumps(save), "utf-8")
+    best_shown(tmp_path)
+    progress = Progress(tmp_path).for_text(LEVEL)
+    assert (progress.best(LEVEL.id).won, progress.best(LEVEL.id, "other").score) == (4, 950)
 
 
 @pytest.mark.slow
