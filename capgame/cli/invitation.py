@@ -22,7 +22,12 @@ def recording_arguments(recording: Recording, words: Sequence[str], code: str = 
     """
     code = clean_code(recording.code) or code
     source = [code] if code and not all(map(_can_be_read_again, words)) else words
-    return shell.join([*map(shell.as_operand, source), *load_arguments()])
+    return quote_arguments(source)
+
+
+def quote_arguments(files_or_codes: Sequence[str]) -> str:
+    """Return the arguments for a shell, with the `--load` flags that this command got."""
+    return shell.join([*map(shell.as_operand, files_or_codes), *load_arguments()])
 
 
 def print_invitation(

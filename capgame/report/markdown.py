@@ -63,8 +63,8 @@ def _table_row(*cells: object) -> str:
 
 
 def _spoiler_parts(captured: CapturedRun) -> Iterator[list[str]]:
-    state = "" if overview.hides_spoilers(captured) else " open"
-    yield [f"<details{state}><summary>{tr('overview.spoilers')}</summary>"]
+    details = "<details>" if overview.hides_spoilers(captured) else "<details open>"
+    yield [f"{details}<summary>{tr('overview.spoilers')}</summary>"]
     yield [_heading("overview.chart"), "", *(f"    {line}".rstrip() for line in comparison_text(captured))]
     yield [tr("overview.chart-about")]
     yield [f"{number}. {escape_markdown(line)}" for number, line in enumerate(comparison_lines(captured), 1)]

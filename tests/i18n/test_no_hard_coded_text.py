@@ -48,6 +48,7 @@ DONE = (
 # Texts with words in them that are no sentences: a move as it is typed, kinds.
 IDS = {
     " esc ",
+    "<details open>",
     "as a code:",
     "LETTER SMALL",
     "list change",

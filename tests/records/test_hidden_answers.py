@@ -65,6 +65,12 @@ def test_a_copy_of_every_shipped_level_loses_only_its_answers():
         assert replace(challenge, source=level.source, plays=level.plays, lesson=level.lesson) == level
 
 
+@pytest.mark.parametrize("escape", ["\\u2028", "\\x85", "\\x92", "\\x7f", "\\ufeff", "\\t"])
+def test_an_escaped_character_stays_escaped(escape):
+    level = load_text(TEXT.replace("Inn #1", f"Inn{escape}one"))
+    assert load_text(without_answers(level).source).title == level.title
+
+
 def test_a_level_without_answers_keeps_its_text():
     challenge = without_answers(LEVEL)
     plain = load_text(challenge.source.replace("#", "No. "))
@@ -90,6 +96,19 @@ def test_the_commands_hide_the_answers_only_when_asked(tmp_path, flag, expected)
     )
     assert [spoilers_in(text) for text in texts] == [expected] * 4
     assert capgame("replay", str(saved)).returncode == 0
+
+
+@pytest.mark.slow
+def test_the_invitation_does_not_lead_to_the_answers(tmp_path):
+    whole, hidden = tmp_path / "whole.capreplay", tmp_path / "hidden.capreplay"
+    (tmp_path / "inn.yaml").write_text(TEXT, encoding="utf-8")
+    capgame("run", str(tmp_path / "inn.yaml"), "--save", str(whole))
+    code = re.search(r"cap1:\w+", capgame("replay", str(whole)).stdout)[0]
+    for source in (code, str(whole)):
+        printed = capgame("replay", source, "--hide-answers").stdout
+        assert spoilers_in(level_in_code(printed.partition("capgame try")[2].splitlines()[0])) == []
+        printed = capgame("replay", source, "--hide-answers", "--save", str(hidden)).stdout
+        assert hidden.name in printed.partition("capgame try")[2].splitlines()[0]
 
 
 def test_the_flag_is_refused_where_nothing_is_written():

@@ -10,7 +10,7 @@ from typing import Any
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.hidden_answers import HIDE_ANSWERS, level_to_share, refuse_unused_flag
-from capgame.cli.invitation import print_invitation, recording_arguments
+from capgame.cli.invitation import print_invitation, quote_arguments, recording_arguments
 from capgame.cli.output import print_error, print_json
 from capgame.cli.recordings import (
     account_with_progress,
@@ -93,18 +93,21 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
     if options.json:
         print_json(as_json(run.result) | _assisted_json(recording.replay))
     else:
-        _print_run(recording, run, options.file_or_code, shared)
+        _print_run(recording, run, options, shared)
     return 0
 
 
-def _print_run(recording: Recording, run: VerifiedRun, words: Sequence[str], shared: Level) -> None:
+def _print_run(recording: Recording, run: VerifiedRun, options: argparse.Namespace, shared: Level) -> None:
     """Print a verified run's result, the commands to take it on, its digest and any share code, which has `shared`."""
     from capgame.report.result_text import result_lines  # `--json` doesn't need it
 
     replay = recording.replay
-    needs_code = replay.whole or shared is not run.level
-    code = encode_run_if_it_fits(run.result, shared, replay.went_back) if needs_code else ""
-    source = recording_arguments(recording, words, code)
+    hides_answers = shared is not run.level
+    code = encode_run_if_it_fits(run.result, shared, replay.went_back) if replay.whole or hides_answers else ""
+    if hides_answers and (options.save or code):
+        source = quote_arguments([options.save or code])
+    else:
+        source = recording_arguments(recording, options.file_or_code, code)
     print(_verified_line(run.result, replay))
     with about_another_player():
         print(*result_lines(run.level, run.result, account_with_progress(run)), "", sep="\n")
@@ -112,7 +115,9 @@ def _print_run(recording: Recording, run: VerifiedRun, words: Sequence[str], sha
         invitation = tr("puzzles.attack-try", command=f"capgame try {source}")
         print(*map(sanitize, (*describe_attack(run.level, run.result), invitation)), sep="\n")
     else:
-        holds_level = not run.level.shipped and bool(recording.code) and clean_code(recording.code) in source
+        holds_level = not run.level.shipped and any(
+            given and given in source for given in (clean_code(recording.code), code)
+        )
         print_invitation(recording, str(run.result.score), source, is_long=holds_level)
     print(tr("cli.digest", digest=run.result.digest))
     if code:

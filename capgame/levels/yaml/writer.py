@@ -8,6 +8,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from capgame.levels.yaml.reader import FORBIDDEN_CHARACTER
+
 # Strings that need no quotes, even inside brackets.
 PLAIN_SCALAR = re.compile(r"[A-Za-z0-9][A-Za-z0-9 ./%|*~<>-]*(?<! )")
 _PLAIN_KEY = re.compile(r"[\w<][^\n#:,?\[\]{}]*(?<! )")
@@ -30,7 +32,7 @@ class CommentedItem:
 
 
 def format_key(key: str) -> str:
-    return key if _PLAIN_KEY.fullmatch(str(key)) else json.dumps(key, ensure_ascii=False)
+    return key if _PLAIN_KEY.fullmatch(str(key)) and not FORBIDDEN_CHARACTER.search(str(key)) else _quote(key)
 
 
 def format_block(keys: Mapping[str, Any], indent: int = 0) -> Iterator[str]:
@@ -61,4 +63,10 @@ def format_flow(value: Any) -> str:
         case Mapping():
             return "{" + ", ".join(f"{format_key(key)}: {format_flow(item)}" for key, item in value.items()) + "}"
         case _:
-            return value if PLAIN_SCALAR.fullmatch(value) else json.dumps(value, ensure_ascii=False)
+            return value if PLAIN_SCALAR.fullmatch(value) else _quote(value)
+
+
+def _quote(text: str) -> str:
+    """Return a string in double quotes, with an escape for each character that a file may not hold."""
+    quoted = json.dumps(text, ensure_ascii=False)
+    return FORBIDDEN_CHARACTER.sub(lambda match: f"\\u{ord(match[0]):04x}", quoted)
