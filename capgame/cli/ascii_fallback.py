@@ -1,7 +1,7 @@
 """Fits a command's text to an output whose encoding lacks some of our glyphs, such as a pipe on Windows.
 
-1. Drawings become ASCII as a whole, so that a meter is not half blocks and half substitutes.
-2. Letters and punctuation stay if the encoding has them, since they may be part of a name.
+1. A drawing that can't be encoded becomes ASCII as a whole, so that a meter is not half blocks and half substitutes.
+2. Anything else stays if the encoding has it, since it may be part of a name.
 3. Any other character becomes the closest ASCII, or a question mark. Nothing raises.
 """
 
@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import codecs
 import re
-from functools import cache
 from typing import TextIO
 
 from capgame.render.glyphs import ASCII_SUBSTITUTES, to_ascii
@@ -29,16 +28,19 @@ def replace_unencodable(stream: TextIO | None) -> None:
 
 
 def fit_drawings(text: str, encoding: str | None) -> str:
-    """Return the text with its drawings in ASCII, unless the encoding has every symbol. None means any text will do."""
-    if encoding is None or _has_all_symbols(encoding):
+    """Return the text with ASCII for each drawing that the encoding can't hold. None means any text will do."""
+    if encoding is None or _can_encode(text, encoding):
         return text
-    return _DRAWING.sub(lambda drawing: to_ascii(drawing[0].translate(_SPELLED_OUT)), text)
+
+    def fit(drawing: re.Match[str]) -> str:
+        return drawing[0] if _can_encode(drawing[0], encoding) else to_ascii(drawing[0].translate(_SPELLED_OUT))
+
+    return _DRAWING.sub(fit, text)
 
 
-@cache
-def _has_all_symbols(encoding: str) -> bool:
+def _can_encode(text: str, encoding: str) -> bool:
     try:
-        _SYMBOLS.encode(encoding)
+        text.encode(encoding)
     except UnicodeError:
         return False
     return True

@@ -18,7 +18,7 @@ def written(text, encoding):
     return stream.buffer.getvalue().decode(encoding)
 
 
-@pytest.mark.parametrize("encoding", ["cp1252", "ascii", "cp437", "gbk"])
+@pytest.mark.parametrize("encoding", ["cp1252", "ascii", "cp437"])
 def test_a_run_has_ascii_meters_and_stars(encoding):
     stream = io.TextIOWrapper(io.BytesIO(), encoding)
     with redirect_stdout(stream):
@@ -35,8 +35,8 @@ def test_a_run_has_ascii_meters_and_stars(encoding):
     [
         ("cp1252", "▕██··▏ Zoë · O’Neil – Jiří 王", "|##..| Zoë · O’Neil – Jirí ?"),
         ("ascii", "▕██··▏ Zoë · O’Neil – Jiří 王", "|##..| Zoe . O'Neil - Jiri ?"),
-        ("cp437", "▕██··▏ ─│ ★☆", "|##..| -| *."),
-        ("gbk", "★★☆ “买买提·艾力”……", "**. “买买提·艾力”……"),
+        ("cp437", "▕██··▏ ─│ ★☆", "|##..| ─│ *."),
+        ("gbk", "Ada ★→.capreplay “买买提·艾力”……", "Ada ★→.capreplay “买买提·艾力”……"),
         ("cp1252", "R + W ≤ N", "R + W <= N"),
         ("ascii", "bad\udcffname", "bad?name"),
         ("utf-8", "▕██··▏ ≤ bad\udcffname", "▕██··▏ ≤ bad?name"),
