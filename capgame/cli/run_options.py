@@ -32,10 +32,10 @@ from capgame.levels.paging import page_times
 from capgame.levels.sections.plays import Play
 from capgame.levels.validation.claims import check_claims
 from capgame.levels.validation.unused_keys import names_leader
-from capgame.moves.parser import parse_move_script, parse_timed_move, split_script
+from capgame.moves.parser import parse_move_script, parse_timed_move, split_script, split_time
 from capgame.real import SIMULATOR, choose_offer
 from capgame.runtime.named_files import read_text
-from capgame.values.page_instants import resolve_page_instant
+from capgame.values.page_instants import resolve_page_instant, starts_with_page_instant
 from capgame.values.seed import seed_from_name
 
 if TYPE_CHECKING:
@@ -177,9 +177,11 @@ def _parse_moves(
 
 
 def split_inline_moves(values: Sequence[str]) -> Iterator[str]:
-    """Yield the moves in the values of `--move`. A value without any is yielded as it is, to be refused."""
+    """Yield the moves in the values of `--move`. A value that is no list of timed moves is yielded as it is."""
     for value in values:
-        yield from [move for _, move in split_script(value)] or [value]
+        moves = [move for _, move in split_script(value)]
+        are_timed = all(split_time(move)[0] or starts_with_page_instant(move) for move in moves)
+        yield from moves if moves and are_timed else [value]
 
 
 DASK = CliArgument("--dask", tr_lazy("usage.dask"), "ADDRESS")

@@ -21,7 +21,7 @@ MOVE_SEPARATOR = " · "
 
 _LINE_END = re.compile(r"\r\n|\r|\n")
 # Before a time and a verb: `MOVE_SEPARATOR`, its ASCII form, or the comma of `capgame diff`.
-_BETWEEN_MOVES = re.compile(r"(?:\s[·.]|,)\s+(?=[0-9][0-9a-z.:]*\s+[a-z])")
+_BETWEEN_MOVES = re.compile(r"(?:\s[·.]|,)\s+(?=[0-9][0-9a-z.:]*\s+[a-z]|page\s+[0-9])")
 
 
 def parse_move(text: str, thing: str = "move") -> Move:

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from capgame.cli.run_options import split_inline_moves
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.i18n import using_language
@@ -51,6 +52,18 @@ def test_a_script_gives_the_same_moves_however_it_is_written(text):
 def test_a_time_that_no_clock_shows_is_refused(time):
     with pytest.raises(BadInput):
         parse_timed_move(f"{time} freeze n3")
+
+
+@pytest.mark.parametrize(
+    ("value", "moves"),
+    [
+        ("8s freeze n3 · page 1 + 9s thaw n3", ["8s freeze n3", "page 1 + 9s thaw n3"]),
+        ("8s freeze n3  # now\n9s thaw n3", ["8s freeze n3", "9s thaw n3"]),
+        ("8s freeze\nn3", ["8s freeze\nn3"]),
+    ],
+)
+def test_an_argument_holds_one_move_or_several(value, moves):
+    assert list(split_inline_moves([value])) == moves
 
 
 def test_an_error_names_its_line_whatever_the_line_ends():
