@@ -42,6 +42,7 @@ LOSS_KINDS = (
 DOUBLING_KINDS = (AnomalyKind.DOUBLE_ADD, AnomalyKind.DOUBLE_CHARGE)
 # Updates whose answer a replica can get wrong by missing another update, such as "sold out" after a cancellation.
 STALE_ANSWER_SOURCES = (spec.CAS, spec.CANCEL, spec.TRANSFER, WORK)
+KNOWN_OPERATIONS = frozenset(spec.READ_OPERATIONS).union(*UPDATES_BY_HARM.values())
 
 
 def possible_harms(level: Level, hazards: Hazards | None = None) -> frozenset[AnomalyKind]:
@@ -72,6 +73,8 @@ def _sent_operations(level: Level, hazards: Hazards) -> set[str]:
 
 
 def _has_operations_for(kind: AnomalyKind, operations: Collection[str]) -> bool:
+    if not KNOWN_OPERATIONS.issuperset(operations):  # a user's workload can have any harm that it declares
+        return True
     if kind in UPDATES_BY_HARM:
         return any(f in operations for f in UPDATES_BY_HARM[kind])
     if kind is AnomalyKind.FALSE_DECLINE:
