@@ -9,7 +9,7 @@ from itertools import zip_longest
 from capgame.analyses.account.items import Account
 from capgame.errors import sanitize, shorten
 from capgame.game.results.schema import RunResult
-from capgame.i18n import about_another_player, punctuate, tr
+from capgame.i18n import about_another_player, punctuate, tr, using_level_words
 from capgame.levels.level import Level
 from capgame.moves.parser import parse_timed_move
 from capgame.records.share_text import format_outcome
@@ -109,7 +109,9 @@ def _item_lines(run: ComparedRun) -> Iterator[str]:
         yield tr("transcript.cost-of", name=run.name)
     for view in shown:
         yield from hanging_indent("- ", view.heading, PAGE_WIDTH)
-    yield from wrap_text(describe_omitted(items, shown))
+    with using_level_words(run.level.words):
+        omitted = describe_omitted(items, shown)
+    yield from wrap_text(omitted)
 
 
 def _moves_texts(sides: Sequence[DiffSide]) -> list[str]:

@@ -158,7 +158,6 @@ LOSS_CLAIM = "outcome is lost"
 BLIND_WINS_MAX = 3
 THIRD_STAR_SLACK_MAX = 200  # points below the reference
 QUIET_END_MAX_US = 30 * SECOND_US
-NEEDS_NO_MOVE_ADVICE = tr_lazy("linter.needs-no-move")
 
 
 Requirement = Callable[[Level, TrialOutcomes], str]  # returns what is missing, or ""
@@ -366,6 +365,13 @@ def _idle_win_advice(level: Level, outcome: TrialOutcome) -> str:
     return "" if level.products else advise_raising(Promises.of_level(level), outcome)
 
 
+def _needs_move_advice(level: Level) -> str:
+    """No fault or price makes a move necessary in a level that allows none."""
+    if level.moves.allow or level.lesson.choice:
+        return tr("linter.needs-no-move")
+    return tr("linter.allows-no-move")
+
+
 def _lesson_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     play = reference_play(level)
     return [] if play is None or not level.lesson.without else [trial_without_lesson(level, play)]
@@ -537,7 +543,7 @@ def _judge_stars(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]
     chosen = {trial_of_play(level, play) for play in level.plays} if level.lesson.choice else set()
     for trial in idle_trials(level):
         if outcomes[trial].stars == 3 and trial not in chosen:
-            advice = _idle_win_advice(level, outcomes[trial]) or NEEDS_NO_MOVE_ADVICE
+            advice = _idle_win_advice(level, outcomes[trial]) or _needs_move_advice(level)
             yield finding_for_run(
                 level, "stars", tr("linter.left-alone", offer=trial.offer), outcomes[trial], advice=advice
             )

@@ -69,6 +69,7 @@ def meter_lines(level: Level, result: RunResult) -> list[str]:
     return lines
 
 
+@in_level_words
 def item_lines(level: Level, result: RunResult, account: Account, max_items: int = MAX_ITEMS) -> list[str]:
     """Return the largest items. As in the details, a case is given unless the level has a simple screen."""
     views = result_items(level, result, account)

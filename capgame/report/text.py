@@ -13,7 +13,7 @@ from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.history.recorded import RecordedHistory
-from capgame.i18n import join_sentences, tr, tr_prose
+from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.moves.parser import MOVE_SEPARATOR
 from capgame.playback.weaker_model import describe_weaker_model
@@ -47,12 +47,13 @@ def debrief_text(
     max_items = len(summary.account.items) if all_items else MAX_ITEMS
     return join_paragraphs(
         [*title_lines(level, result), *result_lines(level, result, summary.account, max_items)],
-        [*_move_lines(result), *_note_lines(result, level, summary, fewest)],
+        [*_move_lines(result), *_note_lines(level, result, summary, fewest)],
         [tr("cli.digest", digest=result.digest)] if result.digest else [],  # a run on real servers has none
     )
 
 
-def _note_lines(result: RunResult, level: Level, summary: DebriefSummary, fewest: str) -> list[str]:
+@in_level_words
+def _note_lines(level: Level, result: RunResult, summary: DebriefSummary, fewest: str) -> list[str]:
     """Return the notes on this run's stale reads, hidden costs, luck and ending, and any advice, but no lesson."""
     ending = find_ending(level, result)
     stale_reads = summary.allowed_stale_reads

@@ -23,6 +23,7 @@ from capgame.report.card import social_card
 from capgame.report.failed_test import explain_failure
 from capgame.report.markdown import markdown_report
 from capgame.report.playback_page import playback_data
+from capgame.report.result_text import item_lines
 from capgame.report.trade_off import comparison_text
 from capgame.runtime.pools.base import pack_task, run_packed_task, unpack_result
 from capgame.views.debrief.notes import describe_first_case, illustrate_item
@@ -259,6 +260,26 @@ def test_first_kind_of_person_stands_for_all_customers(people, sentence):
     level = load(HOTEL.replace("things:", f"people: {people}, things:"))
     with using_level_words(level.words):
         assert tr("headline.still-asks", group="EU", node="n1", role="primary") == sentence
+
+
+@pytest.mark.parametrize(("keys", "words"), [(1, "old version of the chart"), (3, r"old version of chart k\d")])
+def test_register_is_told_with_the_levels_thing(keys, words, tmp_path):
+    path = tmp_path / "clinic.yaml"
+    path.write_text(clinic("register").replace("keys: 1", f"keys: {keys}"), encoding="utf-8")
+    assert re.search(words, " ".join(capgame("run", str(path), "--strategy", "crdt").stdout.split()))
+
+
+def test_omitted_items_are_counted_in_the_unit():
+    level = load(HOTEL)
+    run = run_level(level)
+    text = " ".join(item_lines(level, run.result, account_of(run), max_items=0))
+    assert re.search(r"more items? holds? .*room", text)
+
+
+def test_unit_inside_the_workload_is_sent_to_the_top_level():
+    with pytest.raises(BadInput) as caught:
+        load(BARE + SERVICE + "workload: {kind: tickets, seats: 90, reserve: 100%, unit: room}")
+    assert [problem.advice for problem in caught.value.problems] == [tr("spelling.top", key="unit")]
 
 
 def test_customer_is_named_by_region_and_not_by_session():

@@ -11,6 +11,7 @@ from capgame.game.headless import run_level
 from capgame.levels.loader import load_file, load_text
 from tests.search.test_one_step import CLUSTER, FILE, REGISTER, TICKETS, search, unwrapped
 from tests.support.command import capgame
+from tests.support.own_units import small_level
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("in_empty_folder")]
 
@@ -139,6 +140,16 @@ def test_no_higher_promise_is_advised_if_no_play_would_keep_it():
     output = search(REGISTER.replace("95%", "95%, correctness: 2%"), runs=4).stdout
     assert "promises little" in output
     assert "To make it lose" not in unwrapped(output)
+
+
+def test_the_lint_names_the_lesson_that_suits_a_level_without_moves():
+    text = small_level(workload="tickets, seats: 900, reserve: 100%", score="stars: [510, 520]")
+    text = text.replace("id: small", "id: mine").replace("uptime: 50%", "uptime: 95%")
+    text += "plays: [{name: reference, strategy: crdt}, {name: best raft, strategy: raft}]\n"
+    FILE.write_text(text, encoding="utf-8")
+    assert "`lesson: {choice: on}`" in unwrapped(capgame("lint", str(FILE)).stdout)
+    FILE.write_text(text + "lesson: {choice: on}\n", encoding="utf-8")
+    assert capgame("lint", str(FILE)).returncode == 0
 
 
 def test_unmarked_stars_that_the_reference_misses_are_replaced_as_in_earlier_releases():

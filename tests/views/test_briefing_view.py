@@ -74,6 +74,7 @@ def test_correctness_budget_is_stated_as_counts_per_anomaly_kind(
 ) -> None:
     """The costliest kind comes first. A kind is forbidden if a contract rules it out or one would exceed the budget."""
     level = replace(FIRST, score=replace(FIRST.score, prices=tuple(prices.items()), contracts=contracts))
+    level = replace(level, hazards=replace(level.hazards, loses=True))
     contract = briefing_view(level).contract
     assert (contract.allowances, contract.forbidden) == (spares, never)
     assert contract.cheap == (tr("harm.stale-read.name", count=2),) * (prices.get("stale-read") == "0.01")
@@ -113,7 +114,7 @@ def test_contract_shows_the_deadlines_budgets_and_hard_contracts_of_the_level() 
     assert (first.requests, first.unanswered, first.allowances) == (
         1800,
         120,
-        ("2 " + tr("harm.lost-write.name", count=2), "9 " + tr("harm.stale-read.name", count=9)),
+        ("9 " + tr("harm.stale-read.name", count=9),),  # no write can be lost here
     )
     assert odd.forbidden == (tr("briefing.never.no-lost-writes"),)
 

@@ -5,8 +5,12 @@ from decimal import Decimal
 import pytest
 
 from capgame.analyses.correctness import measure_correctness
+from capgame.i18n import using_level_words
 from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.views.briefing.contract import contract_view
 from capgame.views.wording.correctness import describe_usage
+from tests.support.own_units import small_level
 
 
 @pytest.mark.parametrize(
@@ -32,3 +36,11 @@ from capgame.views.wording.correctness import describe_usage
 def test_usage_is_a_count_or_a_sum_with_the_largest_cost_first(level, charges, budget, text):
     priced = [(kind, Decimal(price)) for kind, price in charges]
     assert describe_usage(measure_correctness(find_level(level), priced, Decimal(budget))) == text
+
+
+@pytest.mark.parametrize("prices", ["", "stale-read: 2", "oversold: 2, lost-seat: 9"])
+def test_the_details_allow_for_the_meters_harm_alone(prices):
+    level = load_text(small_level(prices=prices))
+    with using_level_words(level.words):
+        (allowance,) = contract_view(level).allowances
+    assert allowance.endswith("oversold doses")

@@ -166,6 +166,9 @@ def _example_for(node: YamlNode) -> str:
     return f"{{{', '.join(pairs)}}}"
 
 
+_LEVEL_KEYS_NEARBY = ("unit", "deadline", "duration")  # top-level keys that may seem to belong to the workload
+
+
 def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: DiagnosticCollector) -> list[str]:
     """Record each unknown key. Return the keys that they stand for, which must not also be reported as missing."""
     known = workload_keys(workload)
@@ -187,7 +190,7 @@ def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: Dia
             misnamed.append(meant)
             advice = tr("errors.did-you-mean", names=meant)
         else:
-            advice = suggest_key(str(key), free, node)
+            advice = suggest_key(str(key), free, node, _LEVEL_KEYS_NEARBY)
         notes.note(node.key_marks[key], Problem("", str(key), tr("loader.a-workload-key", id=workload.id), advice))
     return misnamed
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from decimal import ROUND_HALF_UP, Context, Decimal
 
 from capgame.analyses.correctness import ANY_KIND, MINOR_KINDS, expected_prices, harm_unit, main_prices
+from capgame.analyses.possible_harms import possible_harms
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.game.config import RunConfig, build_geography, build_workload, configure_run, product_level
@@ -266,7 +267,7 @@ def _describe_rules(level: Level) -> str:
     model = workload.checked_as(level.score.model)
     banned = (kind for name in level.score.contracts for kind in CONTRACTS[name])
     named = {*prices, *dict(level.score.prices), *banned, *MINOR_KINDS, AnomalyKind.FALSE_DECLINE}
-    has_others = ANY_KIND not in prices and workload.possible_anomalies(model) - named
+    has_others = ANY_KIND not in prices and possible_harms(level) - named
     return join_sentences(
         _describe_exchange_rate(level),
         tr(f"chooser.model.{model}") if model in ("eventual", "sessions", "causal", "sequential") else "",

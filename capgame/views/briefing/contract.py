@@ -11,6 +11,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
+from capgame.analyses.correctness import ANY_KIND, harm_unit
+from capgame.analyses.possible_harms import possible_harms
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.game.scoring.budgets import lookup_amount, parse_amounts
@@ -18,7 +20,6 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.nights import as_written
 from capgame.levels.sections.cluster import RateStep
-from capgame.levels.sections.rules import ScoreRules
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, WHOLE_PPM
 from capgame.views.wording.anomalies import anomaly_name
 
@@ -50,7 +51,7 @@ def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
     requests = counts[0]
     total_weight = requests * _mean_request_weight(level)
     truth_budget = _budget_size(total_weight, rules.truth_ppm)
-    allowances = _anomaly_allowances(rules, truth_budget)
+    allowances = _anomaly_allowances(level, truth_budget)
     contracts = [tr(f"briefing.never.{name}") for name in rules.contracts]
     same_deadline = len(set(deadlines.values())) == 1
     return ContractView(
@@ -69,7 +70,7 @@ def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
         cheap=tuple(anomaly_name(kind, count) for kind, count in allowances.items() if count >= requests and count),
         forbidden=(*contracts, *(anomaly_name(kind, 2) for kind, count in allowances.items() if not count)),
         stars_at=level.stars_on_any_night,
-        has_prices=any(price != 1 for price in parse_amounts(rules.prices).values()),
+        has_prices=_has_prices(level),
         correctness_budget=truth_budget,
     )
 
@@ -79,6 +80,12 @@ def round_down_to_two_digits(count: Decimal) -> int:
     integer = int(count)
     unit: int = 10 ** max(0, len(str(integer)) - 2)
     return integer // unit * unit
+
+
+def _has_prices(level: Level) -> bool:
+    if unit := harm_unit(level):
+        return unit.price != 1
+    return any(price != 1 for price in parse_amounts(level.score.prices).values())
 
 
 def _explained_name(kind: str, count: int) -> str:
@@ -117,9 +124,13 @@ def _budget_size(value: Decimal, promised_ppm: int) -> Decimal:
     return value * (WHOLE_PPM - promised_ppm) / WHOLE_PPM
 
 
-def _anomaly_allowances(rules: ScoreRules, budget: Decimal) -> dict[str, int]:
-    """Return how many of each kind fit the budget, most expensive first, omitting kinds that a contract forbids."""
-    forbidden = {kind for name in rules.contracts for kind in CONTRACTS[name]}
-    prices = [(price, kind) for kind, price in parse_amounts(rules.prices).items() if price and kind not in forbidden]
-    prices = sorted(prices, reverse=True) or [(Decimal(1), "wrong-answer")]
+def _anomaly_allowances(level: Level, budget: Decimal) -> dict[str, int]:
+    """Return how many of each possible kind fit the budget, most expensive first, except those a contract forbids."""
+    unit = harm_unit(level)
+    if unit and unit.kind != ANY_KIND:
+        return {} if unit.is_forbidden else {unit.kind: int(budget / unit.price)}
+    forbidden = {kind for name in level.score.contracts for kind in CONTRACTS[name]}
+    kinds = possible_harms(level) - forbidden
+    prices = [(price, kind) for kind, price in parse_amounts(level.score.prices).items() if price and kind in kinds]
+    prices = sorted(prices, reverse=True) or [(Decimal(1), ANY_KIND)]
     return {kind: int(budget / price) for price, kind in prices}

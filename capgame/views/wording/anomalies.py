@@ -135,15 +135,23 @@ def _key_count(workload: WorkloadSpec) -> int | None:
 
 
 def _describe_key(workload: WorkloadSpec, operation: Operation) -> str:
-    """Return `cart 9`, or `the event` if there is a single key. A key with no noun stays `k9`."""
+    """Return `cart 9`, or `the event` if there is a single key."""
     words = WORKLOADS[workload.kind].words
-    if not words.key:
-        return operation.key
     thing = _thing_of_keys(workload)
+    if not words.key:
+        return _describe_register(workload, operation.key, thing)
     if _key_count(workload) == 1:
         return thing or tr("trouble.the-only", thing=tr_term(words.key))
     noun = without_determiner(thing) or tr_term(words.key)
     return f"{noun} {operation.key.removeprefix(WORKLOADS[workload.kind].letter)}"
+
+
+def _describe_register(workload: WorkloadSpec, key: str, thing: str) -> str:
+    """Return `k9` as on the map, after the level's noun if it has one. A single key needs only the noun."""
+    keys = _key_count(workload)
+    if not thing or keys is None:
+        return key
+    return thing if keys == 1 else f"{without_determiner(thing)} {key}"
 
 
 def _thing_of_keys(spec: WorkloadSpec) -> str:
