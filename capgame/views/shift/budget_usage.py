@@ -136,7 +136,7 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     `tally` is what has been charged, and `projected` what would be if the shift ended now. Don't set `itemized` if
     `tally` is delayed: listing the charges would reveal the current one.
     """
-    service, budget = session.service, tally.truth
+    service, budget = _budget_owners(session)[0], tally.truth  # the first one names a shared meter
     usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
     name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else name_unit(usage)
     harm = tr("harm.count", used=format_total(usage.used), unit=name) if usage.is_priced else ""
@@ -164,10 +164,14 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     return described(_with_contracts(counts, list(contracts)) if contracts else counts, working)
 
 
+def _budget_owners(session: Session) -> list[Service]:
+    """Return the services that spend the shown one's budget. In a week, both products spend one."""
+    return [service for service in session.services if service.judge.meters.tally is session.judge.meters.tally]
+
+
 def _charges_up_to(session: Session, spent: Decimal) -> Iterator[tuple[str, Decimal]]:
     """Yield the earliest charges that add up to `spent`, which in fog is an earlier total."""
-    # In a week, both products spend one budget.
-    judges = [service.judge for service in session.services if service.judge.meters.tally is session.judge.meters.tally]
+    judges = [service.judge for service in _budget_owners(session)]
     for charge in merge(*(judge.charges for judge in judges), key=lambda charge: charge.anomaly.at):
         spent -= charge.price
         if spent < 0:
