@@ -51,7 +51,7 @@ moves: {budget: 2, allow: [route], from: page}
 score:
   uptime: 89%
   correctness: 99%
-  prices: {stale-read: 2, lost-write: 8}
+  prices: {stale-read: 2}
   stars: [700, 850]
 
 # <plays>
