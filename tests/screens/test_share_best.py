@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
@@ -26,7 +27,7 @@ LEVEL = find_level("first-cut")
 
 
 @pytest.mark.slow
-async def test_y_shares_the_best_run_only_if_it_still_reproduces_its_score(
+async def test_y_shares_the_best_run_and_says_if_it_has_another_score_today(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sent: list[str] = []
@@ -55,4 +56,6 @@ async def test_y_shares_the_best_run_only_if_it_still_reproduces_its_score(
         await player.press("y")
         await player.until(lambda: quote("game.rules-changed") in player.text)
         assert quote("game.other-score", score2=result.score) in player.text
-        assert not sent
+        await player.until(lambda: sent)
+        today = run_level(LEVEL, strategy=result.offer, moves=["16s route eu n1"]).result
+        assert decode_run(sent.pop()).claims["digest"] == today.digest != result.digest

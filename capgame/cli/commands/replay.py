@@ -115,9 +115,8 @@ def _print_run(recording: Recording, run: VerifiedRun, options: argparse.Namespa
         invitation = tr("puzzles.attack-try", command=f"capgame try {source}")
         print(*map(sanitize, (*describe_attack(run.level, run.result), invitation)), sep="\n")
     else:
-        holds_level = not run.level.shipped and any(
-            given and given in source for given in (clean_code(recording.code), code)
-        )
+        long_code = code if hides_answers else clean_code(recording.code)
+        holds_level = not run.level.shipped and bool(long_code) and long_code in source
         print_invitation(recording, str(run.result.score), source, is_long=holds_level)
     print(tr("cli.digest", digest=run.result.digest))
     if code:
