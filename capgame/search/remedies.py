@@ -20,17 +20,18 @@ from capgame.reruns.trials import trial_on_night
 from capgame.runtime.pools.base import Pool
 from capgame.search.diagnosis import Diagnosis
 from capgame.search.edits import Edit, edit_of_targets
-from capgame.search.frontier import SearchResult
+from capgame.search.frontier import SearchResult, search_frontier
 from capgame.search.messages import describe_weak_promises
 from capgame.search.ownership import TargetOwners, without_found_promises
 from capgame.search.planner import Planner, Prospect
 from capgame.search.saved_runs import SavedRuns
-from capgame.search.standings import best_standings, lacks_useful_move
-from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, best_play, propose_targets
+from capgame.search.standings import IDLE_RULES, best_standings, lacks_useful_move
+from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, best_play
 from capgame.search.tuning import Tuner
 from capgame.values.units import format_fraction
 
 RESPONSE_RUNS_MAX = 160  # for the verbs that a level doesn't allow
+CHOICE_RULES = ("choice", *IDLE_RULES)
 
 
 def find_remedies(
@@ -70,7 +71,7 @@ class _RemedyFinder:
         self._level = level
         self._result = result
         self._pool = pool
-        self._saved = saved.search
+        self._saved = saved
         self._given = TargetOwners.of_level(level).given_promises
         self._runners: dict[str, tuple[Level, Runner]] = {}  # by the level's hash
         self._best = [standing.play.choices for standing in best_standings(level, result)]
@@ -95,7 +96,7 @@ class _RemedyFinder:
 
     def store_runs(self) -> None:
         for level, runner in self._runners.values():
-            self._saved.store(level, runner.completed)
+            self._saved.search.store(level, runner.completed)
 
     def _advise_verb(self, *, beats: Sequence[ConfirmedPlay] = ()) -> str:
         """Name the first verb with which a play wins on every seed, and earns more stars than those it `beats`."""
@@ -153,19 +154,32 @@ class _RemedyFinder:
         return ""
 
     def _advise_choice(self) -> str:
-        """Advise `lesson.choice` if, under the promises that stay, one offer can win while another loses."""
+        """Advise `lesson.choice` if the same search then satisfies the lint that the choice matters.
+
+        That may take other promises too, which the advice then names.
+        """
         level = self._level
-        if level.lesson.choice or level.lesson.without:
+        if level.lesson.choice or level.lesson.without or len(level.offers) == 1:
             return ""
-        plays = [ConfirmedPlay(play.choices, play.nights) for play in self._result.plays]
-        promises = Promises.of_level(without_found_promises(level))
-        for loser in reversed(self._best):
-            lost = [night for play in plays if play.choices.offer == loser.offer for night in play.nights]
-            targets = propose_targets(plays, promises, lost, kept=self._given)
-            if isinstance(targets, Targets):
-                edit = Edit("lesson", {"choice": "on"}).describe(level)
-                return tr("search.teach-choice", edit=edit, winner=targets.reference.offer, loser=loser.offer)
-        return ""
+        edit = Edit("lesson", {"choice": "on"})
+        seeds = self._result.seeds
+        again = search_frontier(
+            edit.apply(level),
+            self._pool,
+            seed=seeds[0],
+            budget=self._result.budget,
+            seed_count=len(seeds),
+            writes=True,
+            saved=self._saved,
+        )
+        advice = tr("search.teach-choice", edit=edit.describe(level))
+        if isinstance(again.targets, Targets) and not any(finding.rule in CHOICE_RULES for finding in again.unmet):
+            return advice
+        if again.other_promises is None:
+            return ""
+        changed = again.other_promises.texts_that_differ(Promises.of_level(level), self._given)
+        also = tr("search.choice-needs", edit=edit_of_targets(level, changed).describe(level))
+        return join_sentences(advice, also, describe_weak_promises(again.other_promises))
 
     def _kept_contracts(self, play: ConfirmedPlay) -> list[str]:
         broken = [name for night in play.nights for name, state in night.result.contracts.items() if state == "broken"]
@@ -181,7 +195,7 @@ class _RemedyFinder:
 
     def _runner(self, level: Level) -> Runner:
         if level.hash not in self._runners:
-            self._runners[level.hash] = level, Runner(level, self._pool, saved=self._saved.load(level))
+            self._runners[level.hash] = level, Runner(level, self._pool, saved=self._saved.search.load(level))
         return self._runners[level.hash][1]
 
 

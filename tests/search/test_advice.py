@@ -120,6 +120,40 @@ def test_the_advised_lesson_makes_a_level_about_the_choice_pass_the_lint():
     assert search(follow(FILE.read_text(), first.stdout, "To make the choice"), "--write").returncode == 0
 
 
+BIKES = """
+capgame: 1
+id: mine
+cluster: {regions: {north: {nodes: n1 n2, clients: 20/s}, south: {nodes: n3, clients: 20/s}}}
+score: {uptime: 67%}
+duration: 20s
+workload: {kind: tickets, reserve: 100%, seats: 900}
+faults: [{at: 4s, for: 10s, cut: north | south}]
+strategies: [raft, crdt]
+"""
+
+
+@pytest.mark.parametrize(("seed", "needs_promise"), [("OAKS", False), ("KIWI", True)])
+def test_the_choice_is_advised_although_the_weaker_strategy_wins_on_some_seeds(seed, needs_promise):
+    FILE.write_text(f"{BIKES}seed: {seed}\n", encoding="utf-8")
+    command = ("frontier", str(FILE), "--search", "--write", "--jobs=1")
+    first = capgame(*command).stdout
+    assert re.search(r"raft +[1-4] of 5", first)
+    assert ("For the choice to matter" in unwrapped(first)) == needs_promise
+    text = follow(FILE.read_text(), first, "To make the choice")
+    if needs_promise:
+        text = follow(text, first, "For the choice to matter")
+    FILE.write_text(text, encoding="utf-8")
+    assert capgame(*command).returncode == 0
+    assert capgame("lint", str(FILE)).returncode == 0
+
+
+def test_the_choice_is_not_advised_if_every_strategy_wins_alike():
+    text = BIKES.replace("67%", "30%").replace("[raft, crdt]", "{one: {is: crdt}, other: {is: crdt}}")
+    output = unwrapped(search(text, "--write").stdout)
+    assert "left alone" in output
+    assert "To make the choice" not in output
+
+
 def test_the_advised_model_gives_a_win_under_the_authors_correctness():
     text = TICKETS.replace("80%", "80%, correctness: 99%")
     output = search(text, "--write").stdout
