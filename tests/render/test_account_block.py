@@ -1,6 +1,7 @@
 """Which items of an account the result draws, and which picture goes below them."""
 
 from dataclasses import replace
+from decimal import Decimal
 
 import pytest
 
@@ -55,6 +56,13 @@ def test_the_result_says_how_much_the_items_hold_that_it_omits(rows, marks, omit
     canvas = look().canvas(116, rows)
     assert [item.mark for item in draw_account(canvas, report, None)] == marks
     assert tr("account.omitted", count=4 - len(marks), harms=f"{omitted} failed requests") in canvas.text()
+
+
+def test_omitted_items_say_what_their_meter_counts_them_as():
+    weighted = [failed_item(8, cost=Decimal(2), share=0.01), failed_item(4, cost=Decimal(3), share=0.01)]
+    canvas = look().canvas(116, 12)
+    draw_account(canvas, report_with(FAILED, *weighted), None)
+    assert "2 more items hold 12 failed requests, counted as 5." in canvas.text()
 
 
 def test_a_result_that_shows_every_item_says_nothing_of_others():

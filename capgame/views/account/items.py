@@ -38,6 +38,7 @@ class ItemView:
     item: Item
     mark: str  # its letter on the timeline
     harm: str  # "89 lost seats", with its product if there are several, and what they count as if that differs
+    on_meter: Decimal  # what its meter counts it as
     cause: str  # "DOOR cut off from WEB at 0:04, plus your “promote n2” at 0:05"
     brief_cause: str  # "several faults (see details)"; empty if there is only one cause
     is_formula: bool  # `cause` has signs and brackets, which only the details show
@@ -75,12 +76,13 @@ def item_views(account: Account, level: Level, unit_prices: Mapping[str, Decimal
     views = []
     for index, item in enumerate(account.items):
         is_lettered = item.basis is not Basis.POOLED and index < len(ascii_uppercase)
-        harm = describe_harm(item, unit_prices.get(item.product, ONE))
+        unit_price = unit_prices.get(item.product, ONE)
         cause = describe_causes(item, topology, account.start_us)
         view = ItemView(
             item=item,
             mark=ascii_uppercase[index] if is_lettered else POOL_MARK,
-            harm=with_product(item, harm),
+            harm=with_product(item, describe_harm(item, unit_price)),
+            on_meter=_count_on_meter(item, unit_price),
             cause=cause.text if account.is_complete else tr("account.pending"),
             brief_cause=summarize_causes(item, topology, account.start_us) if len(item.causes) > 1 else "",
             is_formula=cause.is_formula,
@@ -112,12 +114,30 @@ def describe_omitted(items: Sequence[ItemView], shown: Sequence[ItemView]) -> st
 
 
 def _count_harms_in(items: Sequence[ItemView]) -> str:
-    """Return what some items hold together. Several kinds of wrong answer count as one, to keep the line short."""
-    failed = sum(view.item.count for view in items if not view.is_wrong_answer)
-    wrong = [view.item for view in items if view.is_wrong_answer]
-    kinds = [item.kind or ANY_KIND for item in wrong]
-    kind = kinds[0] if len(set(kinds)) == 1 else ANY_KIND
-    return describe_counts(failed, {kind: sum(item.count for item in wrong)})
+    """Return what some items hold together, on each meter."""
+    failed = [view for view in items if not view.is_wrong_answer]
+    wrong = [view for view in items if view.is_wrong_answer]
+    return join_names([_count_together(views) for views in (failed, wrong) if views])
+
+
+def _count_together(items: Sequence[ItemView]) -> str:
+    """Add up items of one meter. Several kinds of wrong answer count as one, to keep the line short."""
+    count = sum(view.item.count for view in items)
+    if items[0].is_wrong_answer:
+        kinds = [view.item.kind or ANY_KIND for view in items]
+        kind = kinds[0] if len(set(kinds)) == 1 else ANY_KIND
+        harm = describe_counts(0, {kind: count})
+    else:
+        harm = describe_counts(count, {})
+    on_meter = sum((view.on_meter for view in items), Decimal(0))
+    has_one_meter = len({view.item.product for view in items}) == 1
+    if on_meter == count or not has_one_meter:
+        return harm
+    return tr("account.counted-as", harm=harm, cost=format_cost(on_meter))
+
+
+def _count_on_meter(item: Item, unit_price: Decimal) -> Decimal:
+    return item.cost if item.meter is Meter.UPTIME else item.cost / unit_price
 
 
 def count_harm(item: Item) -> str:
@@ -143,7 +163,7 @@ def with_product(item: Item, harm: str) -> str:
 
 def describe_harm(item: Item, unit_price: Decimal = ONE) -> str:
     """Count an item. If weights or prices make its meter show another figure, add that unless it is negligible."""
-    on_meter = item.cost if item.meter is Meter.UPTIME else item.cost / unit_price
+    on_meter = _count_on_meter(item, unit_price)
     if on_meter == item.count:
         return count_harm(item)
     if on_meter < ONE and item.share < NOTABLE_SHARE and not item.broken_contracts:  # the details have the sum
