@@ -22,6 +22,8 @@ MOVE_SEPARATOR = " · "
 _LINE_END = re.compile(r"\r\n|\r|\n")
 # Before a time and a verb: `MOVE_SEPARATOR`, its ASCII form, or the comma of `capgame diff`.
 _BETWEEN_MOVES = re.compile(r"(?:\s[·.]|,)\s+(?=[0-9][0-9a-z.:]*\s+[a-z]|page\s+[0-9])")
+# A move as a sentence tells it: "freeze n3 at 0:24; thaw n3 at 0:35".
+_TIME_LAST = re.compile(r"(?:^|;)\s*([a-z][^;]*?) at ([0-9]+:[0-9]{2}(?:\.[0-9]+)?)")
 
 
 def parse_move(text: str, thing: str = "move") -> Move:
@@ -29,6 +31,9 @@ def parse_move(text: str, thing: str = "move") -> Move:
     words = text.split()
     if not words:
         raise BadInput(Problem(thing, text, tr("moves.empty"), tr("moves.for-example", example=EXAMPLE_MOVE)))
+    if _TIME_LAST.search(text):
+        usage = ", ".join(f"{at} {move}" for move, at in _TIME_LAST.findall(text))
+        raise BadInput(Problem(thing, text, tr("moves.time-first"), tr("moves.write-usage", usage=usage)))
     at = None
     if split_time(text)[0]:
         at = parse_shown_instant(words.pop(0), tr("moves.time-of", thing=thing))

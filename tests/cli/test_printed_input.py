@@ -88,6 +88,15 @@ def test_one_move_option_takes_the_whole_line(tmp_path):
     assert [move["at_us"] for move in json.loads(completed.stdout)["moves"]] == [2_000_000, 4_000_000]
 
 
+def test_moves_copied_from_a_sentence_get_advice_that_works(tmp_path):
+    (tmp_path / "inn.yaml").write_text(LEVEL, encoding="utf-8")
+    command = ("run", str(tmp_path / "inn.yaml"), "--until", "0:06", "--json", "--move")
+    refused = capgame(*command, "freeze n3 at 0:02; thaw n3 at 0:04.5.")
+    advised = " ".join(refused.stderr.split()).partition(" try ")[2]
+    moves = json.loads(capgame(*command, advised).stdout)["moves"]
+    assert [move["at_us"] for move in moves] == [2_000_000, 4_500_000]
+
+
 def test_every_number_on_the_home_screen_names_its_level():
     levels = load_main_campaign().levels
     assert [name_for_number(position_label(level)) for level in levels] == [level.id for level in levels]
