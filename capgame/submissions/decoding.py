@@ -18,7 +18,10 @@ TEXT_ENCODINGS = ("cp1252", "cp1250", "cp1251", "cp1253", "cp1254", "cp1255", "c
 ZIP_NAME_ENCODINGS = ("cp437", "cp850", "cp852", "cp866", *_EAST_ASIAN)
 
 _SAMPLE_WORDS = 500
-_NON_ASCII_WORD = re.compile(rb"(?<![@-\xff])[@-\x7f]{0,30}+[\x80-\xff][@-\xff]{0,60}")
+# A word ends between characters, because chardet rules out an encoding at its first invalid byte. So bytes are taken
+# in pairs, or in fours for the rare characters of GB18030, whose second and fourth bytes are digits.
+_CHARACTER = rb"(?:[\x81-\xfe][0-9][\x81-\xfe][0-9]|[\x80-\xff][@-\xff]?|[@-\x7f])"
+_NON_ASCII_WORD = re.compile(rb"(?<![@-\xff])[@-\x7f]{0,30}+(?=[\x80-\xff])" + _CHARACTER + rb"{1,60}")
 
 
 @dataclass(frozen=True, slots=True)
