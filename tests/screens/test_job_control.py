@@ -63,6 +63,15 @@ def test_a_stopped_game_can_be_killed(tmp_path, way, commands, code):
     assert stop_game(tmp_path, way, *commands.split()).ended()[0] == code
 
 
+def test_a_stopped_game_can_be_killed_where_background_output_stops_a_job(tmp_path):
+    terminal = Terminal(tmp_path, "-c", SHELL, "SIGTERM")
+    terminal._before[3] |= termios.TOSTOP  # `stty tostop`, long before the game has started
+    termios.tcsetattr(terminal._end, termios.TCSANOW, terminal._before)
+    assert terminal.shows(FIRST_SCREEN)
+    os.kill(int((tmp_path / "job").read_text()), signal.SIGSTOP)
+    assert terminal.ended()[0] == 143
+
+
 @pytest.mark.parametrize("way", ["ctrl+z", "SIGTSTP"])
 def test_a_game_in_the_background_waits_for_the_foreground(tmp_path, way):
     terminal = stop_game(tmp_path, way, "bg", "fg")

@@ -10,8 +10,7 @@ import sys
 import termios
 import threading
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from io import TextIOWrapper
 from types import SimpleNamespace
 from typing import Any, TextIO, cast
@@ -117,6 +116,9 @@ class PosixDriver(linux_driver.LinuxDriver):
         if wait_for_foreground(self.fileno):
             super().start_application_mode()  # type: ignore[no-untyped-call]
             self._game_attributes = self._read_attributes()
+            # After SIGSTOP and `kill %1` the game ends in the background. SIGTTOU would stop it again when it restores
+            # the terminal's settings or, under `stty tostop`, as soon as any thread draws.
+            signal.signal(signal.SIGTTOU, signal.SIG_IGN)
 
     def stop_application_mode(self) -> None:
         """Stop reading input first: a late terminal reply could re-enable a mode that was just turned off."""
@@ -124,8 +126,7 @@ class PosixDriver(linux_driver.LinuxDriver):
             if is_in_background(self.fileno) and self._read_attributes() != self._game_attributes:
                 self.attrs_before = None  # the shell has already set the terminal as it wants it
             self.disable_input()
-            with _allowing_changes_in_background():
-                super().stop_application_mode()
+            super().stop_application_mode()
         if self._app.return_code is not None:  # final exit: ctrl+z and `fg` must not take over the terminal again
             signal.signal(signal.SIGTSTP, signal.SIG_DFL)
             signal.signal(signal.SIGCONT, signal.SIG_DFL)
@@ -133,8 +134,12 @@ class PosixDriver(linux_driver.LinuxDriver):
     def disable_input(self) -> None:
         """Textual also discards unread input. After `kill %1` on a suspended game, that input is the shell's."""
         if self._has_terminal or not is_in_background(self.fileno):
-            with _allowing_changes_in_background():
-                super().disable_input()
+            super().disable_input()
+
+    def close(self) -> None:
+        """Finish drawing, and stop ignoring SIGTTOU, which an external editor would inherit."""
+        super().close()
+        signal.signal(signal.SIGTTOU, signal.SIG_DFL)
 
     def abandon_terminal(self) -> None:
         """Restore the terminal from any thread, without the help of the app or of the writer thread."""
@@ -179,13 +184,3 @@ class PosixDriver(linux_driver.LinuxDriver):
             self.write("\x1b[?1016l")
             self._mouse_pixels = False
         super()._disable_mouse_support()
-
-
-@contextmanager
-def _allowing_changes_in_background() -> Iterator[None]:
-    """The kernel stops a background job that changes the terminal's settings, unless it ignores SIGTTOU."""
-    previous_handler = signal.signal(signal.SIGTTOU, signal.SIG_IGN)
-    try:
-        yield
-    finally:
-        signal.signal(signal.SIGTTOU, previous_handler)
