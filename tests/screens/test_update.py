@@ -94,6 +94,18 @@ async def test_a_result_that_cannot_be_opened_keeps_the_moves(tmp_path, update, 
     assert find_kept_shift(Progress(tmp_path), CONSOLE_OPEN).choices.moves == ("2s route eu n1",)
 
 
+async def test_a_shift_that_was_finished_after_the_update_is_not_said_to_be_kept(tmp_path, update):
+    async with playing(tmp_path, level=CONSOLE_OPEN, seed=idle_result().seed) as player:
+        await make_a_move(player)
+        update()
+        await player.until(lambda: "2s route eu n1" in notices(player))
+        shift = player.shift
+        player.app.post_message(ShiftOver(idle_result()))
+        await player.until(lambda: shift not in player.app.screen_stack)
+        assert find_kept_shift(Progress(tmp_path), CONSOLE_OPEN) is None
+        assert str(player.app._updates.error) == tr("errors.updated")
+
+
 async def test_without_an_update_quitting_keeps_nothing(tmp_path):
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         await make_a_move(player)
