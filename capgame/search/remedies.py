@@ -162,16 +162,10 @@ class _RemedyFinder:
         if level.lesson.choice or level.lesson.without or len(level.offers) == 1:
             return ""
         edit = Edit("lesson", {"choice": "on"})
-        seeds = self._result.seeds
-        again = search_frontier(
-            edit.apply(level),
-            self._pool,
-            seed=seeds[0],
-            budget=self._result.budget,
-            seed_count=len(seeds),
-            writes=True,
-            saved=self._saved,
-        )
+        try:
+            again = self._search_again(edit.apply(level))
+        except BadInput:  # the text can't take the result
+            return ""
         advice = tr("search.teach-choice", edit=edit.describe(level))
         if isinstance(again.targets, Targets) and not any(finding.rule in CHOICE_RULES for finding in again.unmet):
             return advice
@@ -180,6 +174,13 @@ class _RemedyFinder:
         changed = again.other_promises.texts_that_differ(Promises.of_level(level), self._given)
         also = tr("search.choice-needs", edit=edit_of_targets(level, changed).describe(level))
         return join_sentences(advice, also, describe_weak_promises(again.other_promises))
+
+    def _search_again(self, level: Level) -> SearchResult:
+        seeds = self._result.seeds
+        budget = self._result.budget
+        return search_frontier(
+            level, self._pool, seed=seeds[0], budget=budget, seed_count=len(seeds), writes=True, saved=self._saved
+        )
 
     def _kept_contracts(self, play: ConfirmedPlay) -> list[str]:
         broken = [name for night in play.nights for name, state in night.result.contracts.items() if state == "broken"]
