@@ -17,6 +17,7 @@ from capgame.levels.loader import load_text
 from capgame.report.summary import summarize_run
 from capgame.report.text import text_report
 from tests.account.reading import cause_seconds, main_view, mechanism, views_of
+from tests.support.own_units import small_level
 
 FOLDER = Path(__file__).parents[1] / "views" / "explanations"
 
@@ -32,6 +33,14 @@ def load(name, *faults, changes=()):
 
 def slow_clock_then_cut(node):
     return f"at: 1s, clock: {node}, drift: -80%", f"at: 3s, cut: {node} | *, for: 10s"
+
+
+@pytest.mark.parametrize("workload", ["register, keys: 3, reads: 80%", "bank, accounts: 3, deposit: 100%"])
+def test_a_read_quorum_that_no_side_has_is_named_although_the_write_quorum_is_smaller(workload):
+    text = small_level(strategies="{quorum: {r: 3, w: 2}}", workload=workload)
+    views = views_of(run_level(load_text(text), traced=False))
+    failed = next(view for view in views if not view.is_wrong_answer)
+    assert failed.item.reason.needed == 3
 
 
 def test_quorums_that_do_not_overlap_are_named_with_their_sizes():

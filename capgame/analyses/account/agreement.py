@@ -84,6 +84,8 @@ def likeness(reason: Reason) -> Hashable:
             return obstacle.kind, frozenset(trouble for _, trouble in obstacle.troubles)
         case reasons.Refusal(error):
             return reason_code(error) or error
+        case reasons.TooFewReplicas(needed=needed):  # "a write needs 2" doesn't explain the reads that need 3
+            return type(reason).__name__, needed
         case _:
             return type(reason).__name__
 

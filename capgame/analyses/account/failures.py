@@ -44,7 +44,7 @@ from capgame.i18n.reasons import ReasonCode, as_reason, reason_code
 from capgame.runtime.user_errors import print_notice
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies.latency import majority_round_trip_us
-from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
+from capgame.values.sequential import BLIND_UPDATES, READ, READ_OPERATIONS, WRITE
 
 ELECTION_TIMEOUT_KNOB = "election-timeout"  # by name, so that a run on another strategy doesn't import Raft
 # These errors say only that somebody gave up, and not what they were waiting for.
@@ -238,6 +238,8 @@ def _small_quorum(service: Service, state: ClusterState, op: Operation, node: st
     needed = knobs.get("r" if is_read else "w")
     if not service.inspector.reads_from_quorum or not isinstance(needed, int) or knobs.get("n") != len(state.members):
         return
+    if op.f not in BLIND_UPDATES or knobs.get("conflict") == "siblings":  # such an update reads first
+        needed = max(needed, knobs.get("r", needed))
     running = [name for name in state.members if state.nodes[name].outage not in STOPPED]
     reached = sum(not state.is_cut(node, name) for name in running)
     if node in running and reached < needed and service.is_connected(op.group, node):
