@@ -27,7 +27,7 @@ _ENTRY = re.compile(
     re.MULTILINE,
 )
 _ESCAPED = {"n": "\n", "t": "\t", "r": "\r"}
-_UNIT_CHOICE = re.compile(r"\[(any|add|tickets|bank|register|counter|cart|feed|lock):([^|\]]*)\|([^\]]*)\]")
+_UNIT_CHOICE = re.compile(r"\[(any|add|remove|tickets|bank|register|counter|cart|feed|lock):([^|\]]*)\|([^\]]*)\]")
 _FORM = re.compile(rf"msgstr(?:\[\d\])? ({_TEXT})")
 
 

@@ -21,7 +21,7 @@ Function = TypeVar("Function", bound=Callable[..., Any])
 class Unit:
     """What one kind of workload counts."""
 
-    workload: str  # "tickets"; or "add", for the messages that counters and carts share
+    workload: str  # "tickets"; or "add" or "remove", for messages that two workloads share
     one: str  # "room"
     many: str  # "rooms"
     article: str  # "a", "an", or empty for a word that takes none

@@ -9,8 +9,11 @@ from capgame.i18n import LevelWords, Unit
 from capgame.i18n.nouns import OwnTerm
 from capgame.levels.inflection import article_of, is_name, plural_of, without_determiner
 from capgame.levels.sections.nouns import Nouns
-from capgame.values.sequential import ADD, READ_OPERATIONS, VIEW
+from capgame.values.sequential import ADD, CANCEL, READ_OPERATIONS, REMOVE, VIEW
 from capgame.workloads import WORKLOADS
+
+# Some messages serve every workload that has one of these operations: counters and carts, or carts and tickets.
+_SHARED_MESSAGES = {ADD: {ADD}, REMOVE: {REMOVE, CANCEL}}
 
 
 def build_level_words(units: tuple[Unit, ...], nouns: Nouns, workloads: Sequence[str]) -> LevelWords:
@@ -22,7 +25,7 @@ def build_level_words(units: tuple[Unit, ...], nouns: Nouns, workloads: Sequence
     if VIEW in nouns.things:
         terms.append(_own_term("cart", nouns.things[VIEW]))
     return LevelWords(
-        units=(*units, *_unit_of_adds(units, workloads)),
+        units=(*units, *_shared_units(units, workloads)),
         places=tuple(nouns.places.items()),
         people=tuple(nouns.people.items()),
         things=tuple(nouns.things.items()),
@@ -41,9 +44,10 @@ def _own_term(default: str, phrase: str) -> OwnTerm:
     return OwnTerm(default, noun, plural_of(noun), article_of(noun))
 
 
-def _unit_of_adds(units: Sequence[Unit], workloads: Sequence[str]) -> Iterator[Unit]:
-    """Yield the unit of what is added. Counters and carts share those messages, so a level with both has none."""
-    adding = {kind for kind in workloads if ADD in WORKLOADS[kind].operations}
-    for unit in units:
-        if adding == {unit.workload}:
-            yield replace(unit, workload=ADD)
+def _shared_units(units: Sequence[Unit], workloads: Sequence[str]) -> Iterator[Unit]:
+    """Yield the unit for each group of `_SHARED_MESSAGES`. A level with two workloads of one group has none for it."""
+    for group, operations in _SHARED_MESSAGES.items():
+        sharing = {kind for kind in workloads if operations.intersection(WORKLOADS[kind].operations)}
+        for unit in units:
+            if sharing == {unit.workload}:
+                yield replace(unit, workload=group)

@@ -27,6 +27,7 @@ from capgame.report.result_text import item_lines
 from capgame.report.trade_off import comparison_text
 from capgame.runtime.pools.base import pack_task, run_packed_task, unpack_result
 from capgame.views.debrief.notes import describe_first_case, illustrate_item
+from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.values import format_value
 from tests.support.command import capgame
 from tests.support.own_units import ARCADE, FORBIDDEN, HOTEL, STORIES, clinic, default_nouns, forbidden_lines
@@ -326,3 +327,8 @@ def test_unit_travels_in_a_replay_to_every_command(source, name, unit, tmp_path)
     for result in printed:
         assert forbidden_lines(result.stdout) == []
         assert unit in result.stdout, result.stderr
+
+
+def test_a_lost_cancellation_is_counted_in_the_unit_of_the_tickets():
+    with using_level_words(load_text(HOTEL).words):
+        assert anomaly_name("resurrected-item", 2) == "resurrected rooms"
