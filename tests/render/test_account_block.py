@@ -62,7 +62,7 @@ def test_omitted_items_say_what_their_meter_counts_them_as():
     weighted = [failed_item(8, cost=Decimal(2), share=0.01), failed_item(4, cost=Decimal(3), share=0.01)]
     canvas = look().canvas(116, 12)
     draw_account(canvas, report_with(FAILED, *weighted), None)
-    assert "2 more items hold 12 failed requests, counted as 5." in canvas.text()
+    assert "2 more items hold 12 failed requests (counted as 5)." in canvas.text()
 
 
 def test_a_result_that_shows_every_item_says_nothing_of_others():

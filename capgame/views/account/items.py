@@ -133,7 +133,7 @@ def _count_together(items: Sequence[ItemView]) -> str:
     has_one_meter = len({view.item.product for view in items}) == 1
     if on_meter == count or not has_one_meter:
         return harm
-    return tr("account.counted-as", harm=harm, cost=format_cost(on_meter))
+    return tr("account.part-counted-as", harm=harm, cost=format_cost(on_meter))
 
 
 def _count_on_meter(item: Item, unit_price: Decimal) -> Decimal:
