@@ -65,11 +65,12 @@ def weak_promises(promises: Promises) -> list[str]:
     return [name for name in PROMISE_NAMES if getattr(promises, name) < getattr(MEANINGFUL_MIN, name)]
 
 
-def advise_raising(promises: Promises, idle_win: TrialOutcome) -> str:
-    """Name a weak promise that the run would break if it were higher, or return "" if there is none."""
+def advise_raising(promises: Promises, idle_win: TrialOutcome, reference: TrialOutcome | None = None) -> str:
+    """Name a weak promise that the idle run would break if it were higher, while the reference kept it; or ""."""
     for name in weak_promises(promises):
         reached = getattr(idle_win, name)
-        if reached < SHARES[-1]:
+        highest = getattr(reference, name) if reference else 1
+        if any(reached < share <= highest for share in SHARES):
             return tr("linter.raise-promise", name=name, promise=promises.texts[name], reached=format_fraction(reached))
     return ""
 

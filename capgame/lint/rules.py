@@ -53,7 +53,7 @@ from capgame.lint.variations import (
 from capgame.moves import VERBS, parse_move
 from capgame.moves.parser import parse_timed_move, split_command
 from capgame.reruns.outcome import TrialOutcome, TrialOutcomes
-from capgame.reruns.trials import trial_of_play
+from capgame.reruns.trials import make_trial, trial_of_play
 from capgame.values.units import SECOND_US, format_duration, format_seconds
 
 GOOD_NIGHTS_MIN = 8  # the reference must earn three stars on this many of the other nights
@@ -355,14 +355,18 @@ def _judge_left_alone(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFin
         if outcomes[trial].won:
             tried = tr("linter.idle", offer=trial.offer)
             finding = finding_for_unwanted_win(level, "left-alone", tried, outcomes[trial])
-            yield replace(finding, advice=_idle_win_advice(level, outcomes[trial]))
+            yield replace(finding, advice=_idle_win_advice(level, outcomes, trial))
 
 
-def _idle_win_advice(level: Level, outcome: TrialOutcome) -> str:
+def _idle_win_advice(level: Level, outcomes: TrialOutcomes, idle: RunChoices) -> str:
     """Return advice for a win that a longer fault would not prevent, or else ""."""
     if _lacks_faults(level):
         return tr("linter.add-faults")
-    return "" if level.products else advise_raising(Promises.of_level(level), outcome)
+    if level.products:
+        return ""
+    play = winning_reference(level, outcomes)
+    reference = outcomes[trial_of_play(level, play)] if play else None
+    return advise_raising(Promises.of_level(level), outcomes[idle], reference)
 
 
 def _needs_move_advice(level: Level) -> str:
@@ -378,10 +382,12 @@ def _lesson_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
 
 
 def _no_lesson_advice(level: Level) -> str:
-    """Suggest the moves of the reference play, since a lesson about any other would fail this rule."""
+    """Suggest what the reference play does, since a lesson about anything else would fail this rule."""
     play = reference_play(level)
-    moves = trial_of_play(level, play).moves if play else ()
-    verbs = dict.fromkeys(parse_timed_move(text).verb for text in moves)
+    trial = trial_of_play(level, play) if play else make_trial(level)
+    if trial.knobs and not trial.moves:
+        return tr("linter.no-plan-lesson-advice")
+    verbs = dict.fromkeys(parse_timed_move(text).verb for text in trial.moves)
     return tr("linter.no-lesson-advice", verbs=", ".join(verbs) or "MOVE")
 
 
@@ -543,7 +549,7 @@ def _judge_stars(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]
     chosen = {trial_of_play(level, play) for play in level.plays} if level.lesson.choice else set()
     for trial in idle_trials(level):
         if outcomes[trial].stars == 3 and trial not in chosen:
-            advice = _idle_win_advice(level, outcomes[trial]) or _needs_move_advice(level)
+            advice = _idle_win_advice(level, outcomes, trial) or _needs_move_advice(level)
             yield finding_for_run(
                 level, "stars", tr("linter.left-alone", offer=trial.offer), outcomes[trial], advice=advice
             )

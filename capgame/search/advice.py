@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.runtime.pools.base import Pool
 from capgame.search.diagnosis import Diagnosis, diagnose_result
@@ -22,8 +23,12 @@ class Advice:
 def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> Advice:
     """Explain what went wrong, and measure the edits that would help."""
     diagnosis = diagnose_result(level, result, pool)
-    steps = find_remedies(level, result, diagnosis, pool, saved)
-    if not (diagnosis and diagnosis.edit):  # that edit would change all the figures
-        steps += [describe_idle_win(level, result), describe_other_promises(level, result)]
+    remedies = find_remedies(level, result, diagnosis, pool, saved)
+    if diagnosis and diagnosis.edit:  # that edit would change all the figures
+        steps = [tr("search.not-enough"), *remedies] if remedies else []
+    else:
+        steps = [*filter(None, (*remedies, describe_idle_win(level, result), describe_other_promises(level, result)))]
+        if len(steps) > 1:
+            steps.insert(0, tr("search.alternatives"))
     steps.append(describe_kept_targets(level, result))
     return Advice(diagnosis, tuple(filter(None, steps)))

@@ -501,7 +501,14 @@ def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Ob
     if isinstance(targets, Obstacle) and tuner.kept_reference:
         targets = propose_targets([*tuner.plays.values()], tuner.starting_promises, [], kept=tuner.kept_promises)
         return Obstacle.REFERENCE_LOSES if isinstance(targets, Targets) else targets
-    return tuner.propose([], forgiving=True) if targets is Obstacle.PROMISE_UNMET else targets
+    if targets is Obstacle.PROMISE_UNMET:
+        return tuner.propose([], forgiving=True)
+    if isinstance(targets, Targets) and (weak := weak_promises(targets.promises)):
+        # A sound play that loses an odd night makes a better reference than one that wins by promising little.
+        forgiving = tuner.propose([], forgiving=True)
+        if isinstance(forgiving, Targets) and len(weak_promises(forgiving.promises)) < len(weak):
+            return forgiving
+    return targets
 
 
 def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets | Obstacle:

@@ -59,8 +59,6 @@ def find_remedies(
         return []
     finally:
         finder.store_runs()
-    if first_edit and remedies:
-        return [tr("search.not-enough"), *remedies]
     return remedies
 
 

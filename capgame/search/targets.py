@@ -13,7 +13,7 @@ from itertools import product
 from typing import NamedTuple
 
 from capgame.game.headless import RunChoices
-from capgame.lint.promises import LOWEST_THRESHOLD, PROMISE_NAMES, SHARES, STAR_STEP, Promises
+from capgame.lint.promises import LOWEST_THRESHOLD, PROMISE_NAMES, SHARES, STAR_STEP, Promises, weak_promises
 from capgame.lint.rules import GOOD_NIGHTS_MIN
 from capgame.lint.variations import OTHER_NIGHTS
 from capgame.reruns.outcome import TrialOutcome
@@ -70,6 +70,7 @@ class _Rating(NamedTuple):
     """Less is better, and earlier fields count first."""
 
     lint_findings: int
+    weak_promises: int
     losing_offers: int
     third_star_lacking: int  # points below `THIRD_STAR_WANTED`
     reference_is_beaten: bool
@@ -151,7 +152,9 @@ def _rate(
     losing_offers = {play.choices.offer for play in plays} - {play.offer for play in scores}
     rating = _Rating(
         findings + sum(load(night) <= 1 for night in tricks),
-        len(losing_offers) if idle else 0,  # with nothing that must lose, promises would sink until every offer won
+        # With nothing that must lose, promises would sink until every offer won, or the worst one scored most.
+        0 if idle else len(weak_promises(promises)),
+        len(losing_offers) if idle else 0,
         max(0, THIRD_STAR_WANTED - _stars(promises, reference)[1]),
         chosen != best_play(scores),
         flaws[chosen][1],

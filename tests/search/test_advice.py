@@ -154,6 +154,46 @@ def test_the_choice_is_not_advised_if_every_strategy_wins_alike():
     assert "To make the choice" not in output
 
 
+SHIRTS = """
+capgame: 1
+id: mine
+duration: 40s
+cluster: {regions: {uk: {nodes: london leeds, clients: 20/s}, ireland: {nodes: dublin, clients: 20/s}}}
+workload: {kind: tickets, seats: 200, reserve: 50%, cancel: 10%, list: 40%}
+faults: [{at: 10s, for: 20s, cut: dublin | *}]
+strategies: [raft, crdt]
+score: {uptime: 70%}
+"""
+
+
+def test_a_play_that_loses_one_seed_is_preferred_to_a_promise_that_allows_any_harm():
+    FILE.write_text(SHIRTS, encoding="utf-8")
+    output = capgame("frontier", str(FILE), "--search", "--write", "--jobs=1").stdout
+    assert re.search(r"raft +4 of 5", output)
+    assert not run_level(load_file(FILE), strategy="crdt").result.won
+
+
+def test_the_lint_advises_no_promise_that_the_reference_would_break():
+    text = small_level(workload="tickets, seats: 30, reserve: 100%", score="correctness: 10%, stars: [510, 520]")
+    text = text.replace("id: small", "id: mine")
+    FILE.write_text(text + "plays: [{name: reference, strategy: crdt}]\n", encoding="utf-8")
+    assert "raise `correctness" not in unwrapped(capgame("lint", str(FILE)).stdout)
+    FILE.write_text(text + "plays: [{name: reference, strategy: raft}]\n", encoding="utf-8")
+    assert "raise `correctness" in unwrapped(capgame("lint", str(FILE)).stdout)
+
+
+def test_the_lesson_that_the_lint_suggests_for_a_placement_is_valid():
+    text = f"{LIBRARY}plan: {{place: on}}\nplays: [{{name: reference, knobs: {{place: north:3}}}}]\n"
+    FILE.write_text(text, encoding="utf-8")
+    lesson = re.search("`(lesson: .*?)`", unwrapped(capgame("lint", str(FILE)).stdout).partition("no `lesson`")[2])
+    assert load_text(f"{text}{lesson[1]}\n").lesson.without == ("plan",)
+
+
+def test_several_edits_are_introduced_as_alternatives():
+    output = unwrapped(search(FERRY, "--write").stdout)
+    assert output.index("Make one of these edits") < output.index("To give the player") < output.index("To let")
+
+
 def test_the_advised_model_gives_a_win_under_the_authors_correctness():
     text = TICKETS.replace("80%", "80%, correctness: 99%")
     output = search(text, "--write").stdout
