@@ -70,7 +70,7 @@ class _Rating(NamedTuple):
     """Less is better, and earlier fields count first."""
 
     lint_findings: int
-    weak_promises: int
+    weak_promises: int  # these would let one more offer win, by allowing nearly any harm
     losing_offers: int
     third_star_lacking: int  # points below `THIRD_STAR_WANTED`
     reference_is_beaten: bool
@@ -152,9 +152,8 @@ def _rate(
     losing_offers = {play.choices.offer for play in plays} - {play.offer for play in scores}
     rating = _Rating(
         findings + sum(load(night) <= 1 for night in tricks),
-        # With nothing that must lose, promises would sink until every offer won, or the worst one scored most.
-        0 if idle else len(weak_promises(promises)),
-        len(losing_offers) if idle else 0,
+        len(weak_promises(promises)),
+        len(losing_offers) if idle else 0,  # with nothing that must lose, promises would sink until every offer won
         max(0, THIRD_STAR_WANTED - _stars(promises, reference)[1]),
         chosen != best_play(scores),
         flaws[chosen][1],

@@ -173,6 +173,14 @@ def test_a_play_that_loses_one_seed_is_preferred_to_a_promise_that_allows_any_ha
     assert not run_level(load_file(FILE), strategy="crdt").result.won
 
 
+def test_no_promise_is_made_weak_just_to_let_another_strategy_win():
+    offers = "{raft: {leader: london}, crdt: {}, quorum: {}}"
+    search(SHIRTS.replace("[raft, crdt]", offers) + "lesson: {choice: on}\n", "--write")
+    result = run_level(load_file(FILE), strategy="quorum").result
+    assert result.counts["oversold"] > 100
+    assert not result.won
+
+
 def test_the_lint_advises_no_promise_that_the_reference_would_break():
     text = small_level(workload="tickets, seats: 30, reserve: 100%", score="correctness: 10%, stars: [510, 520]")
     text = text.replace("id: small", "id: mine")
