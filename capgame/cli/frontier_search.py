@@ -50,7 +50,7 @@ from capgame.search.frontier import (
 )
 from capgame.search.messages import describe_best
 from capgame.search.saved_runs import open_saved_runs
-from capgame.search.targets import Obstacle, Targets
+from capgame.search.targets import SearchObstacle, Targets
 from capgame.search.writing import require_editable, with_play
 
 FORMAT = "capgame-frontier-search-1"
@@ -242,8 +242,8 @@ def _document(level: Level, result: SearchResult) -> dict[str, object]:
         "exhausted": result.exhausted,
         "frontier": [_searched_document(point) for point in result.frontier],
         "plays": [_play_document(play) for play in result.plays],
-        "targets": None if isinstance(targets, Obstacle) else _targets_document(targets),
-        "obstacle": targets if isinstance(targets, Obstacle) else None,
+        "targets": None if isinstance(targets, SearchObstacle) else _targets_document(targets),
+        "obstacle": targets if isinstance(targets, SearchObstacle) else None,
         "crashes": result.crashes,
         "unmet": [{"rule": found.rule, "tried": found.tried, "happened": found.happened} for found in result.unmet],
         "shortcut": result.shortcut and _searched_document(result.shortcut),

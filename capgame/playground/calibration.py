@@ -21,7 +21,7 @@ from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.search.by_cause import written_choices
 from capgame.search.ownership import TargetOwners
-from capgame.search.targets import Obstacle
+from capgame.search.targets import SearchObstacle
 from capgame.search.tuning import Tuner, score_keys
 
 CALIBRATION_SEEDS = 2
@@ -47,11 +47,11 @@ def calibrate_slos(text: str, name: str) -> tuple[str, str]:
     tuner = Tuner(level, Runner(level, InlinePool()), sweep_seeds(level, CALIBRATION_SEEDS))
     tuner.confirm([reference])
     lenient = tuner.propose([])
-    if isinstance(lenient, Obstacle):
+    if isinstance(lenient, SearchObstacle):
         return text, tr("building.nobody-won")
     tuner.confirm(idle)
     strict = tuner.propose(idle)
-    if isinstance(strict, Obstacle):
+    if isinstance(strict, SearchObstacle):
         targets, verdict = lenient, tr("building.wins-itself")
     elif not all(map(strict.stars_for, tuner.plays[reference].vetting.late)):
         targets, verdict = lenient, tr("building.wins-if-quick")

@@ -30,7 +30,7 @@ from capgame.search.explorer import NOTABLE_GAIN
 from capgame.search.frontier import SearchResult
 from capgame.search.ownership import TargetOwners, without_found_promises
 from capgame.search.standings import best_standings
-from capgame.search.targets import Obstacle
+from capgame.search.targets import SearchObstacle
 from capgame.strategies import STRATEGIES
 from capgame.values.units import format_fraction
 from capgame.views.account.items import leading_items
@@ -66,13 +66,13 @@ def diagnose_result(level: Level, result: SearchResult, pool: Pool) -> Diagnosis
     if worst.won and promises.load(worst) <= 1:
         return None
     run = choices_on_night(level, play.choices, worst.result.seed)
-    if isinstance(result.targets, Obstacle) and play.moves:
+    if isinstance(result.targets, SearchObstacle) and play.moves:
         # Its moves may only trade one harm for another, as `freeze` turns stale reads into failed requests.
         unattended = _diagnose(level, replace(run, moves=()), pool)
         if unattended and unattended.faultless_items:
             return unattended
     diagnosis = _diagnose(level, run, pool)
-    if isinstance(result.targets, Obstacle) or weak_promises(result.targets.promises):
+    if isinstance(result.targets, SearchObstacle) or weak_promises(result.targets.promises):
         return diagnosis
     return diagnosis if diagnosis and diagnosis.advice else None
 

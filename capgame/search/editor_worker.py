@@ -29,7 +29,7 @@ from capgame.search.messages import (
     describe_weak_promises,
 )
 from capgame.search.saved_runs import open_saved_runs
-from capgame.search.targets import Obstacle
+from capgame.search.targets import SearchObstacle
 from capgame.search.writing import require_editable, with_play
 from capgame.strategies.user_strategies import load_strategies
 
@@ -81,7 +81,7 @@ def main(language: str, move_runs: str, *strategy_files: str) -> None:
 
 
 def _describe_status(result: SearchResult) -> str:
-    if isinstance(result.targets, Obstacle):
+    if isinstance(result.targets, SearchObstacle):
         return tr("search.no-targets")
     rules = join_names([*dict.fromkeys(finding.rule for finding in result.unmet)], "")
     return tr("search.editor-findings", rules=rules) if rules else tr("search.lint-passes")
@@ -90,7 +90,7 @@ def _describe_status(result: SearchResult) -> str:
 @in_level_words
 def _describe_advice(level: Level, result: SearchResult, advice: Advice) -> list[str]:
     """Return the paragraphs of the command's advice. Of what went wrong, the editor has room for the largest item."""
-    if isinstance(result.targets, Obstacle):
+    if isinstance(result.targets, SearchObstacle):
         paragraphs = [describe_verdict(level, result)]
     else:
         paragraphs = [describe_weak_promises(result.targets.promises), describe_cheap_stars(result)]

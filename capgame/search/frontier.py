@@ -39,7 +39,7 @@ from capgame.search.explorer import Explorer, unbeaten
 from capgame.search.ownership import TargetOwners, without_found_promises
 from capgame.search.pruning import Pruner
 from capgame.search.saved_runs import NO_SAVED_RUNS, SavedRuns
-from capgame.search.targets import Obstacle, Targets, best_play, propose_targets
+from capgame.search.targets import SearchObstacle, Targets, best_play, propose_targets
 from capgame.search.tuning import Tuner, score_keys
 from capgame.search.writing import NUMBERED_PLAY, own_play_names, with_proposal
 from capgame.values.page_instants import format_page_instant
@@ -122,7 +122,7 @@ class SearchResult:
     exhausted: bool
     frontier: tuple[SearchedPlay, ...]  # all of it, on the searched seed
     plays: tuple[FoundPlay, ...]
-    targets: Targets | Obstacle
+    targets: Targets | SearchObstacle
     crashes: tuple[str, ...]
     unmet: tuple[LintFinding, ...]  # what the lint finds once the targets and plays are pasted
     shortcut: SearchedPlay | None = None  # earns the level's three stars without its lesson
@@ -135,7 +135,7 @@ class SearchResult:
 
 @dataclass(frozen=True, slots=True)
 class _Proposal:
-    targets: Targets | Obstacle
+    targets: Targets | SearchObstacle
     plays: tuple[FoundPlay, ...]
     unmet: tuple[LintFinding, ...] = ()
     text: str = ""
@@ -204,7 +204,7 @@ def search_frontier(
     )
 
 
-def _kept_targets(level: Level, targets: Targets | Obstacle) -> tuple[str, ...]:
+def _kept_targets(level: Level, targets: Targets | SearchObstacle) -> tuple[str, ...]:
     has_other_stars = isinstance(targets, Targets) and targets.stars != level.score.stars
     return tuple(name for name in TargetOwners.of_level(level).author if not (name == STARS and has_other_stars))
 
@@ -238,7 +238,7 @@ def find_shortcut(
     return None if best is None else SearchedPlay(best.offer, best.knobs, space.script(best), found[best])
 
 
-def proposed_keys(level: Level, targets: Targets | Obstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:
+def proposed_keys(level: Level, targets: Targets | SearchObstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:
     """Return the top-level keys that replace the level's own."""
     score = {"score": score_keys(level, targets)} if isinstance(targets, Targets) else {}
     entries = [_play_keys(play.name, play, **keys_by_cause(play.choices), expect=[*play.expect]) for play in plays]
@@ -311,7 +311,7 @@ class _Proposer:
         """Return a proposal that keeps what the author wrote, and names other targets if those would do better."""
         self._keep_written()
         proposal = self._propose(writes=True)
-        if any(self._flaws(proposal)) and proposal.targets is not Obstacle.REFERENCE_LOSES:
+        if any(self._flaws(proposal)) and proposal.targets is not SearchObstacle.REFERENCE_LOSES:
             proposal = self._with_other_promises(proposal)
         return self._with_authors_stars(proposal)
 
@@ -322,7 +322,7 @@ class _Proposer:
             free = self._propose(writes=True)
         except BadInput:  # the text can't take other promises
             return kept
-        if isinstance(free.targets, Obstacle) or self._flaws(free) >= self._flaws(kept):
+        if isinstance(free.targets, SearchObstacle) or self._flaws(free) >= self._flaws(kept):
             return kept
         promises = free.targets.promises
         changed = promises.texts_that_differ(Promises.of_level(self._level), self._owners.given_promises)
@@ -341,7 +341,7 @@ class _Proposer:
         """
         fitted = proposal.targets
         stars = self._level.score.stars
-        if STARS not in self._owners.author or isinstance(fitted, Obstacle) or fitted.stars == stars:
+        if STARS not in self._owners.author or isinstance(fitted, SearchObstacle) or fitted.stars == stars:
             return proposal
         targets = replace(fitted, stars=stars)
         plays = _found_plays(self._level, self._runner, self._tuner, targets, self._on_frontier)
@@ -401,7 +401,7 @@ class _Proposer:
         Less is better: no targets, then lint findings, a win without any choice or move, and a cheap third star.
         """
         targets = proposal.targets
-        if isinstance(targets, Obstacle):
+        if isinstance(targets, SearchObstacle):
             return (True,)
         idle_wins = any(targets.stars_for(play.nights[0]) for play in proposal.plays if play.is_idle)
         return False, len(proposal.unmet), idle_wins and not self._level.lesson.choice, not _separates_wins(targets)
@@ -410,7 +410,7 @@ class _Proposer:
         """Draft targets and plays, and revise them for a few rounds while the lint's findings teach anything new."""
         proposal = self._draft(writes=writes, varied=self._is_varied)
         for _ in range(LINT_ROUNDS_MAX):
-            if isinstance(proposal.targets, Obstacle):
+            if isinstance(proposal.targets, SearchObstacle):
                 break
             # Other promises favour other plays.
             self._confirm(_best_by_offer(self._tried, proposal.targets.promises))
@@ -492,16 +492,16 @@ def _worth_writing(level: Level, plays: Sequence[FoundPlay]) -> list[FoundPlay]:
     return [play for play in plays if not play.is_beaten_extra or play.choices in kept]
 
 
-def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Obstacle:
+def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | SearchObstacle:
     """Return the targets to write. An offer may win unattended; the lint says whether the level allows that."""
     targets = _separating_targets(level, tuner, varied=varied)
     if isinstance(targets, Targets):
         return targets
     targets = tuner.propose([])
-    if isinstance(targets, Obstacle) and tuner.kept_reference:
+    if isinstance(targets, SearchObstacle) and tuner.kept_reference:
         targets = propose_targets([*tuner.plays.values()], tuner.starting_promises, [], kept=tuner.kept_promises)
-        return Obstacle.REFERENCE_LOSES if isinstance(targets, Targets) else targets
-    if targets is Obstacle.PROMISE_UNMET:
+        return SearchObstacle.REFERENCE_LOSES if isinstance(targets, Targets) else targets
+    if targets is SearchObstacle.PROMISE_UNMET:
         return tuner.propose([], forgiving=True)
     if isinstance(targets, Targets) and (weak := weak_promises(targets.promises)):
         # A sound play that loses an odd night makes a better reference than one that wins by promising little.
@@ -511,13 +511,13 @@ def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Ob
     return targets
 
 
-def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets | Obstacle:
+def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets | SearchObstacle:
     if level.products:
-        return Obstacle.SEVERAL_PRODUCTS
+        return SearchObstacle.SEVERAL_PRODUCTS
     promises = tuner.starting_promises
     idle = [play for play in tuner.plays if _is_idle(play)]
     idle.sort(key=lambda play: uncapped_score(*promises.spent(tuner.plays[play].nights[0])))
-    targets = tuner.propose(idle) if varied else Obstacle.NOTHING_TO_VARY
+    targets = tuner.propose(idle) if varied else SearchObstacle.NOTHING_TO_VARY
     if _separates_wins(targets) or not level.lesson.choice or level.lesson.without:
         return targets
     # Choosing the right offer may be all that such a level asks.
@@ -525,12 +525,12 @@ def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets 
         proposal = tuner.propose([loser])
         if _separates_wins(proposal):
             return proposal
-        if isinstance(targets, Obstacle) and isinstance(proposal, Targets):
+        if isinstance(targets, SearchObstacle) and isinstance(proposal, Targets):
             targets = proposal
     return targets
 
 
-def _separates_wins(targets: Targets | Obstacle) -> bool:
+def _separates_wins(targets: Targets | SearchObstacle) -> bool:
     return isinstance(targets, Targets) and targets.stars[1] >= THIRD_STAR_MIN
 
 
@@ -543,7 +543,7 @@ def _lint_with(level: Level, pool: Pool, cache: OutcomeCache, text: str) -> list
 
 
 def _found_plays(
-    level: Level, runner: Runner, tuner: Tuner, targets: Targets | Obstacle, frontier: Sequence[RunChoices]
+    level: Level, runner: Runner, tuner: Tuner, targets: Targets | SearchObstacle, frontier: Sequence[RunChoices]
 ) -> tuple[FoundPlay, ...]:
     ordered = sorted(tuner.plays.values(), key=lambda play: (-play.nights[0].correctness, play.nights[0].uptime))
     runs = {play.choices: choices_on_night(level, play.choices, level.seed) for play in ordered}

@@ -15,7 +15,7 @@ from capgame.search.edits import edit_of_targets
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
 from capgame.search.ownership import TargetOwners
 from capgame.search.standings import IDLE_RULES, best_standings, lacks_useful_move
-from capgame.search.targets import Obstacle
+from capgame.search.targets import SearchObstacle
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
 SEARCHED_RULES = ("winnable", "plays")  # the lint's advice on these is to search
@@ -38,7 +38,7 @@ def describe_best(play: SearchedPlay) -> str:
 
 def describe_verdict(level: Level, result: SearchResult) -> str:
     """Say whether the level can be won, and whether it then passes the lint."""
-    if isinstance(result.targets, Obstacle):
+    if isinstance(result.targets, SearchObstacle):
         return _describe_obstacle(level, result)
     reference = best_standings(level, result)[0]
     seeds = len(reference.play.nights)
@@ -61,7 +61,7 @@ def describe_weak_promises(promises: Promises) -> str:
 def describe_idle_win(level: Level, result: SearchResult) -> str:
     """Advise raising a weak promise of the author's, so that an offer loses when left alone and another play wins."""
     targets = result.targets
-    if isinstance(targets, Obstacle) or result.other_promises:
+    if isinstance(targets, SearchObstacle) or result.other_promises:
         return ""
     names = [name for name in weak_promises(targets.promises) if name in result.kept]
     winners = [play for play in result.plays if all(map(targets.stars_for, play.nights))]
@@ -89,7 +89,7 @@ def describe_kept_targets(level: Level, result: SearchResult) -> str:
     values = Promises.of_level(level).texts | {STARS: str([*level.score.stars])}
     keys = written_target_keys(read_layout(level.source))
     kept = [f"`{keys[name]}: {values[name]}`" for name in result.kept if name != "uptime"]
-    if not kept or isinstance(result.targets, Obstacle):
+    if not kept or isinstance(result.targets, SearchObstacle):
         return ""
     fitted = tr("search.other-stars", stars=[*result.other_stars]) if result.other_stars else ""
     return join_sentences(tr("search.kept-yours", targets=join_names(kept)), fitted)
@@ -97,7 +97,7 @@ def describe_kept_targets(level: Level, result: SearchResult) -> str:
 
 def describe_cheap_stars(result: SearchResult) -> str:
     """Warn of a low third star. The lint's advice to raise it would put it out of the reference's reach."""
-    if isinstance(result.targets, Obstacle) or result.targets.stars[1] >= THIRD_STAR_MIN:
+    if isinstance(result.targets, SearchObstacle) or result.targets.stars[1] >= THIRD_STAR_MIN:
         return ""
     return tr("search.cheap-stars", third=result.targets.stars[1])
 
@@ -118,7 +118,7 @@ def _worst(play: FoundPlay, name: str) -> float:
 
 
 def _describe_obstacle(level: Level, result: SearchResult) -> str:
-    if result.targets is Obstacle.PROMISE_UNMET:
+    if result.targets is SearchObstacle.PROMISE_UNMET:
         return _describe_unmet_promise(level, result)
     idle = (play for play in result.plays if play.is_idle)
     strongest = max(idle, key=lambda play: play.median_score, default=None)

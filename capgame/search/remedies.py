@@ -26,7 +26,7 @@ from capgame.search.ownership import TargetOwners, without_found_promises
 from capgame.search.planner import Planner, Prospect
 from capgame.search.saved_runs import SavedRuns
 from capgame.search.standings import IDLE_RULES, best_standings, lacks_useful_move
-from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, best_play
+from capgame.search.targets import ConfirmedPlay, SearchObstacle, Targets, best_play
 from capgame.search.tuning import Tuner
 from capgame.values.units import format_fraction
 
@@ -43,7 +43,7 @@ def find_remedies(
     """
     if level.shipped or level.products or not result.plays:
         return []
-    is_lost = result.targets in (Obstacle.PROMISE_UNMET, Obstacle.CONTRACT_BROKEN)
+    is_lost = result.targets in (SearchObstacle.PROMISE_UNMET, SearchObstacle.CONTRACT_BROKEN)
     if not (is_lost or lacks_useful_move(level, result)):
         return []
     first_edit = diagnosis.edit if diagnosis else None
@@ -103,7 +103,7 @@ class _RemedyFinder:
             play = replace(response, seed="")
             tuner = self._tuner(edit.apply(self._level), [play])
             targets = tuner.propose([])
-            if isinstance(targets, Obstacle):
+            if isinstance(targets, SearchObstacle):
                 continue
             if any(targets.stars_for(night) == 3 for other in beats for night in other.nights):
                 continue
@@ -138,7 +138,7 @@ class _RemedyFinder:
         """Name the contracts to drop if every play breaks one, and as few promises as possible to loosen."""
         level = self._level
         keys = {}
-        if tuner.propose([]) is Obstacle.CONTRACT_BROKEN:
+        if tuner.propose([]) is SearchObstacle.CONTRACT_BROKEN:
             keys["contracts"] = max(map(self._kept_contracts, tuner.plays.values()), key=len)
             tuner = self._tuner(Edit("score", keys).apply(level), list(tuner.plays))
         for kept in dict.fromkeys([self._given, *((name,) for name in reversed(self._given)), ()]):

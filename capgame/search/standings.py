@@ -8,7 +8,7 @@ from statistics import median_low
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
 from capgame.search.frontier import FoundPlay, SearchResult
-from capgame.search.targets import Obstacle, Targets
+from capgame.search.targets import SearchObstacle, Targets
 
 IDLE_RULES = ("stars", "left-alone")  # they object to a win without a move
 
@@ -20,9 +20,9 @@ class Standing:
     score: int  # the median of the seeds
 
 
-def standing_of(play: FoundPlay, targets: Targets | Obstacle) -> Standing:
+def standing_of(play: FoundPlay, targets: Targets | SearchObstacle) -> Standing:
     """Return a play's wins and median score under the proposed targets, or as measured if there are none."""
-    if isinstance(targets, Obstacle):
+    if isinstance(targets, SearchObstacle):
         return Standing(play, play.wins, play.median_score)
     wins = sum(targets.stars_for(night) > 0 for night in play.nights)
     return Standing(play, wins, median_low(map(targets.promises.score, play.nights)))
@@ -33,7 +33,7 @@ def best_standings(level: Level, result: SearchResult) -> list[Standing]:
 
     def rank(standing: Standing) -> tuple[float, ...]:
         play = standing.play
-        if isinstance(result.targets, Obstacle):
+        if isinstance(result.targets, SearchObstacle):
             return standing.wins, min(night.merit for night in play.nights), -len(play.moves)
         return play.name == REFERENCE_PLAY, standing.wins, play.name == best_play_name(play.offer), standing.score
 
@@ -47,8 +47,8 @@ def best_standings(level: Level, result: SearchResult) -> list[Standing]:
 
 def lacks_useful_move(level: Level, result: SearchResult) -> bool:
     """Return whether the search stopped, or the lint objects, because no play beats an offer that is left alone."""
-    if isinstance(result.targets, Obstacle):
-        return result.targets in (Obstacle.NOTHING_TO_VARY, Obstacle.IDLE_AS_GOOD)
+    if isinstance(result.targets, SearchObstacle):
+        return result.targets in (SearchObstacle.NOTHING_TO_VARY, SearchObstacle.IDLE_AS_GOOD)
     has_finding = any(finding.rule in IDLE_RULES for finding in result.unmet)
     return has_finding and best_standings(level, result)[0].play.is_idle
 

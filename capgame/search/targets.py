@@ -55,7 +55,7 @@ class Targets:
         return 1 + sum(self.promises.score(night) >= threshold for threshold in self.stars)
 
 
-class Obstacle(StrEnum):
+class SearchObstacle(StrEnum):
     """Why no promises separate good play from idling."""
 
     SEVERAL_PRODUCTS = "several-products"
@@ -86,18 +86,18 @@ def propose_targets(
     idle: Sequence[TrialOutcome],
     tricks: Sequence[TrialOutcome] = (),
     kept: Collection[str] = (),
-) -> Targets | Obstacle:
+) -> Targets | SearchObstacle:
     """Return targets with which one of the plays wins, and `idle` lose. So do `tricks`, if possible.
 
     The promises that `kept` names stay as they are.
     """
     if plays and not any(all(night.keeps_contracts for night in play.nights) for play in plays):
-        return Obstacle.CONTRACT_BROKEN
+        return SearchObstacle.CONTRACT_BROKEN
     shares = ((getattr(current, name), *(() if name in kept else SHARES)) for name in PROMISE_NAMES)
     grid = (Promises(*pair) for pair in product(*shares))
     rated = [rated for promises in grid if (rated := _rate(promises, current, plays, idle, tricks))]
     if not rated:
-        return Obstacle.IDLE_AS_GOOD if idle else Obstacle.PROMISE_UNMET
+        return SearchObstacle.IDLE_AS_GOOD if idle else SearchObstacle.PROMISE_UNMET
     _, promises, reference = min(rated, key=lambda entry: entry[0])
     stars = _stars(promises, reference)
     return Targets(promises, stars, winning_offers(promises, plays), reference.choices)

@@ -26,7 +26,7 @@ from capgame.reruns.outcome import TrialOutcome
 from capgame.reruns.runner import Runner
 from capgame.reruns.trials import trial_of_play, trial_on_night
 from capgame.search.by_cause import as_play, choices_on_night
-from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, propose_targets, winning_offers
+from capgame.search.targets import ConfirmedPlay, SearchObstacle, Targets, Vetting, propose_targets, winning_offers
 
 
 class Tuner:
@@ -51,7 +51,7 @@ class Tuner:
             if nights[0] in results:
                 self.plays[play] = ConfirmedPlay(play, tuple(results[run] for run in nights if run in results))
 
-    def propose(self, losers: Sequence[RunChoices], *, forgiving: bool = False) -> Targets | Obstacle:
+    def propose(self, losers: Sequence[RunChoices], *, forgiving: bool = False) -> Targets | SearchObstacle:
         """Return targets with which `losers` lose. Vetting takes a dozen runs, so only a would-be reference gets it.
 
         With `forgiving`, the reference may lose as large a share of the seeds as the lint allows, but not the first.
@@ -62,7 +62,7 @@ class Tuner:
             plays = [*map(_without_worst_nights, plays)] if forgiving else plays
             references = [play for play in plays if self.kept_reference in (None, play.choices)]
             targets = propose_targets(references, self.starting_promises, idle, self.tricks, self.kept_promises)
-            if isinstance(targets, Obstacle):
+            if isinstance(targets, SearchObstacle):
                 return targets
             if (play := self.plays[targets.reference]).vetting != Vetting():
                 return replace(targets, winning_offers=winning_offers(targets.promises, plays))

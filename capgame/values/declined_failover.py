@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 
-class Obstacle(StrEnum):
+class FailoverObstacle(StrEnum):
     """What kept the monitor from promoting a replica. Its sentence is the message `diagnosis.declined-VALUE`."""
 
     FEW_SITES = "few-sites"  # fewer than a quorum of the sites reported the primary missing
@@ -30,5 +30,5 @@ class DeclinedFailover:
 
     at_us: int
     primary: str
-    obstacle: Obstacle
+    obstacle: FailoverObstacle
     detail: str = ""  # the node, number or text that the obstacle's sentence names

@@ -15,7 +15,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.strategies.primary_backup.failover import FailoverController
 from capgame.strategies.primary_backup.messages import Promote
-from capgame.values.declined_failover import Obstacle
+from capgame.values.declined_failover import FailoverObstacle
 from capgame.values.wire import wire_name
 from capgame.views.debrief.lanes import lane_marks
 from tests.account.fund import FUND, play
@@ -98,23 +98,27 @@ def test_the_account_says_that_the_monitor_promoted_nobody():
 @pytest.mark.parametrize(
     ("obstacle", "text", "words"),
     [
-        (Obstacle.SCOPE_OFF, night(knobs="failover-scope: off"), "failover-scope was off"),
-        (Obstacle.NO_CANDIDATE_IN_REGION, night(knobs="failover-scope: region"), "only n1's region"),
-        (Obstacle.NO_CANDIDATE, night(DEAD + ", {at: 5s, cut: cloud | n2 n3}"), "no replica to promote"),
-        (Obstacle.RECOVERY_BLOCK, night(DEAD + ", {at: 9s, crash: n2}"), "less than 20s ago"),
-        (Obstacle.NO_WITNESS_MAJORITY, night("{at: 5s, crash: n1 w1}", "witness-vote: on"), "witnesses"),
-        (Obstacle.TOO_FEW_FENCED, night(knobs="fencing: must"), "fence 3 of the replicas"),
+        (FailoverObstacle.SCOPE_OFF, night(knobs="failover-scope: off"), "failover-scope was off"),
+        (FailoverObstacle.NO_CANDIDATE_IN_REGION, night(knobs="failover-scope: region"), "only n1's region"),
+        (FailoverObstacle.NO_CANDIDATE, night(DEAD + ", {at: 5s, cut: cloud | n2 n3}"), "no replica to promote"),
+        (FailoverObstacle.RECOVERY_BLOCK, night(DEAD + ", {at: 9s, crash: n2}"), "less than 20s ago"),
+        (FailoverObstacle.NO_WITNESS_MAJORITY, night("{at: 5s, crash: n1 w1}", "witness-vote: on"), "witnesses"),
+        (FailoverObstacle.TOO_FEW_FENCED, night(knobs="fencing: must"), "fence 3 of the replicas"),
         (
-            Obstacle.TOO_FEW_FENCED,
+            FailoverObstacle.TOO_FEW_FENCED,
             night(DEAD + ", {at: 5s, for: 100ms, crash: n2, disk: wipe}", "fencing: must, replication: semi-sync"),
             "fence 2 of the replicas",
         ),
-        (Obstacle.FEW_SITES, night("{at: 5s, crash: n1 n2}", monitor="sites: [n1, n2, n3]"), "2 of its sites"),
-        (Obstacle.FEW_SITES, night("{at: 5s, cut: east | west}", monitor="sites: [east, west]"), "2 of its sites"),
-        (Obstacle.LEASE_HELD, LEASED.format(crashed="n1"), "n1 still held its lease"),
-        (Obstacle.DIRECTORY_SILENT, LEASED.format(crashed="n1 n2"), "the directory didn't say"),
+        (FailoverObstacle.FEW_SITES, night("{at: 5s, crash: n1 n2}", monitor="sites: [n1, n2, n3]"), "2 of its sites"),
+        (
+            FailoverObstacle.FEW_SITES,
+            night("{at: 5s, cut: east | west}", monitor="sites: [east, west]"),
+            "2 of its sites",
+        ),
+        (FailoverObstacle.LEASE_HELD, LEASED.format(crashed="n1"), "n1 still held its lease"),
+        (FailoverObstacle.DIRECTORY_SILENT, LEASED.format(crashed="n1 n2"), "the directory didn't say"),
     ],
-    ids=lambda value: value if isinstance(value, Obstacle) else "",
+    ids=lambda value: value if isinstance(value, FailoverObstacle) else "",
 )
 def test_the_main_item_names_what_kept_the_monitor_from_failing_over(obstacle, text, words):
     _, view, obstacles = explain(text)
@@ -129,7 +133,7 @@ def test_the_account_names_the_obstacle_even_if_no_replica_could_have_served():
 
 def test_a_candidate_that_rejects_its_promotion_is_named():
     _, view, obstacles = explain(night(), ["1s fence n2"])
-    assert obstacles == [Obstacle.EPOCH_REFUSED]
+    assert obstacles == [FailoverObstacle.EPOCH_REFUSED]
     assert "n2, which it chose, rejected the new epoch" in view.failover
 
 

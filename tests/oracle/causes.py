@@ -7,7 +7,7 @@ from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
 from capgame.history.operation import OK
 from capgame.history.recorded import RecordedHistory
-from capgame.values.declined_failover import Obstacle
+from capgame.values.declined_failover import FailoverObstacle
 from capgame.values.sequential import READ_OPERATIONS
 from tests.oracle.truth import Truth
 
@@ -19,12 +19,12 @@ MODEL_AND_INITIAL = {
 }
 # The knob value without which an obstacle cannot arise.
 NEEDED_KNOB = {
-    Obstacle.SCOPE_OFF: ("failover-scope", "off"),
-    Obstacle.NO_CANDIDATE_IN_REGION: ("failover-scope", "region"),
-    Obstacle.LEASE_HELD: ("lease", "directory"),
-    Obstacle.DIRECTORY_SILENT: ("lease", "directory"),
-    Obstacle.NO_WITNESS_MAJORITY: ("witness-vote", "on"),
-    Obstacle.TOO_FEW_FENCED: ("fencing", "must"),
+    FailoverObstacle.SCOPE_OFF: ("failover-scope", "off"),
+    FailoverObstacle.NO_CANDIDATE_IN_REGION: ("failover-scope", "region"),
+    FailoverObstacle.LEASE_HELD: ("lease", "directory"),
+    FailoverObstacle.DIRECTORY_SILENT: ("lease", "directory"),
+    FailoverObstacle.NO_WITNESS_MAJORITY: ("witness-vote", "on"),
+    FailoverObstacle.TOO_FEW_FENCED: ("fencing", "must"),
 }
 
 
@@ -64,7 +64,7 @@ def promoted_nobody(item, night):
         yield f"{takeovers[-1].node} took over at {takeovers[-1].at}"
     if not any(active.began < decline.at_us for active in night.run.judged.nemesis.begun) and not night.result.moves:
         yield "nothing had happened to the primary"
-    if decline.obstacle is Obstacle.RECOVERY_BLOCK and len(takeovers) < 2:
+    if decline.obstacle is FailoverObstacle.RECOVERY_BLOCK and len(takeovers) < 2:
         yield "there had been no failover"
     tuned = [move.text for move in night.result.moves_done]
     for name, value in filter(None, [("failover", "auto"), NEEDED_KNOB.get(decline.obstacle)]):

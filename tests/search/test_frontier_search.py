@@ -22,7 +22,7 @@ from capgame.reruns.trials import run_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.search.frontier import _best_by_offer, _targets, proposed_keys, search_frontier
-from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, best_play, propose_targets
+from capgame.search.targets import ConfirmedPlay, SearchObstacle, Targets, best_play, propose_targets
 from capgame.values.units import SECOND_US
 from tests.support.command import capgame
 from tests.support.results import make_result
@@ -272,12 +272,12 @@ def test_proposed_promises_lie_between_idling_and_good_play():
 
 def test_no_promises_are_proposed_if_idling_is_as_good_on_one_seed():
     plays = [confirmed("crdt", (1, 0.80), (1, 0.96), idle=True), confirmed("crdt", (0.9, 0.95), (0.9, 0.99))]
-    assert propose(plays, Promises(0.5, 0.9)) is Obstacle.IDLE_AS_GOOD
+    assert propose(plays, Promises(0.5, 0.9)) is SearchObstacle.IDLE_AS_GOOD
 
 
 def test_no_promises_are_proposed_if_every_play_breaks_a_contract():
     plays = [confirmed("crdt", (0.5, 1), idle=True), confirmed("crdt", (1, 0.99), keeps_contracts=False)]
-    assert propose(plays, Promises(0.5, 0.9)) is Obstacle.CONTRACT_BROKEN
+    assert propose(plays, Promises(0.5, 0.9)) is SearchObstacle.CONTRACT_BROKEN
 
 
 ATM = """

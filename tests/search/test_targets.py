@@ -5,7 +5,7 @@ import pytest
 from capgame.game.headless import RunChoices
 from capgame.lint.promises import Promises
 from capgame.reruns.outcome import TrialOutcome
-from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, best_play, propose_targets
+from capgame.search.targets import ConfirmedPlay, SearchObstacle, Targets, Vetting, best_play, propose_targets
 from tests.support.results import make_result
 
 PROMISES = Promises(0.75, 0.5)  # exact in binary
@@ -56,7 +56,9 @@ def test_a_changed_promise_leaves_the_idle_run_a_quarter_of_the_budget_short():
 
 
 def test_a_play_no_better_than_idling_gets_no_targets():
-    assert propose_targets([ConfirmedPlay(FREEZE, (night(0.8),))], PROMISES, [night(0.8)]) is Obstacle.IDLE_AS_GOOD
+    assert (
+        propose_targets([ConfirmedPlay(FREEZE, (night(0.8),))], PROMISES, [night(0.8)]) is SearchObstacle.IDLE_AS_GOOD
+    )
 
 
 @pytest.mark.slow

@@ -10,7 +10,7 @@ from capgame.analyses.account.harms import Harm
 from capgame.analyses.account.reasons import NoFailover
 from capgame.game.results.schema import Takeover
 from capgame.game.service import Service
-from capgame.values.declined_failover import DeclinedFailover, Obstacle
+from capgame.values.declined_failover import DeclinedFailover, FailoverObstacle
 from capgame.values.units import SECOND_US
 
 MIN_DECLINED_SECONDS = 2  # the sites miss a primary at slightly different times, and a lease ends soon after
@@ -55,7 +55,7 @@ def _main_decline(harms: Sequence[Harm], service: Service) -> NoFailover | None:
     A period with the reason `FEW_SITES` is chosen only if no other reason lasted for `MIN_DECLINED_SECONDS`.
     """
     seconds = range(harms[0].key.sent_us // SECOND_US, harms[-1].key.sent_us // SECOND_US + 1)
-    groups = defaultdict[tuple[int, Obstacle, str], list[DeclinedFailover]](list)
+    groups = defaultdict[tuple[int, FailoverObstacle, str], list[DeclinedFailover]](list)
     for decline in service.cluster.evidence.declined_failovers:
         if decline.at_us // SECOND_US in seconds:
             # The monitor may promote the same node again, which ends a wait too.
@@ -65,7 +65,9 @@ def _main_decline(harms: Sequence[Harm], service: Service) -> NoFailover | None:
     if not lasting:
         return None
     # A site that is cut off reports `FEW_SITES`. The sites that did have a quorum know why nobody was promoted.
-    chosen = max(lasting, key=lambda group: (group[0].obstacle is not Obstacle.FEW_SITES, _count_seconds(group)))
+    chosen = max(
+        lasting, key=lambda group: (group[0].obstacle is not FailoverObstacle.FEW_SITES, _count_seconds(group))
+    )
     return NoFailover(chosen[0], chosen[-1].at_us)
 
 

@@ -47,7 +47,7 @@ from capgame.strategies.primary_backup.messages import (
     WipedNotice,
     WitnessVote,
 )
-from capgame.values.declined_failover import Obstacle
+from capgame.values.declined_failover import FailoverObstacle
 from capgame.values.quorum import majority
 from capgame.values.units import format_duration
 
@@ -83,12 +83,12 @@ class FailoverController(SiteMonitor):
         if FAILOVER.of(cluster.knobs) != "auto":
             return
         if not self.headless:
-            record_decline(cluster, self.led_last, Obstacle.FEW_SITES, str(self._quorum()))
+            record_decline(cluster, self.led_last, FailoverObstacle.FEW_SITES, str(self._quorum()))
         elif FAILOVER_SCOPE.of(cluster.knobs) == "off":
-            record_decline(cluster, self.led_last, Obstacle.SCOPE_OFF)
+            record_decline(cluster, self.led_last, FailoverObstacle.SCOPE_OFF)
         elif not self.may_fail_over:
             block = format_duration(RECOVERY_BLOCK.of(cluster.knobs))
-            record_decline(cluster, self.led_last, Obstacle.RECOVERY_BLOCK, block)
+            record_decline(cluster, self.led_last, FailoverObstacle.RECOVERY_BLOCK, block)
 
     def wants_failover(self) -> bool:
         """Return whether the primary is missing and this site should act now."""

@@ -20,7 +20,7 @@ from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.progress.last_attempts import Retry
 from capgame.tui.shift.draft_time import nearest_time
 from capgame.values.units import format_instant
-from capgame.views.forecast.obstacles import Obstacle, find_obstacle
+from capgame.views.forecast.obstacles import PlanObstacle, find_obstacle
 from capgame.views.shift.decisions import no_decision_left, timing_matters
 from capgame.views.shift.plan import PlanView, plan_view
 from capgame.views.shift.view import ShiftView
@@ -150,7 +150,7 @@ class Planner:
         view = plan_view(plan, attention, selected, dict(self._obstacles(plan, shift)), self._relocations)
         return view if shift.shows(ScreenDetail.ATTENTION) else replace(view, attention="")
 
-    def _obstacles(self, plan: MovePlan, shift: ShiftView) -> Iterator[tuple[int, Obstacle]]:
+    def _obstacles(self, plan: MovePlan, shift: ShiftView) -> Iterator[tuple[int, PlanObstacle]]:
         """Yield the index of each planned move that the player can know may fail, with what stands in its way."""
         session, seen_us = self._attempt.live.session, self._attempt.seen_us
         faults = player_knowledge(session.level, session.now, seen_us).faults.at(session.now)

@@ -10,7 +10,7 @@ from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
 from capgame.game.results.schema import Takeover
 from capgame.i18n import join_clauses, join_names, region_name, tr, tr_reason, tr_term
 from capgame.nemesis.descriptions import describe_link_text
-from capgame.values.declined_failover import Obstacle
+from capgame.values.declined_failover import FailoverObstacle
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import format_clock, format_duration, format_ms, format_seconds
 from capgame.views.wording.dirty_reads import name_nodes
@@ -38,7 +38,7 @@ def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> 
         at = _clock(failover.at_us - start_us)
         return tr("account.failover", at=at, node=failover.node, previous=failover.previous)
     first = failover.first
-    detail = tr_reason(first.detail) if first.obstacle is Obstacle.OTHER else first.detail
+    detail = tr_reason(first.detail) if first.obstacle is FailoverObstacle.OTHER else first.detail
     why = tr(f"account.declined-{first.obstacle}", primary=first.primary, detail=detail)
     since = _clock(first.at_us - start_us)
     return tr("account.declined", since=since, until=_clock(failover.until_us - start_us), why=why)

@@ -18,7 +18,7 @@ from capgame.values.move_kind import MoveKind
 
 
 @dataclass(frozen=True, slots=True)
-class Obstacle:
+class PlanObstacle:
     reason: str
     is_certain: bool = True  # False if it depends on who leads by then, or on how long a fault lasts
 
@@ -34,7 +34,7 @@ class _Damage:
 
 def find_obstacle(
     planned: TimedMove, others: Sequence[TimedMove], faults: Sequence[AnnouncedFault], topology: Topology, leader: str
-) -> Obstacle | None:
+) -> PlanObstacle | None:
     """`others` are the moves that were made or planned, and `leader` is the node that should lead by then, if any."""
     at, move = planned
     due = at + move.row.takes_us
@@ -45,18 +45,18 @@ def find_obstacle(
     # A fault without a known end counts until the next one begins.
     possible = (fault for fault in begun if (due < fault.ends.high if fault.ends else fault.begins == begun[-1].begins))
     obstacle = _obstacle(move, _damage_at(due, others, possible, topology), topology, leader)
-    return obstacle and Obstacle(obstacle.reason, is_certain=False)
+    return obstacle and PlanObstacle(obstacle.reason, is_certain=False)
 
 
-def _obstacle(move: Move, damage: _Damage, topology: Topology, leader: str) -> Obstacle | None:
+def _obstacle(move: Move, damage: _Damage, topology: Topology, leader: str) -> PlanObstacle | None:
     nodes = [name for name in move.args if name in topology.nodes]
     for node in nodes:
         if move.row.reach is RequiredReach.NAMED and damage.separates(CONSOLE_ENDPOINT, node):
-            return Obstacle(tr("planner.out-of-reach", node=node))
+            return PlanObstacle(tr("planner.out-of-reach", node=node))
         if node in damage.stopped and _needs_running_node(move):
-            return Obstacle(tr("planner.will-be-down", node=node))
+            return PlanObstacle(tr("planner.will-be-down", node=node))
     if move.verb == MoveKind.REBALANCE and damage.separates(*nodes):
-        return Obstacle(tr("planner.will-be-apart", one=nodes[0], other=nodes[1]))
+        return PlanObstacle(tr("planner.will-be-apart", one=nodes[0], other=nodes[1]))
     if move.row.has_trait(MoveTrait.NEEDS_PEERS):
         return _between_nodes(nodes[0], leader, damage, topology)
     return None
@@ -66,14 +66,14 @@ def _needs_running_node(move: Move) -> bool:
     return move.row.protocol and not move.row.sets_members and move.row.duty is not NodeDuty.ANSWERS
 
 
-def _between_nodes(node: str, leader: str, damage: _Damage, topology: Topology) -> Obstacle | None:
+def _between_nodes(node: str, leader: str, damage: _Damage, topology: Topology) -> PlanObstacle | None:
     peers = [peer for peer in topology.nodes if peer != node]
     if peers and all((peer, node) in damage.cut and (node, peer) in damage.cut for peer in peers):
-        return Obstacle(tr("planner.will-be-alone", node=node))
+        return PlanObstacle(tr("planner.will-be-alone", node=node))
     if leader in damage.stopped:
-        return Obstacle(tr("planner.will-be-down", node=leader), is_certain=False)
+        return PlanObstacle(tr("planner.will-be-down", node=leader), is_certain=False)
     if damage.separates(leader, node):
-        return Obstacle(tr("planner.will-be-apart", one=leader, other=node), is_certain=False)
+        return PlanObstacle(tr("planner.will-be-apart", one=leader, other=node), is_certain=False)
     return None
 
 

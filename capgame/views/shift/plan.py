@@ -11,7 +11,7 @@ from capgame.moves.attention import Attention
 from capgame.moves.plan import MovePlan
 from capgame.moves.verbs import Move
 from capgame.values.units import format_instant
-from capgame.views.forecast.obstacles import Obstacle
+from capgame.views.forecast.obstacles import PlanObstacle
 
 
 class MarkerKind(Enum):
@@ -56,7 +56,7 @@ def plan_view(
     plan: MovePlan,
     attention: Attention,
     selected: int | None,
-    obstacles: Mapping[int, Obstacle],
+    obstacles: Mapping[int, PlanObstacle],
     relocations: Mapping[str, str],
 ) -> PlanView:
     """Return a marker for each waiting move. `relocations` says, by a kept move's text, where its nodes have gone."""
