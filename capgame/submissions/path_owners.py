@@ -1,4 +1,8 @@
-"""Finds the students whose ID, user name or whole name stands in a submission's path, as whole tokens."""
+"""Finds the students whose ID, user name or whole name stands in a submission's path, as whole tokens.
+
+Paths are full of numbers that may equal someone's ID by chance. So these are never taken for an ID: one or two digits,
+a year or a date, a number after a word such as `lab`, and a token that most paths have beside different students.
+"""
 
 from __future__ import annotations
 
