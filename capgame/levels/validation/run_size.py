@@ -6,8 +6,13 @@ fills the memory with its history.
 Cost is counted in simulator events, which take 10 to 20 us each. The coefficients are mid-range values across
 strategies. An operation takes 12 events on 3 nodes, and from 12 (quorum) to 66 (majority) on 15. An idle second of
 heartbeats and gossip takes 17 to 155 events on 3 nodes, and 330 to 2,600 on 15. An estimate can therefore be off by a
-factor of three, and by more with fresh keys or large sets (docs/level-reference.md). Counting those would refuse levels
-that a release accepted. 100,000 operations are accepted on any cluster.
+factor of three. It also leaves out two costs, because counting them would refuse levels that a release accepted:
+
+- The final reads ask every replica for every key, once a second until they agree, and up to 30 times. With
+  `keys: fresh`, the main levels take between two and seven times the estimate.
+- A `view` or `list` returns a whole set, so time and memory grow with the square of its size (`size_warnings`).
+
+100,000 operations are accepted on any cluster.
 """
 
 from __future__ import annotations
