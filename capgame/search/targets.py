@@ -70,7 +70,7 @@ class _Rating(NamedTuple):
     """Less is better, and earlier fields count first."""
 
     lint_findings: int
-    weak_promises: int  # these would let one more offer win, by allowing nearly any harm
+    weakened_promises: int  # lowered until they mean little; that lets more offers win, by allowing nearly any harm
     losing_offers: int
     third_star_lacking: int  # points below `THIRD_STAR_WANTED`
     reference_is_beaten: bool
@@ -152,7 +152,7 @@ def _rate(
     losing_offers = {play.choices.offer for play in plays} - {play.offer for play in scores}
     rating = _Rating(
         findings + sum(load(night) <= 1 for night in tricks),
-        len(weak_promises(promises)),
+        sum(getattr(promises, name) < getattr(current, name) for name in weak_promises(promises)),
         len(losing_offers) if idle else 0,  # with nothing that must lose, promises would sink until every offer won
         max(0, THIRD_STAR_WANTED - _stars(promises, reference)[1]),
         chosen != best_play(scores),
