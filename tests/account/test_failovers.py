@@ -95,6 +95,7 @@ def test_the_account_says_that_the_monitor_promoted_nobody():
     assert "declined_failovers" not in as_json(run.result)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("obstacle", "text", "words"),
     [
@@ -137,12 +138,14 @@ def test_a_candidate_that_rejects_its_promotion_is_named():
     assert "n2, which it chose, rejected the new epoch" in view.failover
 
 
+@pytest.mark.slow
 def test_a_candidate_that_answers_too_late_is_no_decline_because_it_was_promoted():
     run, _, obstacles = explain(night(DEAD + ", {at: 1s, link: n2 -> cloud, delay: 600ms}"))
     assert run.result.takeovers[0].node == "n2"
     assert obstacles == []
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("why", "words"),
     [
@@ -162,6 +165,7 @@ def test_any_other_reason_of_an_attempt_is_told(monkeypatch, why, words):
     assert explain(night())[1].failover.endswith(words)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     "text",
     [
@@ -177,6 +181,7 @@ def test_nothing_is_said_of_a_monitor_that_declined_nothing(text):
     assert explain(text)[2] == []
 
 
+@pytest.mark.slow
 def test_the_monitor_declines_only_until_the_player_promotes():
     run, view, _ = explain(night(knobs="failover-scope: off"), ["11s promote n2"])
     assert 11_000_000 < view.item.failover.until_us <= run.result.takeovers[0].at_us
@@ -187,6 +192,7 @@ def test_the_account_counts_declines_up_to_the_second_of_the_last_failed_request
     assert "to 0:19 the monitor promoted nobody" in main_view(level).failover
 
 
+@pytest.mark.slow
 def test_late_answers_are_put_down_to_a_failover_to_a_far_region():
     text = (
         FUND.replace("n1}}", "n1, failover: auto, detect: 1s}}").replace("30ms", "300ms").replace(", clients: 6/s", "")
@@ -198,6 +204,7 @@ def test_late_answers_are_put_down_to_a_failover_to_a_far_region():
     assert run.service.leader_name() == "n3"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("knob", "moves"), [("auto", []), ("manual", ["2s promote n2"])])
 def test_a_primary_that_stayed_is_named_and_a_promotion_is_no_failover(knob, moves):
     text = FUND.replace("n1}}", f"n1, failover: {knob}, fencing: off, old-primary: stays}}}}").replace("9000", "90000")

@@ -65,9 +65,8 @@ def _main_decline(harms: Sequence[Harm], service: Service) -> NoFailover | None:
     if not lasting:
         return None
     # A site that is cut off reports `FEW_SITES`. The sites that did have a quorum know why nobody was promoted.
-    chosen = max(
-        lasting, key=lambda group: (group[0].obstacle is not FailoverObstacle.FEW_SITES, _count_seconds(group))
-    )
+    informed = [group for group in lasting if group[0].obstacle is not FailoverObstacle.FEW_SITES]
+    chosen = max(informed or lasting, key=_count_seconds)
     return NoFailover(chosen[0], chosen[-1].at_us)
 
 
