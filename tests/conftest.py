@@ -23,6 +23,7 @@ from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
 from tests.support import run_guard
 from tests.support.sampling import SHORT_SOAKS
+from tests.support.selection import SOAK_DRAW, mark_unsampled_cases_slow, soaks_left_out
 
 os.environ["CAPGAME_LANG"] = "en"  # whatever the machine's locale is
 os.environ["TERM"] = "xterm"  # on a terminal with 256 colours, the game would round the theme's
@@ -39,6 +40,13 @@ run_guard.install()
 
 # `capgame test` and real servers need POSIX processes and signals.
 collect_ignore = ["maelstrom", "real/test_servers.py"] if sys.platform == "win32" else []
+
+
+@pytest.fixture(autouse=True, scope="module")
+def _cheap_collections() -> None:
+    """Hide what earlier modules have cached from the collector. The game collects after each job and each screen."""
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.fixture(autouse=True)
@@ -138,9 +146,12 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Iterator[None]:
     _mark_named_tests(config, items)
+    mark_unsampled_cases_slow(items)
     yield  # applies `-m`
     if SHORT_SOAKS:
-        _keep_first_soak_cases(config, items)
+        dropped = set(soaks_left_out(items, SOAK_DRAW))
+        config.hook.pytest_deselected(items=[item for item in items if item in dropped])
+        items[:] = [item for item in items if item not in dropped]
 
 
 def _mark_named_tests(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -153,23 +164,3 @@ def _mark_named_tests(config: pytest.Config, items: list[pytest.Item]) -> None:
             named = [item for item in named if not item.get_closest_marker("soak")] or named
         for item in named:
             item.add_marker("named")
-
-
-def _keep_first_soak_cases(config: pytest.Config, items: list[pytest.Item]) -> None:
-    seen: set[str] = set()
-    kept, dropped = [], []
-    for item in items:
-        if item.get_closest_marker("soak"):
-            test = item.nodeid.partition("[")[0]
-            if test in seen:
-                dropped.append(item)
-                continue
-            seen.add(test)
-        kept.append(item)
-    items[:] = kept
-    config.hook.pytest_deselected(items=dropped)
-
-
-def pytest_collection_finish() -> None:
-    gc.collect()
-    gc.freeze()

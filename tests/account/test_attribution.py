@@ -71,6 +71,7 @@ def when(condition, first=100, last=200):
     return list(range(first, last)) if condition else []
 
 
+@pytest.mark.slow
 def test_causes_that_are_needed_together_are_one_set():
     assert findings(lambda present: when({A, C} <= present)) == {(Basis.NEEDED, ((A, C),)): 100}
 

@@ -86,6 +86,7 @@ def test_the_main_item_excludes_an_earlier_incident():
     assert slowness.first_us < 6 * S < 10 * S <= rush.first_us
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("later", [(), ("9s transfer n3",), ("5s route b n1",)])
 def test_failed_moves_are_reported_with_a_reason(later):
     level = load_text(CUT.replace("[route, shed]", "[route, transfer]"))
@@ -171,6 +172,7 @@ def test_a_broken_contract_comes_before_a_larger_harm(contract, meter):
     assert observed_account(run).main_item.meter is meter
 
 
+@pytest.mark.slow
 def test_a_late_route_across_a_cut_is_named_for_the_failures_that_it_adds():
     level = load_text(HOTEL)
     without = run_level(level, strategy="primary-backup", moves=["4s promote n3"])

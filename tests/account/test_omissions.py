@@ -11,6 +11,7 @@ from tests.account.reading import cause_seconds
 from tests.bench.diagnosis import MAIN, omissions
 
 
+@pytest.mark.slow
 def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
     level, run, view = play("2s promote n2")
     paid = [op for op in run.service.judge.offered if op.node == "n1" and op.in_time and 1e6 < op.at < 9e6]
@@ -20,6 +21,7 @@ def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
     assert lesson_view(level, run.result, omission=view.item.omission).with_rule == tr("account.lesson-not-replayed")
 
 
+@pytest.mark.slow
 def test_a_replay_is_due_only_once_the_old_primary_is_told_to_step_down():
     text = FUND.replace("primary: n1", "primary: n1, old-primary: stays").replace("9000", "90000")
     text = text.replace("shed]", "tune], knobs: [old-primary]")
@@ -28,11 +30,13 @@ def test_a_replay_is_due_only_once_the_old_primary_is_told_to_step_down():
     assert omission.at_us > 13_000_000
 
 
+@pytest.mark.slow
 def test_no_replay_is_missed_if_the_cut_outlasts_the_shift():
     _, run, view = play("2s promote n2", text=FUND.replace("for: 8s, ", "").replace("9000", "90000"))
     assert (view.item.count, cause_seconds(view)) == (run.result.ledger.lost, [1, 2])
 
 
+@pytest.mark.slow
 def test_what_a_replay_could_not_save_is_not_put_down_to_a_missing_one():
     _, run, view = play("2s promote n2", "9.5s reconcile all replay", text=FUND.replace("9000", "4000"))
     assert run.result.ledger.lost
@@ -40,6 +44,7 @@ def test_what_a_replay_could_not_save_is_not_put_down_to_a_missing_one():
     assert view.item.omission is None
 
 
+@pytest.mark.slow
 def test_sales_that_a_replay_could_not_seat_are_explained_by_the_lack_of_seats():
     text = FUND.replace("bank, accounts: 1, opening: 9000, sums: 50..50, withdraw", "tickets, seats: 50, reserve")
     text = text.replace("overdraft: 5, money-made: 2", "lost-seat: 4, no-seat: 4")
@@ -47,6 +52,7 @@ def test_sales_that_a_replay_could_not_seat_are_explained_by_the_lack_of_seats()
     assert (item.kind, item.reason) == ("lost-seat", NoSeatLeft(("n1",)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("moves", "undo", "until_s"),
     [
@@ -60,6 +66,7 @@ def test_a_switch_that_was_left_on_is_named(moves, undo, until_s):
     assert (omission.move.text, omission.until_us // 1_000_000) == (undo, until_s)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("moves", [["5s freeze n1", "10s thaw n1"], ["11s freeze n1"]])
 def test_a_prompt_undo_or_a_freeze_after_the_heal_is_not_left_on(moves):
     item = play(*moves)[2].item

@@ -45,6 +45,7 @@ def run():
     return CHOICES.run(LEVEL)
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
 @pytest.mark.parametrize("events", [20_000, 250_000])
 def test_snapshots_change_no_account_and_leave_no_process(run, monkeypatch, events):
@@ -63,11 +64,13 @@ def test_snapshots_change_no_account_and_leave_no_process(run, monkeypatch, even
             os.kill(snapshot.pid, 0)
 
 
+@pytest.mark.slow
 def test_a_refused_move_stays_out_of_the_reruns(run):
     assert [move.done for move in run.result.moves] == [True, False]
     assert account_of(run) == account_of(replace(CHOICES, moves=CHOICES.moves[:1]).run(LEVEL))
 
 
+@pytest.mark.slow
 def test_steps_give_the_same_account_even_between_those_of_another_run(run):
     steps = account_for_result(LEVEL, CHOICES, None)
     other = account_for_result(LEVEL, RunChoices("raft", "FIG"), None)
@@ -81,6 +84,7 @@ def test_steps_give_the_same_account_even_between_those_of_another_run(run):
     assert final.history_digest == run.result.history_digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", ["KIWI", "FIG", "PEAR"])
 def test_leaving_a_fault_out_does_not_redraw_the_sides_of_a_later_one(seed):
     run = run_level(LEVEL, seed=seed)
@@ -90,6 +94,7 @@ def test_leaving_a_fault_out_does_not_redraw_the_sides_of_a_later_one(seed):
     assert [active.target for active in session.nemesis.begun] == [run.session.nemesis.begun[1].target]
 
 
+@pytest.mark.slow
 def test_a_stopped_run_is_accounted_for_as_far_as_it_went():
     run = CHOICES.run(LEVEL, until_us=5_000_000)
     [item] = account_of(run).items
@@ -97,6 +102,7 @@ def test_a_stopped_run_is_accounted_for_as_far_as_it_went():
     assert [cause.at_us for cause in item.causes] == [3_000_000]
 
 
+@pytest.mark.slow
 def test_causes_are_found_although_a_hook_of_the_strategy_raises(run, monkeypatch, capsys):
     expected = [item.causes for item in account_of(run).items]
     monkeypatch.setattr(run.config.strategy, "leader_word", lambda: 1 / 0)
@@ -105,6 +111,7 @@ def test_causes_are_found_although_a_hook_of_the_strategy_raises(run, monkeypatc
     assert "ZeroDivisionError" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
 def test_strategy_that_writes_to_an_open_file_gets_the_same_account(run, monkeypatch, tmp_path):
     expected = account_of(run)

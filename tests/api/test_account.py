@@ -48,6 +48,7 @@ def test_a_run_that_can_not_be_repeated_is_undecided():
         replace(capgame.run(LEVEL), history_digest="0").account()
 
 
+@pytest.mark.slow
 def test_the_json_has_the_same_items_but_only_on_request(tmp_path, capsys):
     path = tmp_path / "lab.yaml"
     path.write_text(LEVEL, encoding="utf-8")

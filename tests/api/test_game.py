@@ -172,6 +172,7 @@ def test_observation_under_fog_does_not_depend_on_step_size():
     assert "down" not in [node.state for node in whole.observe().nodes.values()]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("call", "message"),
     [

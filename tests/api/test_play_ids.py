@@ -14,6 +14,7 @@ plays:
 """
 
 
+@pytest.mark.slow
 def test_a_play_with_colons_in_its_name_is_found(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")  # others' plugins would be imported anew for each run
     path = pytester.makefile(".playtest.YAML", mine=PLAYS)

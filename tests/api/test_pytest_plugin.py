@@ -67,6 +67,7 @@ def test_level_in_the_root_folder_is_collected(project: pytest.Pytester) -> None
     found.stdout.fnmatch_lines(["mine.yaml::reference", "7 tests collected*"])
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     "asked",
     [
@@ -117,6 +118,7 @@ def test_failure_shows_expected_actual_time_and_rerun_command(project: pytest.Py
     assert "truth is 100%" not in found.stdout.str()
 
 
+@pytest.mark.slow
 def test_failure_of_a_level_play_suggests_the_play_option(project: pytest.Pytester) -> None:
     found = project.runpytest_inprocess(*PLUGIN, "mine.yaml::idle")
     found.assert_outcomes(failed=1)
@@ -220,6 +222,7 @@ def test_plugin_ignores_unreadable_files(other_project: pytest.Pytester, monkeyp
     other_project.runpytest_inprocess(*PLUGIN).assert_outcomes(passed=1)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     "text",
     [
@@ -241,6 +244,7 @@ def test_a_foreign_playtest_fails_alone_even_if_it_is_named(other_project: pytes
     found.assert_outcomes(passed=1, failed=1)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("suffix", "level", "claim", "outcomes"),
     [

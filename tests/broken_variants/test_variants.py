@@ -42,6 +42,7 @@ def test_broken_variant_is_caught_with_a_short_script(twin: Twin) -> None:
     assert caught is not None
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("numbers", seeds(1, 10))
 @pytest.mark.parametrize("name", sample_cases(TWINS, 10))
 def test_unbroken_original_passes_the_same_random_faults(name: str, numbers: range) -> None:

@@ -36,6 +36,7 @@ def test_offer_that_is_lost_by_the_first_page_has_a_warning():
     assert "pb-async" not in winning_offers(level)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", sample_cases(level_names(), 11))
 def test_first_page_comes_before_the_shift_is_lost(name):
     assert unfair(name, 1) == []

@@ -18,6 +18,7 @@ def test_a_plan_from_the_forecast_earns_three_stars_only_on_its_kind_of_night(na
     assert capgame.run(level, strategy=result.offer, moves=moves, seed=other).stars < 3
 
 
+@pytest.mark.slow
 def test_the_reference_picks_its_strategy_by_cause():
     level = capgame.load_level("rain-or-shine")
     seeds = (next(seeds_with_cause(level, cause.name)) for cause in level.causes)

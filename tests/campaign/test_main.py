@@ -106,6 +106,7 @@ def test_the_first_two_levels_are_one_partition_with_opposite_answers():
     assert set(winning_moves(second)) == {AVAILABILITY}
 
 
+@pytest.mark.slow
 def test_consistency_costs_time_without_a_fault():
     level = campaign()[2]
     assert not level.faults

@@ -33,6 +33,7 @@ def without(recorded, identity):
     return [op for op in recorded.operations if op.id != identity]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("few", seeds(24, 1_000))
 @pytest.mark.parametrize("model", SERVED)
 def test_removing_the_blamed_operation_makes_the_history_valid_if_any_single_removal_does(model, few):

@@ -131,6 +131,7 @@ KEEPS = {"register": register_keeps, "set": set_keeps, "tickets": tickets_keep}
 RUNS = [pytest.param(chunk, marks=pytest.mark.soak if chunk else []) for chunk in range(CHUNKS)]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("chunk", RUNS)
 @pytest.mark.parametrize("name", KEEPS)
 def test_durability_matches_brute_force(name, chunk):
@@ -175,6 +176,7 @@ def test_convergence_requires_equal_final_reads_unless_an_update_is_indeterminat
     assert len(verdicts) == 3, verdicts
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", OBJECTS)
 @pytest.mark.parametrize("check", [final_read_models.check_durability, final_read_models.check_convergence])
 def test_a_small_budget_gives_unknown_but_never_a_wrong_verdict(check, name):

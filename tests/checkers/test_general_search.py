@@ -61,6 +61,7 @@ class NullChecker:
         return None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("numbers", seeds(500, 4_000))
 def test_cas_register_verdicts_match_brute_force(numbers):
     found = Counter()
@@ -134,6 +135,7 @@ def random_calls(rng, asked, keys):
     return calls
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", OBJECTS)
 def test_verdicts_match_brute_force_for_every_object_type(name):
     thing, asked = OBJECTS[name]
@@ -165,6 +167,7 @@ def test_a_search_resumed_step_by_step_equals_an_uninterrupted_one():
 CHARGED_DIFFERENTLY = {261, 507, 711, 835, 1551, 1939, 3043, 3283, 3436}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("numbers", seeds(200, 5_000))
 @pytest.mark.parametrize("cut_min", [2, 48])
 def test_online_and_offline_cas_checks_charge_the_same_operations(cut_min, numbers, monkeypatch):

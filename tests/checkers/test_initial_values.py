@@ -92,6 +92,7 @@ def judged(model, operations, beginnings):
     return result.verdict.value
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("model", CASES)
 @pytest.mark.parametrize("numbers", seeds(50, 1_000))
 def test_with_unknown_initial_values_a_history_is_valid_if_any_value_explains_it(model, numbers):

@@ -144,6 +144,7 @@ def _of(element, there, op):
     return kept(op, element, there)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("few", seeds(100, 1_000))
 @pytest.mark.parametrize("model", DEFINITIONS)
 def test_verdict_matches_the_reference_checker(model, few):

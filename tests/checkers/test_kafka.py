@@ -315,6 +315,7 @@ def test_a_correct_store_is_always_valid(few: range) -> None:
         assert (found.verdict.value, found.anomalies) == ("valid", ()), seed
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("few", seeds(50, 1_000))
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_planted_fault_is_found_and_named(fault: str, few: range) -> None:

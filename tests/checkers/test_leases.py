@@ -149,6 +149,7 @@ def has_legal_order(steps):
     return False
 
 
+@pytest.mark.slow
 def test_the_verdict_is_that_of_a_search_through_every_order():
     verdicts = []
     for seed in range(1500):
@@ -158,6 +159,7 @@ def test_the_verdict_is_that_of_a_search_through_every_order():
     assert 0.2 < sum(verdicts) / len(verdicts) < 0.8
 
 
+@pytest.mark.slow
 def test_with_acquires_that_outlast_a_lease_no_legal_history_is_blamed():
     histories = [random_steps(Random(seed), longest_acquire=3 * TTL) for seed in range(1500)]
     blamed_histories = [steps for steps in histories if blamed(*steps, ttl_us=TTL)]

@@ -28,6 +28,7 @@ def right_without(model, recorded, aside):
     return MODELS[model].judge(replace(recorded, operations=operations), CheckBudget()).verdict is Verdict.VALID
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("model", SERVED)
 def test_minimum_anomaly_count_matches_brute_force(model):
     reported = 0

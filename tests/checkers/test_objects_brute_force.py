@@ -197,6 +197,7 @@ def differences(model, seeds):
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("chunk", range(PLAIN))
 @pytest.mark.parametrize("model", MODELS)
 def test_checker_matches_brute_force(model, chunk):
@@ -210,6 +211,7 @@ def test_checker_matches_brute_force_on_many_seeds(model, chunk):
     assert differences(model, range(chunk * CHUNK, (chunk + 1) * CHUNK)) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("numbers", seeds(300, 5_000))
 @pytest.mark.parametrize("model", MODELS)
 def test_online_and_offline_checks_charge_the_same_operations(model, numbers):
@@ -220,6 +222,7 @@ def test_online_and_offline_checks_charge_the_same_operations(model, numbers):
         assert list(judged(model, operations).anomalies) == feed.charges, seed
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("model", MODELS)
 def test_random_histories_include_valid_invalid_and_indeterminate_cases(model):
     run = MODELS[model][0]
@@ -229,6 +232,7 @@ def test_random_histories_include_valid_invalid_and_indeterminate_cases(model):
     assert any(op.completion is Completion.INFO for operations in histories for op in operations)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("numbers", seeds(80, 400))
 @pytest.mark.parametrize("model", MODELS)
 def test_a_small_budget_gives_unknown_but_never_a_wrong_verdict(model, numbers):
@@ -268,6 +272,7 @@ BROKEN_VARIANTS = {
 }
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("variant", BROKEN_VARIANTS)
 def test_brute_force_catches_a_checker_with_one_rule_removed(variant, monkeypatch):
     model, owner, name, broken = BROKEN_VARIANTS[variant]

@@ -67,6 +67,7 @@ def verdict(model, operations):
     return MODELS[model].check(RecordedHistory(operations), CheckBudget()).verdict
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("numbers", seeds(PLAIN, RUNS))
 @pytest.mark.parametrize("model", JUDGES)
 def test_the_first_anomaly_is_reported_as_soon_as_the_prefix_is_invalid(model, numbers):
@@ -81,6 +82,7 @@ def test_the_first_anomaly_is_reported_as_soon_as_the_prefix_is_invalid(model, n
                 assert verdict(model, until(operations, op.returned)) is expected, (seed, op.id)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("numbers", seeds(PLAIN, RUNS))
 @pytest.mark.parametrize("model", JUDGES)
 def test_online_and_offline_checks_charge_the_same_operations(model, numbers):

@@ -37,6 +37,7 @@ def test_online_check_and_brute_force_charge_the_same_operations(numbers):
     assert not list(differences(RegisterChecker, numbers))
 
 
+@pytest.mark.slow
 @RUNS
 def test_online_and_offline_checks_charge_the_same_operations(numbers):
     for seed in numbers:
@@ -46,6 +47,7 @@ def test_online_and_offline_checks_charge_the_same_operations(numbers):
         ), seed
 
 
+@pytest.mark.slow
 def test_random_histories_include_both_verdicts_and_every_register_anomaly():
     stores = [run(seed) for seed in range(1_000)]
     verdicts = Counter(search.check(store.history.operations) for store in stores)
@@ -105,6 +107,7 @@ class BelievesFailedWrites(BrokenChecker):
         return None if op.f == "write" and op.completion is Completion.FAIL else super().complete(op)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("variant", BrokenChecker.__subclasses__())
 def test_brute_force_catches_a_checker_with_one_rule_removed(variant):
     assert any(differences(variant, range(1_000)))

@@ -82,6 +82,7 @@ def test_planted_anomalies_cover_every_kind_and_model(planted):
     assert set(Counter(model for model, _, _, _ in planted)) == set(SERVED)
 
 
+@pytest.mark.slow
 def test_every_planted_anomaly_that_brute_force_confirms_is_caught(planted):
     missed = [it[:2] for it in planted if MODELS[it[0]].check(it[2], CheckBudget()).verdict is not Verdict.INVALID]
     assert missed == []

@@ -82,6 +82,7 @@ RUNS = [
 ]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("case", "chunk"), RUNS)
 def test_verdict_matches_brute_force(case, chunk):
     model, history, truth = CASES[case]
@@ -96,6 +97,7 @@ def test_verdict_matches_brute_force(case, chunk):
     assert min(verdicts[Verdict.VALID], verdicts[Verdict.INVALID]) >= 0.1 * CHUNK, verdicts
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("numbers", seeds(200, 1_500))
 @pytest.mark.parametrize("model", ["sequential", "causal-convergence", "causal", "sessions"])
 def test_verdict_matches_brute_force_on_histories_with_causal_violations(model, numbers):
@@ -138,6 +140,7 @@ def test_a_linearizable_history_with_cas_is_sequential(numbers):
             assert judged("sequential", operations) is Verdict.VALID, seed
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("numbers", seeds(100, 600))
 @pytest.mark.parametrize("case", CASES)
 def test_dropping_a_read_keeps_a_valid_history_valid(case, numbers):
@@ -150,6 +153,7 @@ def test_dropping_a_read_keeps_a_valid_history_valid(case, numbers):
                 assert judged(model, fewer, initial(model)) is Verdict.VALID, (seed, read.id)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("numbers", seeds(60, 400))
 @pytest.mark.parametrize("case", CASES)
 def test_a_small_budget_gives_unknown_but_never_a_wrong_verdict(case, numbers):

@@ -38,6 +38,7 @@ def _failed(op, rng):
     return replace(op, completion=rng.choice([Completion.FAIL, Completion.INFO]), value=value, no="")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("few", seeds(50, 1_000))
 @pytest.mark.parametrize("model", sorted({*random_models.ALL, *DEFINITIONS}))
 def test_an_untested_history_is_never_invalid(model, few) -> None:

@@ -84,6 +84,7 @@ def unfounded(operations):
     return any(made.get((op.key, value), op) is op and value != 0 for op, value in claims if not op.no)
 
 
+@pytest.mark.sampled
 def test_a_witness_is_a_part_of_the_history(explained):
     model, found = explained
     for recorded, explanation in found:

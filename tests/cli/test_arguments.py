@@ -97,6 +97,7 @@ def test_a_folder_with_a_broken_level_is_refused_before_the_game_opens(
     assert gc.isenabled()  # or every later test leaves its runs in memory: gigabytes
 
 
+@pytest.mark.slow
 @needs_posix_shell
 def test_closed_stdin_is_not_treated_as_a_terminal() -> None:
     """`sys.stdin` is None when the shell closes it."""
@@ -106,6 +107,7 @@ def test_closed_stdin_is_not_treated_as_a_terminal() -> None:
     assert (completed.returncode, completed.stdout) == (2, b"")
 
 
+@pytest.mark.slow
 def test_broken_pipe_prints_no_error() -> None:
     reader, writer = os.pipe()
     os.close(reader)
@@ -114,6 +116,7 @@ def test_broken_pipe_prints_no_error() -> None:
     assert completed.stderr == b""
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs /dev/full")
 def test_full_disk_exits_2_with_one_line() -> None:
     with Path("/dev/full").open("w") as full:

@@ -82,6 +82,7 @@ def test_cases_cover_every_model() -> None:
     assert {*ASKED, "etcd", "versioned-register"} == set(MODELS)  # these two have formats of their own
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("model", ASKED)
 def test_history_without_a_successful_operation_is_unknown(model, check) -> None:
     for ending in ("fail", "info", ""):

@@ -74,6 +74,7 @@ def test_a_pinned_run_is_silent_and_its_printed_command_stays_pinned():
     assert shlex.split(printed) == ["capgame", "run", "first-cut@2", "--until", "1s"]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("words", "name"),
     [

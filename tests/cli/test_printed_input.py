@@ -71,6 +71,7 @@ def test_an_error_names_its_line_whatever_the_line_ends():
         lines_of("8s freeze n3\r\rnotes: 9s thaw n3")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
 def test_the_printed_moves_are_exact_and_complete(language):
     moves = [f"{second}.012345s {verb} n3" for second, verb in enumerate(["freeze", "thaw"] * 6, 1)]

@@ -41,6 +41,7 @@ def test_verified_replay_prints_its_level_offer_seed_and_outcome(saved: str) -> 
     )
 
 
+@pytest.mark.slow
 def test_json_equals_the_result_of_the_run(saved: str) -> None:
     """Except for the wall time."""
     completed = capgame("replay", "-", "--json", "--verify", given=saved)
@@ -89,6 +90,7 @@ def test_custom_level_with_a_shipped_id_is_flagged(tmp_path: Path) -> None:
     assert quote("cli.own-level") in completed.stderr
 
 
+@pytest.mark.slow
 def test_printed_share_code_verifies(saved: str) -> None:
     """As an argument, and on standard input with a chat's quoting and line breaks."""
     *lines, last = capgame("replay", "-", given=saved).stdout.splitlines()

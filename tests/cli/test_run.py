@@ -141,6 +141,7 @@ def test_unknown_level_exits_2_and_suggests_the_nearest(capsys: pytest.CaptureFi
     assert quote("errors.did-you-mean", names="first-cut") in QuotableText(capsys.readouterr().err)
 
 
+@pytest.mark.slow
 def test_frontier_shows_every_offer(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> None:
     """As a table and as JSON; a terminal also gets a chart."""
     assert run(["frontier", "first-cut"]) == 0
@@ -172,6 +173,7 @@ def test_saved_path_is_printed_only_on_a_terminal_without_json(
     assert capsys.readouterr().err.split() == (tr("cli.saved", path=kept).split() if says else [])
 
 
+@pytest.mark.slow
 def test_a_saved_run_verifies_until_it_is_changed(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """Exit 0 as saved, 1 with a changed score, and 2 for garbage."""
     kept = tmp_path / "mine.capreplay"

@@ -22,6 +22,7 @@ pool.submit(partial(subprocess.call, ["sh", "-c", f"kill -9 {{os.getpid()}}; sle
 """
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux kills a busy worker when its parent dies")
 @pytest.mark.parametrize("copies", [False, True], ids=["begun anew", "copies"])
 def test_workers_exit_when_their_parent_dies(copies: bool) -> None:

@@ -43,6 +43,7 @@ def test_advice_starts_its_own_line_if_the_message_wraps():
     assert wrap_message("x" * 70 + " — add a key") == ["x" * 70, "  — add a key"]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("filler", ["a ", "错"])
 @pytest.mark.parametrize(
     "piece",

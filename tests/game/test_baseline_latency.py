@@ -49,6 +49,7 @@ def calm(level: Level, knobs: dict[str, str]) -> Level:
     return replace(level, faults=(), pages=(), duration_us=20 * S, plan_knobs=tuple(knobs))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", sample_cases(CASES, 12))
 def test_baseline_latency_matches_the_median_of_a_run(name: str) -> None:
     """Within 2 ms or 10%, for every group and operation."""

@@ -72,6 +72,7 @@ async def drive(session: Session, cuts: list[int]) -> None:
     await session.settle()
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", ["raft", "primary-backup"])
 @pytest.mark.parametrize("kernel", ["stepped", "live"])
 def test_result_does_not_depend_on_step_boundaries(strategy: str, kernel: str) -> None:

@@ -41,6 +41,7 @@ def test_bank_stops_when_the_directory_loses_its_quorum() -> None:
     assert any(tr_reason("the lease of c3 is over") in sentence for sentence in why)
 
 
+@pytest.mark.slow
 def test_bank_serves_again_when_the_directory_regains_a_quorum() -> None:
     _, offered = served(played(), range(75, 90))
     in_time = served(played(), range(75, 90))[0]

@@ -58,6 +58,7 @@ def test_fencing_resource_refuses_the_paused_holder() -> None:
     assert "has seen token" in refused.why
 
 
+@pytest.mark.slow
 def test_lock_tokens_strictly_increase() -> None:
     tokens: dict[str, list[int]] = {}
     for op in sorted(operations(played("raft"), "acquire"), key=lambda op: op.returned or 0):
@@ -104,6 +105,7 @@ score: {{uptime: 50%}}
 """
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("offer", ["is: raft, leader: n1", "is: chain", "is: primary-backup, primary: n1"])
 def test_clock_jump_does_not_end_a_lease(offer: str) -> None:
     """No worker pauses here, and the leader's wall clock jumps ten seconds ahead."""
@@ -195,6 +197,7 @@ def test_job_longer_than_its_deadline_makes_every_bound_zero() -> None:
     assert set(astuple(run_level(load_text(long)).result.uptime.ceilings)) == {0.0}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("offer", ["raft", "fenced"])
 def test_grants_of_one_lock_never_overlap(offer: str) -> None:
     """A release or a full lease lies between them."""

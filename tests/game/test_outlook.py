@@ -182,6 +182,7 @@ def test_an_unannounced_crowd_makes_an_estimate_even_if_it_will_not_change():
     assert not known_night(hall(), S).is_estimate
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("move", "undo"), [("freeze n1", "thaw n1"), ("drain n2", "undrain n2"), ("shed web 50", "shed web 0")]
 )
@@ -198,6 +199,7 @@ def test_the_clean_up_waits_for_the_last_of_overlapping_cuts():
     assert clean_up(outlook(level, 3, "freeze n1")) == ["15.5s thaw n1"]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("options", "verbs"),
     [

@@ -41,6 +41,7 @@ def left_alone() -> HeadlessRun:
     return run_level(LEVEL)
 
 
+@pytest.mark.slow
 def test_offers_are_all_combinations_of_the_product_offers() -> None:
     assert [offer.name for offer in LEVEL.offers] == [
         "prices=pb-async,bank=raft", "prices=pb-async,bank=majority",
@@ -77,6 +78,7 @@ def test_a_knob_belongs_to_its_product() -> None:
     assert (one, other) == ("primary", "index")
 
 
+@pytest.mark.slow
 def test_faults_and_fences_affect_all_products_of_a_machine() -> None:
     run = played(moves=["5s fence n2"], until_us=15_000_000)
     for service in run.session.services:
@@ -103,6 +105,7 @@ faults: [{at: 5s, crash: WORD}]
 """.replace("OWN", "deadline: 400ms, score: {uptime: 50%}").replace("IT", "primary-backup")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("turned", [False, True])
 @pytest.mark.parametrize(("word", "node"), [("leader", "n2"), ("primary", "n3")])
 def test_leader_or_primary_refers_to_the_first_product_that_has_one(word: str, node: str, turned: bool) -> None:
@@ -158,6 +161,7 @@ def test_invalid_product_choice_is_rejected(choice: dict[str, object], complaint
         configure_run(LEVEL, **choice)  # type: ignore[arg-type]
 
 
+@pytest.mark.slow
 def test_text_report_lists_every_product() -> None:
     page = QuotableText(debrief_text(played().result, LEVEL, DebriefSummary(Account())))
     prices, bank = played().result.products

@@ -53,6 +53,7 @@ def test_tickets_beyond_the_seats_are_charged_at_the_end_and_not_as_oversold():
     assert (run.result.counts, run.result.truth.spent) == ({"no-seat": 40}, 200)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("count", "unseated"), [(1, 39), (39, 1), (40, 0), (41, 0)])
 def test_too_few_and_too_many_refunds_both_cost(count, unseated):
     result = play(f"11s refund {count}", rate="{0s: 10/s, 8s: 0/s}").result
@@ -60,6 +61,7 @@ def test_too_few_and_too_many_refunds_both_cost(count, unseated):
     assert result.truth.spent == 2 * count + 5 * unseated
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", ["crdt", "raft", "primary-backup", "escrow", "chain"])
 def test_a_refund_cancels_the_newest_tickets_on_every_replica(strategy):
     run = play("8s refund 7", strategy=strategy, faults="", seats=500, rate="{0s: 5/s, 6s: 0/s}")
@@ -104,6 +106,7 @@ def test_a_refund_needs_a_replica_that_takes_updates():
     assert play(*frozen, "3s thaw n2", "3s refund 2").result.counts["refund"] == 2
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("at", "why"),
     [("6999ms", "refunds open at 0:07"), ("7s", ""), ("9s", ""), ("9001ms", "refunds closed at 0:09")],
@@ -118,6 +121,7 @@ def test_a_window_that_ends_before_it_starts_is_refused():
         level(window=", refund-window: {from: 9s, until: 7s}")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("score", "counts"),
     [

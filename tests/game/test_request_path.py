@@ -40,6 +40,7 @@ def play(session):
     return [session.request_report(index) for index in (0, 1)]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", ["raft", "majority", "quorum", "primary-backup", "chain", "crdt", "causal"])
 def test_live_path_equals_the_one_from_a_full_recording_and_tracing_keeps_the_digest(strategy):
     cut = "{at: 900ms, for: 600ms, cut: n3 | n1 n2}"

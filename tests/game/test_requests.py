@@ -110,6 +110,7 @@ def test_the_checker_finds_a_stale_read_and_the_replicas_show_why():
     assert any(hop.target == "n3" and not hop.lost for hop in session.request_report(1).path)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("at_ms", range(1000, 1100, 10))
 def test_the_path_of_a_raft_read_shows_the_round_that_confirmed_the_leader(at_ms):
     session = session_of(text_of(rate="40/s"))

@@ -49,6 +49,7 @@ RUNS = {
 # ── sums
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", RUNS)
 def test_request_totals_add_up(name: str) -> None:
     """Per second and overall, and the causes cover all unserved requests."""

@@ -58,6 +58,7 @@ def test_under_linearizable_each_hold_that_begins_inside_another_is_wrong():
     assert not run.result.won
 
 
+@pytest.mark.slow
 def test_under_the_invariant_fencing_tokens_prevent_every_wrong_job_and_raise_the_score():
     careless, fenced = played("invariant").result, played("invariant", tokens="on").result
     assert 0 < careless.counts["double-execution"] < 29
@@ -66,12 +67,14 @@ def test_under_the_invariant_fencing_tokens_prevent_every_wrong_job_and_raise_th
     assert fenced.score > careless.score
 
 
+@pytest.mark.slow
 def test_the_account_blames_the_cut_and_explains_it_by_two_primaries():
     item = account_of(played("linearizable")).main_item
     assert [cause.fault.word for cause in item.causes] == ["cut"]
     assert item.reason.name == "two-leaders"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("suffix", [".edn", ".jsonl"])
 @pytest.mark.parametrize("model", MODELS)
 def test_check_finds_the_same_anomalies_in_the_exported_history(tmp_path, model, suffix):
@@ -113,6 +116,7 @@ score: {uptime: 10%}
 """
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("seed", ["KIWI", "OWL", "FIG"])
 def test_naps_a_fast_clock_a_shorter_lease_and_a_new_leader_are_no_double_grant(seed):
     run = run_level(level_under("linearizable", ONE_SERVICE), seed=seed, moves=["9s tune ttl 300ms"], traced=False)
@@ -120,6 +124,7 @@ def test_naps_a_fast_clock_a_shorter_lease_and_a_new_leader_are_no_double_grant(
     assert run.result.uptime.in_time > 40
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["raft", "chain", "primary-backup"])
 def test_the_grants_of_every_built_in_lock_service_are_checked(tmp_path, strategy):
     text = TWO_PRIMARIES.replace("primary-backup: {primary: n1, fencing: off,", f"{strategy}: {{")
@@ -134,6 +139,7 @@ class ShortLeases(PrimaryBackup):
     knobs = PrimaryBackup.knobs | declare_knobs(replace(TTL, default="1s"))
 
 
+@pytest.mark.slow
 def test_a_subclass_with_another_default_lease_is_judged_like_its_base():
     text = TWO_PRIMARIES.replace("primary: n1, fencing: off, ", "")
     level = level_under("linearizable", text)

@@ -113,12 +113,14 @@ def counts(strategy, workload, model):
     return found
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("workload", OBJECTS.values(), ids=OBJECTS)
 def test_the_model_decides_whether_an_old_answer_is_wrong(workload):
     assert counts("is: crdt", workload, "linearizable").keys() == {"stale-read"}
     assert counts("is: crdt", workload, "eventual") == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("workload", OBJECTS.values(), ids=OBJECTS)
 def test_session_guarantees_break_when_customers_change_replicas(workload):
     roaming = f"{workload}, roaming: 50%"

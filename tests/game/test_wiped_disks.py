@@ -49,6 +49,7 @@ def primaries(run):
     return [reign.node for reign in run.session.cluster.reigns]
 
 
+@pytest.mark.slow
 def test_monitor_promotes_a_full_replica_and_not_the_wiped_one():
     run = played(SURE, wipe("n1"), monitor=ROBOT)
     assert run.result.counts == {}
@@ -68,6 +69,7 @@ def test_wiped_replica_can_be_promoted_once_it_has_caught_up():
     assert primaries(run)[:2] == ["n1", "n2"]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", ["raft", "chain", "primary-backup"])
 def test_write_on_no_disk_is_lost_even_if_no_node_answers(strategy):
     run = played(f"is: {strategy}", wipe("n1 n2 n3"))
@@ -78,6 +80,7 @@ def test_write_on_no_disk_is_lost_even_if_no_node_answers(strategy):
     assert promised
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("workload", WORKLOADS)
 @pytest.mark.parametrize("strategy", ["is: raft", "is: primary-backup, replication: sync"])
 def test_write_on_one_unresponsive_disk_is_not_lost(strategy, workload):

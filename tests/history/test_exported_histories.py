@@ -54,6 +54,7 @@ def test_only_the_game_blames_a_read_that_goes_back_from_a_stale_one():
     hold("quorum", [48], 14_000_000)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", sample_cases(STRATEGIES, 4))
 def test_offline_verdict_matches_the_live_one(strategy):
     hold(strategy, FEW, 15_000_000)

@@ -106,6 +106,7 @@ SLIPS: dict[str, Callable[[list[Row], random.Random], str]] = {
 }
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("slip", SLIPS)
 @pytest.mark.parametrize("numbers", seeds(50, 1_000))
 def test_a_format_variation_changes_neither_verdict_nor_charges(slip: str, numbers: range) -> None:

@@ -23,6 +23,7 @@ INVOKE = b"{:process 3, :type :invoke, :f :write, :value 1}\n"
 READ = b"{:process 3, :type :invoke, :f :read, :value nil}\n"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("content", "message"),
     [

@@ -40,6 +40,7 @@ def asked() -> list[tuple[str, set[str]]]:
     ]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("room", ROOMS)
 def test_catalogue_has_unique_ids_and_parses_as_in_polib(room: str) -> None:
     entries = polib.pofile(str(i18n.CATALOGUE_FOLDER / f"{room}.po"))

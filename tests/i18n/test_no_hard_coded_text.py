@@ -91,6 +91,7 @@ def sentences(source: str) -> Iterator[tuple[int, str]]:
                 yield node.lineno, text
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("room", DONE)
 def test_no_user_facing_text_is_hard_coded(room: str) -> None:
     paths = sorted(TOP.glob(room))

@@ -49,6 +49,7 @@ async def test_the_best_moves_are_tried_under_the_players_strategy_whatever_the_
     assert third_star(analysis) == "★★★ needs 700: your strategy, with the right moves."
 
 
+@pytest.mark.slow
 async def test_an_offer_without_a_best_play_gets_the_best_moves_and_a_row_without_moves_says_so(tmp_path):
     level = load_text(TEXT)
     async with result_on_screen(tmp_path, level, RunChoices("raft", level.seed)) as (player, _):
@@ -61,11 +62,13 @@ async def test_an_offer_without_a_best_play_gets_the_best_moves_and_a_row_withou
         assert "no moves" in near
 
 
+@pytest.mark.slow
 async def test_a_level_that_allows_no_moves_does_not_mention_them():
     analysis = await analyse(find_level("sold-out"), "crdt")
     assert [row.remark for row in analysis.table.others] == [""]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("moves", "can_show"), [((), True), (("2s route eu n1",), False)], ids=["idle", "as good"])
 async def test_a_night_without_three_stars_says_so_and_offers_to_show_only_a_better_play(tmp_path, moves, can_show):
     level = load_text(TEXT.replace("[600, 700]", "[600, 999]").replace(OTHER_OFFERS, ""))

@@ -53,6 +53,7 @@ def test_forcing_a_second_cluster_is_charged_for_every_ticket():
     assert run.result.outcome == "lost"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("workload", WORKLOADS)
 def test_a_forced_fork_is_charged_for_the_updates_since_the_cut_and_no_earlier_ones(workload):
     run = play("force", "9s force n1", workload=(TICKETS, workload), cut=("at: 1s, for: 15s", "at: 8s"))
@@ -69,6 +70,7 @@ def test_fencing_every_node_repairs_nothing(workload):
     assert fenced.result.outcome == "lost"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("workload", WORKLOADS[1:3])
 @pytest.mark.parametrize("fenced", ["n1", "n2"])
 def test_writes_on_a_fenced_side_do_not_hide_behind_later_writes_of_the_other(workload, fenced):
@@ -197,6 +199,7 @@ def test_an_early_replay_does_not_spoil_a_later_recovery():
     assert (twice.outcome, twice.counts, twice.score) == ("won", {"refund": 60}, once.score)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("cancels_in_cut", "extra_move", "tickets"),
     [(False, (), (8,)), (False, ("11s refund 1",), ()), (True, (), ())],

@@ -42,6 +42,7 @@ def test_a_read_that_misses_its_own_write_costs_no_less_than_one_that_only_goes_
     assert worse.score == milder.score == 181
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("model", ["sessions", "linearizable"])
 @pytest.mark.parametrize(("workload", "update", "read"), WORKLOADS)
 def test_each_old_read_costs_the_dearest_guarantee_that_it_breaks(workload, update, read, model):

@@ -32,6 +32,7 @@ def test_wiping_a_resurrected_item_does_not_apply_its_removal():
     assert wiped.result.score <= plain.result.score == 181
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("order", list(permutations(NODES)), ids=" ".join)
 def test_wiping_before_the_heal_loses_the_removal_in_any_order(order):
     assert charges(play("wipe-cart", *wipe(order), cut=ENDLESS_CUT))[2] == ("resurrected-item", 9)
@@ -69,6 +70,7 @@ def test_promoting_a_backup_that_never_had_the_item_does_not_apply_its_removal()
     assert charges(play("wipe-cart", "16s promote n3", **changes | {"cuts": ("at: 2s", "at: 0.5s")})) == {}
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", ["crdt: {}", SIBLINGS, "raft: {leader: n1}"])
 @pytest.mark.parametrize("add", ["", "  - {at: 4.5s, to: n1, op: add, key: x, value: 2}\n"], ids=["empty", "one item"])
 def test_replacing_one_node_after_another_keeps_a_removal_that_the_first_had_missed(strategy, add):
@@ -85,6 +87,7 @@ def test_a_removal_that_every_replica_had_applied_is_not_lost_with_them():
     assert charges(play("wipe-cart", *wipe(), strategy=(SIBLINGS, "crdt: {}"))) == {3: ("lost-add", 1)}
 
 
+@pytest.mark.slow
 def test_wiping_a_fork_keeps_the_price_of_what_had_diverged():
     plain, wiped = play("wipe-fork", FORK), play("wipe-fork", FORK, *wipe())
     assert charges(plain) == {3: ("diverged-write", 9), 4: ("diverged-write", 9)}
@@ -93,6 +96,7 @@ def test_wiping_a_fork_keeps_the_price_of_what_had_diverged():
     assert wiped.result.ledger.lost == 4
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("prices", "charge"), [("", ("diverged-write", 9)), ("money-lost: 20, ", ("money-lost", 20))])
 @pytest.mark.parametrize("verb", ["fence", "replace"])
 def test_ending_a_fork_costs_the_dearer_of_divergence_and_loss(verb, prices, charge):
@@ -116,6 +120,7 @@ def test_a_wipe_does_not_restore_no_split_brain(late):
     assert result.contracts == {"no-split-brain": "broken"}
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("prices", "price"), [("diverged-write: 9", 9), ("diverged-write: 2, lost-write: 9", 2)])
 @pytest.mark.parametrize("node", ["n1", "n2"])
 def test_a_write_of_a_split_brain_has_one_price_whichever_side_is_promoted_last(node, prices, price):
@@ -132,6 +137,7 @@ def test_a_failover_after_a_split_brain_has_ended_loses_writes_at_the_plain_pric
     assert charges(run) == {1: ("diverged-write", 9), 10: ("lost-write", 1)}
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("workload", "strategy", "fault", "kind"),
     [
@@ -186,6 +192,7 @@ def test_two_failovers_after_a_crash_are_no_split_brain():
     assert (result.counts, result.contracts) == ({"lost-write": 1}, {"no-split-brain": "kept"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "kind"), [("merged-oversell", "oversold"), ("sums-cancel", "money-made")])
 def test_a_wipe_restores_neither_no_oversell_nor_money_conserved(name, kind):
     plain, wiped = play(name).result, play(name, *wipe()).result
@@ -243,6 +250,7 @@ requests:
     return run_level(parse_level(text.encode(), "one-seat.yaml"), moves=moves, traced=False)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("cancelled", "unseated"), [((), [2, 3]), ((1,), [3]), ((3,), [2]), ((1, 2), [])], ids=str)
 @pytest.mark.parametrize("early", [[], ["8s replace n4"]], ids=["plain", "read while overbooked"])
 def test_a_sale_that_got_a_seat_before_the_wipe_costs_only_its_loss(cancelled, unseated, early):

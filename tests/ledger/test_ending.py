@@ -89,6 +89,7 @@ def test_an_empty_disk_in_a_cluster_without_a_primary_only_lags(fenced):
     assert (run.result.score, fates(run)) == (939, (155, 0, 0, 0, 0))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("knobs", ["primary: n1", "old-primary: stays"])
 @pytest.mark.parametrize("late", [(), ("24.9s fence n2",)])
 def test_payments_that_are_lost_or_diverged_break_money_conserved(knobs, late):
@@ -158,6 +159,7 @@ def test_a_removed_node_with_the_same_values_leaves_the_count_exact():
 FORK = "2s promote n2"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("ending", ["20s tune old-primary steps-down", "10.5s tune old-primary steps-down"])
 @pytest.mark.parametrize("crash", ["", ", {at: 10.2s, for: 12s, crash: n1}"], ids=["running", "down"])
 def test_telling_an_old_primary_to_step_down_costs_what_fencing_it_does(ending, crash):
@@ -186,6 +188,7 @@ def test_wiped_disks_without_a_fork_are_no_split_brain(strategy):
     assert "diverged-write" not in run.result.counts
 
 
+@pytest.mark.slow
 def test_the_debrief_blames_a_missing_replay_only_for_writes_that_one_would_restore():
     changes = {"allow": ("fence", "reconcile"), "keys": ("keys: 1", "keys: 12")}
     run = play("tune-away-fork", FORK, "14s tune old-primary steps-down", **changes)

@@ -104,6 +104,7 @@ def final_sides(run):
     return list(sides.values())
 
 
+@pytest.mark.slow
 def test_every_strategy_has_an_offer():
     assert {strategy for strategy, _, _ in OFFERS} == set(BUILTIN_STRATEGIES)
 

@@ -71,6 +71,7 @@ def test_raft_loses_nothing_even_if_it_ends_without_a_quorum(numbers):
         assert harm(case.run(fault=f"{{at: 8s, crash: {first} {second}}}")) == (0, 0), number
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("number", range(10))
 def test_reading_the_ledger_does_not_change_the_run(number):
     case = generated_case(number)

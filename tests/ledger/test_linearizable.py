@@ -85,6 +85,7 @@ def is_linearizable(text, operations):
     return brute.linearizable(workload_of(text).sequential, operations)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("seeds", SEEDS)
 @pytest.mark.parametrize("workload", QUESTIONS)
 def test_no_linearizable_history_is_charged_and_no_register_history_is_missed(workload, seeds):
@@ -103,6 +104,7 @@ def test_no_linearizable_history_is_charged_and_no_register_history_is_missed(wo
         assert found == wrong
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("seeds", SEEDS)
 @pytest.mark.parametrize(
     ("workload", "question"),
@@ -138,6 +140,7 @@ def charged_jobs(operations):
     return [anomaly.operations[0] for anomaly in replay_anomalies(LockChecker(), operations, unlimited_budget())]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", SEEDS)
 def test_no_job_is_charged_that_some_order_of_the_grants_explains(seeds):
     wrong, found = set(), set()

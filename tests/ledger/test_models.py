@@ -39,6 +39,7 @@ def test_a_counter_may_gain_an_unconfirmed_add_late():
     assert blamed(scripted("counter, add: 100%", steps, "model: linearizable", faults)) == []
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("workload", "update", "read"),
     [

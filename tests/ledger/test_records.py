@@ -24,6 +24,7 @@ def records(spec, text, *values, applied=(), **copies):
     return records_of(spec, history(text), by_node(*values), by_node(*applied), **copies)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("workload", [*WORKLOADS, TICKETS])
 def test_in_a_fork_each_replica_holds_the_common_past_and_its_own_side_s_updates(workload):
     def check(session):

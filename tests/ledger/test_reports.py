@@ -40,6 +40,7 @@ def count_updates(result):
     return sum(op.f not in READ_OPERATIONS and not op.no for op in result.history().operations)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("base", "name", "moves", "score"),
     [
@@ -57,6 +58,7 @@ def test_an_empty_subclass_scores_as_its_base(base, name, moves, score):
     assert inherited.result.ledger == play(name, *moves).result.ledger
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("identity", ["", ", retry: 1, identity: off"])
 @pytest.mark.parametrize("workload", WORKLOADS)
 def test_a_user_s_report_makes_the_count_exact(workload, identity, capsys):

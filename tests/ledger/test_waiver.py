@@ -55,6 +55,7 @@ def test_a_read_before_the_lost_write_stands():
     assert (judge.meters.tally.truth.spent, totals.wrong, totals.waived, len(judge.standing_charges)) == (9, 3, 1, 2)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("price", "left"), [(0, [2, 2, 2]), (1, [1, 2, 2]), (2, [0, 2, 2]), (5, [0, 0, 1]), (6, [0, 0, 0]), (9, [0, 0, 0])]
 )

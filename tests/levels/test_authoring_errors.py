@@ -39,6 +39,7 @@ def error_of(text):
     return str(caught.value)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("number", "spaces"), [(5, 5), (5, 3), (6, 3), (6, 5), (9, 1), (12, 5), (13, 3), (14, 1)])
 def test_a_misaligned_line_is_named(number, spaces):
     lines = LEVEL.splitlines()

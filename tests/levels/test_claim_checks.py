@@ -57,6 +57,7 @@ def test_expect_option_rejects_an_unknown_name_before_the_run(claim, suggestion)
     assert suggestion in ran.stderr
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("claim", "suggestion"), UNKNOWN)
 def test_unknown_name_in_a_play_or_playtest_claim_is_reported_at_its_line(claim, suggestion, tmp_path):
     plays = f"plays:\n  - name: a\n    expect: [{json.dumps(claim)}]\n"

@@ -135,6 +135,7 @@ def repair(text, mistake=""):
     raise AssertionError(f"still invalid: {problems_of(text)}")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("right", "mistake"),
     [
@@ -181,6 +182,7 @@ def test_following_error_advice_restores_the_intended_level(right, mistake):
     assert repaired.hash == meant.hash or "] | [" in mistake  # the brackets remain, and targets are hashed as text
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("right", "mistake"),
     [
@@ -273,6 +275,7 @@ def test_the_advice_fills_in_an_almost_empty_file():
 WORKLOAD = "{kind: register, keys: 8, reads: 60%}"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("right", "mistake", "result"),
     [

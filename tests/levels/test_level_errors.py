@@ -100,6 +100,7 @@ def test_control_characters_are_escaped_in_level_errors() -> None:
     assert complaint.startswith("harbour.yaml:17:7: seed: " + is_not("?[31m?oil", "values.seed-length"))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("data", "complaint"),
     [

@@ -40,6 +40,7 @@ def test_level_path_is_relative_to_the_playtest(tmp_path: Path) -> None:
     assert playtest.level.id == "own"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("text", "complaint"),
     [

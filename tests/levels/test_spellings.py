@@ -77,6 +77,7 @@ def problems(text):
     return refused.value.problems
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("canonical", "other"),
     [
@@ -220,6 +221,7 @@ def doubling(template):
     return "k0: &k0 {a: b}\n" + "".join(f"k{n}: &k{n} {template.replace('N', str(n - 1))}\n" for n in range(1, 60))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     "bomb",
     [

@@ -55,6 +55,7 @@ def findings(tmp_path_factory):
         yield lambda *changes: lint_level(changed(*changes), pool, remembered).findings
 
 
+@pytest.mark.slow
 def test_choice_level_may_give_three_stars_without_a_move(findings):
     assert findings() == ()
     assert "stars" in {finding.rule for finding in findings(("lesson: {choice: on}\n", ""))}
@@ -66,12 +67,14 @@ def test_every_offer_needs_a_best_play_that_uses_it(findings):
         assert (finding.rule, finding.tried) == ("choice", "raft")
 
 
+@pytest.mark.slow
 def test_a_losing_offer_is_tried_with_single_moves(findings):
     (finding,) = findings(ALLOW_READS)
     assert finding.rule == "choice"
     assert "reads n3 stale" in finding.rerun_command
 
 
+@pytest.mark.slow
 def test_a_losing_offer_is_tried_with_numeric_knobs(findings):
     (finding,) = findings(
         ("raft: {leader: n1}", "raft: {is: quorum, r: 2, w: 2, sloppy: off}"),
@@ -81,12 +84,14 @@ def test_a_losing_offer_is_tried_with_numeric_knobs(findings):
     assert "tune r 1" in finding.rerun_command
 
 
+@pytest.mark.slow
 def test_choice_that_makes_no_difference_is_reported(findings):
     (finding,) = findings(("uptime: 75%", "uptime: 40%"), (", expect: [outcome is lost]", ""))
     assert finding.rule == "choice"
     assert tr("lint.choice-same") in finding.happened
 
 
+@pytest.mark.slow
 def test_one_script_that_wins_with_every_offer_is_reported(findings):
     route = "moves: [page 1 + 1s route eu n1], expect: [stars is 3]"
     (finding,) = findings(

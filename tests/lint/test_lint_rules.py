@@ -107,12 +107,14 @@ def test_tricks_rule_is_silent_if_idling_also_wins(monkeypatch: pytest.MonkeyPat
     assert "tricks" not in rules
 
 
+@pytest.mark.slow
 def test_unmodified_level_passes_every_lint_rule(report: Linted) -> None:
     found = report()
     assert found.clean
     assert len(found.rules) == 17
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sample_cases(SABOTAGE, 7))
 def test_broken_level_triggers_exactly_the_expected_rules(
     name: str, monkeypatch: pytest.MonkeyPatch, report: Linted
@@ -126,6 +128,7 @@ def test_broken_level_triggers_exactly_the_expected_rules(
     assert list(dict.fromkeys(spoken)) == rules
 
 
+@pytest.mark.slow
 def test_finding_has_its_trial_outcome_and_rerun_command(report: Linted) -> None:
     changes, _ = SABOTAGE["eight seconds are too long"]
     (finding,) = [finding for finding in report(*changes).findings if not finding.is_note]
@@ -156,6 +159,7 @@ def test_foresight_lesson_allows_a_winning_move_at_the_start(report: Linted) -> 
     assert report((CALLED, ""), (LESSON, reworded)).clean
 
 
+@pytest.mark.slow
 def test_level_without_a_tempting_losing_play_gets_a_note(report: Linted) -> None:
     assert report().findings == ()
     honest = ("outcome is lost, counts.stale-read", "counts.stale-read")

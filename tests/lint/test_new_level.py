@@ -39,6 +39,7 @@ def test_another_word_for_a_workload_names_its_kind(tmp_path: Path, word: str, k
     assert f"did you mean {kind}?" in output
 
 
+@pytest.mark.slow
 def test_a_level_without_faults_is_advised_to_add_them(tmp_path: Path) -> None:
     text = "capgame: 1\nid: mine\ncluster: {regions: {us: {nodes: n1, clients: 3/s}}}\nduration: 5s\n"
     output = lint_output(tmp_path, text + "strategies: [crdt]\nworkload: {kind: register}\nscore: {uptime: 90%}\n")
@@ -84,6 +85,7 @@ def test_a_contract_that_cannot_break_is_told_those_that_can() -> None:
     assert load_text(SMALL + f"score: {{uptime: 90%, contracts: [{names}]}}").warnings == ()
 
 
+@pytest.mark.slow
 def test_the_suggested_lesson_names_the_references_move(tmp_path: Path) -> None:
     rest = "score: {uptime: 50%}\nmoves: {allow: [promote]}\nplays: [{name: reference, moves: [2s promote n2]}]"
     assert "`lesson: {without: [promote]}`" in lint_output(tmp_path, SMALL + rest)

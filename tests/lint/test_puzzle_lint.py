@@ -33,6 +33,7 @@ def test_shipped_puzzle_is_clean_and_lists_its_single_fault_breaks():
     assert "cut" in report.audit.single_fault_breaks
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("chair", "rules"),
     [

@@ -76,6 +76,7 @@ def test_check_accepts_zero_only_with_the_initial_option(tmp_path: Path) -> None
     assert capgame("check", history, "--model", "rw-register", "--initial", "0").returncode == 0
 
 
+@pytest.mark.slow
 @needs_processes
 @pytest.mark.parametrize(
     ("unset", "models", "notes"),

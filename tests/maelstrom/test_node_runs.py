@@ -94,6 +94,7 @@ def test_other_workloads_pass_and_check_agrees(workload: str, name: str, tmp_pat
     assert capgame("check", history, "--workload", workload).returncode == 0
 
 
+@pytest.mark.slow
 def test_new_node_passes_the_first_challenge_and_it_is_saved(tmp_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
     echo = maelstrom.CHALLENGES["echo"]
@@ -124,6 +125,7 @@ def test_node_gets_the_same_names_ids_and_envelopes_as_in_maelstrom(tmp_path: Pa
     assert (read["src"], read["body"]) == ("c5", {"type": "read", "msg_id": 1})
 
 
+@pytest.mark.slow
 def test_protocol_mistakes_are_reported_and_the_run_continues(tmp_path: Path) -> None:
     each = """
         if kind == "init":
@@ -152,6 +154,7 @@ def test_protocol_mistakes_are_reported_and_the_run_continues(tmp_path: Path) ->
     assert "\x1b" not in completed.stdout + completed.stderr
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("each", "code", "expected"),
     [
@@ -190,6 +193,7 @@ def test_output_flood_keeps_the_verdict_and_a_small_recording(tmp_path: Path) ->
     assert "the end" in (tmp_path / "n0.log").read_text()
 
 
+@pytest.mark.slow
 def test_committed_offset_of_minus_one_is_not_polled(tmp_path: Path) -> None:
     """In Python `log[-1:]` is the last message. Maelstrom never asks for it, so solutions that pass there do this."""
     each = """

@@ -63,6 +63,7 @@ def test_pages_trace_a_wrong_answer_to_its_cause(tmp_path: Path) -> None:
     assert quote("keys.heal-everything") in QuotableText(helped)
 
 
+@pytest.mark.slow
 def test_keys_send_orders_and_toggle_active_faults(tmp_path: Path) -> None:
     story, orders = Story(tmp_path, "echo"), Orders()
     story.fault("cut", "n1")
@@ -80,6 +81,7 @@ def test_map_shows_how_many_elements_each_node_holds(tmp_path: Path) -> None:
     assert (picture.count(tr("nodes.holds", has=2, all=2)), picture.count(tr("nodes.holds", has=1, all=2))) == (2, 1)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("count", [1, 2, 9, 25, 200])
 @pytest.mark.parametrize("size", [(80, 24), (200, 60), (20, 5)])
 def test_every_page_is_drawn_for_any_cluster(count: int, size: tuple[int, int], tmp_path: Path) -> None:

@@ -33,6 +33,7 @@ def of(strategy: str) -> str:
     return WORKLOAD.get(strategy, "register")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("both", sample_cases(product(STRATEGIES, ALIKE), 16), ids=" ".join)
 def test_client_and_machine_moves_work_on_every_strategy(both: tuple[str, str]) -> None:
     strategy, verb = both
@@ -65,6 +66,7 @@ def test_move_of_another_protocol_is_refused_at_once(strategy: str) -> None:
     ]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("both", sample_cases(product(STRATEGIES, UNDONE), 6), ids=" ".join)
 def test_undo_move_is_free_and_clears_the_flag(both: tuple[str, str]) -> None:
     strategy, does = both

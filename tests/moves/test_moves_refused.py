@@ -104,6 +104,7 @@ def test_pointless_or_impossible_move_is_refused_at_no_cost(moves: tuple[str, ..
     assert served(run) == served(alone)
 
 
+@pytest.mark.slow
 def test_route_to_the_only_node_of_a_group_is_refused() -> None:
     run = play(edition("two-rooms"), "17s route south n2", until_s=20)
     assert move_status(run) == tr("console.asks-already", group="SOUTH", node="n2")
@@ -173,6 +174,7 @@ def test_promoting_an_unreachable_primary_fails_only_when_attempted() -> None:
     assert session.operator.records[-1].why == tr("console.cannot-reach", far="n1")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("verb", ["promote n4", "transfer n4", "repair n4"])
 def test_move_on_a_crashed_or_paused_node_fails(verb: str) -> None:
     strategy = "raft" if "transfer" in verb else "primary-backup"

@@ -74,6 +74,7 @@ def test_timeline_labels_the_fault_without_script_syntax(row: FaultSpec, languag
     assert language == "en" or not {row.word} & set(labels.split())
 
 
+@pytest.mark.sampled
 @every_word
 def test_editor_schema_has_the_fault_and_its_options(row: FaultSpec) -> None:
     shapes = build_editor_schema()["properties"]["faults"]["items"]["oneOf"]

@@ -96,6 +96,7 @@ def test_slow_node_is_shown_on_the_map_and_timeline() -> None:
     session.close()
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("was", "now", "expected"),
     [

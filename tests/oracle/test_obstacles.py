@@ -28,6 +28,7 @@ def obstacle_of(level, *lines):
     return find_obstacle(moves[-1], moves, player_knowledge(level, 0).faults.at(0), build_topology(level), "n1")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("console", "fault", "strategy", "move", "fails"),
     [

@@ -251,6 +251,7 @@ def test_failed_requests_that_no_item_lists_are_caught(monkeypatch):
     assert check_account_of(ONE_CULPRIT) == {"sums"}
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("basis", "alternatives"),
     [

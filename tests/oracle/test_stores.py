@@ -67,6 +67,7 @@ def random_steps(strategy, seed):
         yield experiment.do(f"write n{rng.randint(1, 5)}" if action == "write" else action)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("strategy", [STUBBORN_RAFT, "chain: {}", "primary-backup: {}"])
 def test_drawn_logs_equal_the_disks_and_share_their_columns(strategy, seed):
@@ -82,6 +83,7 @@ def test_drawn_logs_equal_the_disks_and_share_their_columns(strategy, seed):
                     assert drawn[index].is_committed == (index <= machine.node.log.commit)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_drawn_stamps_and_hints_equal_the_disks(seed):
     for experiment in random_steps("quorum: {sloppy: on}", seed):
@@ -96,6 +98,7 @@ def test_drawn_stamps_and_hints_equal_the_disks(seed):
             assert stamps == [(pytest.approx(own.at / 1e6, abs=6e-4), own.dot.actor[:2]) for own in versions]
 
 
+@pytest.mark.slow
 def test_overwritten_entries_are_marked_where_they_stood_and_again_in_a_replay():
     experiment = Experiment(level_text(STUBBORN_RAFT)).do(*FORK)
     before = drawn_logs(experiment.view, LARGE)
@@ -109,6 +112,7 @@ def test_overwritten_entries_are_marked_where_they_stood_and_again_in_a_replay()
     assert with_stores(build_shift_view(replayed), replayed).stores == experiment.view.stores
 
 
+@pytest.mark.slow
 def test_the_end_of_a_short_log_stays_in_sight_beside_a_long_one():
     experiment = Experiment(level_text(STUBBORN_RAFT)).do(*FORK, *["write n3"] * 20)
     drawn = drawn_logs(experiment.view, SMALL)
@@ -118,6 +122,7 @@ def test_the_end_of_a_short_log_stays_in_sight_beside_a_long_one():
     assert drawn["n1"][2].term != drawn["n3"][2].term
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("strategy", "workload", "actions", "node", "pattern"),
     [
@@ -142,6 +147,7 @@ def test_a_stamp_is_the_time_on_the_writers_clock():
     assert all(re.search(r"stamped (25\.0|24\.9)\d+ s by n3", text) for text in drawn.values())
 
 
+@pytest.mark.slow
 def test_an_update_waits_while_the_owner_of_its_cause_is_down():
     placement = Experiment(level_text("causal: {}")).session.cluster.machines["n3"].node.placement
     key = next(key for key in "abcdefgh" if placement.here(key) != placement.here("x"))
@@ -205,6 +211,7 @@ def test_a_node_stands_in_only_with_a_hint_for_the_shown_key(monkeypatch, key, s
     assert experiment.do("write n1").screen(LARGE).count("stands in") == stand_ins
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("fate", ["keep", "lose", "wipe"])
 @pytest.mark.parametrize(
     ("strategy", "workload", "update"),
@@ -255,6 +262,7 @@ def test_a_read_shows_the_siblings_that_it_found_and_the_one_that_it_returned(st
     assert "[n1:2 n2:1 n3:1 n4:1]" in rows(experiment.do("write n4"))["n5"]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", ["crdt: {register: mv}", "quorum: {n: 5, r: 1, w: 1, conflict: siblings}"])
 @pytest.mark.parametrize("writers", [("n1", "n3"), ("n3", "n1")], ids=" ".join)
 def test_a_later_sibling_that_reads_pass_over_is_explained_as_lost(strategy, writers):

@@ -32,6 +32,7 @@ from tests.support.sampling import soak_except
 TICKETS = {"kind": "tickets", "seats": 9, "reserve": "100%"}
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("keys", "complaint"),
     [

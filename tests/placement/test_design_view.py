@@ -102,6 +102,7 @@ def test_a_draft_keeps_its_total_and_the_limits():
     assert dict(draft.placement) == {"asia": 0, "eu": 3, "us": 2}
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("counts", [(5, 0, 0), (3, 0, 2), (1, 2, 2), (0, 0, 5)])
 @pytest.mark.parametrize("cut", ["asia | eu us", "eu us | asia", "* | asia"])
 def test_a_cut_keeps_the_name_that_the_forecast_gave_it(counts, cut):

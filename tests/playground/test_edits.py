@@ -105,6 +105,7 @@ def test_a_click_ends_the_cut_that_runs_there_and_otherwise_starts_one():
     assert change_for_click("cut", "n1 | n2", active) is change_for_click("node", "n1", active) is None
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("fault", "offered", "is_affected"),
     [

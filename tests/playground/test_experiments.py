@@ -63,6 +63,7 @@ def test_steps_added_to_a_running_session_equal_a_headless_run_of_the_text(strat
     assert session.timeline.trace.digests == fresh.timeline.trace.digests
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_unhurried_steps_have_the_same_times_under_every_strategy(strategy):
     experiment = Experiment(strategy=strategy).do("write n3", CUT, "write n1", "read n3", "heal", "read n1")
@@ -92,6 +93,7 @@ def test_a_step_taken_while_messages_fly_races_with_them():
     assert {copy.values[0] for copy in experiment.view.copies} == {"x = 1"}
 
 
+@pytest.mark.slow
 def test_an_election_takes_seven_steps_with_its_timer_and_votes():
     views = list(Experiment().begin("crash n1").steps())
     assert len(views) <= 7
@@ -163,6 +165,7 @@ def test_each_shipped_experiment_answers_its_question(name, node, last, counts):
     assert (answer(experiment, node), {*capgame.run(level).counts}) == (last, counts)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", TRY)
 def test_the_title_has_every_knob_that_an_experiment_sets(name):
     title = Experiment(TRY[name].source).screen().splitlines()[0]
@@ -201,6 +204,7 @@ def test_a_list_that_is_written_another_way_gets_the_same_step(written):
     )
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("workload", supported_workloads("raft"))
 def test_every_workload_has_buttons_that_work_and_fit(workload):
     experiment = Experiment(workload=workload)
@@ -221,6 +225,7 @@ def test_two_withdrawals_overdraw_a_parted_account():
     assert (answer(experiment, "n1"), answer(experiment, "n3")) == ("ok", "ok ✕ overdraft")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("mode", RenderMode)
 @pytest.mark.parametrize("machines", ["2+1", "3+2", "1+1+1", "3", "5", "2+2+1"])
 def test_a_stale_answer_and_the_marks_fit_a_small_screen(machines, mode):
@@ -305,6 +310,7 @@ def test_the_button_names_every_step_that_it_takes(at, label):
     assert len(experiment.do("next").session.judge.history.operations) == label.count("write")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("knobs", "rule"),
     [

@@ -15,6 +15,7 @@ from capgame.playground.traffic import with_traffic, without_traffic
 QUIET = level_text_from_form({"customers": "0/s"})
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("kind", "size"), [("tickets", "seats: 3,"), ("bank", "accounts: 1,"), ("lock", "locks: 1,")])
 def test_the_default_workload_follows_the_traffic(kind: str, size: str) -> None:
     busy, quiet = (level_text_from_form({"workload": kind, "customers": rate}) for rate in ("20/s", "0/s"))

@@ -25,12 +25,14 @@ def level_of(text):
     return PlaygroundState(text).level
 
 
+@pytest.mark.slow
 def test_a_new_playground_and_every_experiment_are_free_play_even_with_customers():
     texts = [level_text_from_form({"model": "sequential"})]
     texts += [with_traffic(playground_text(level.source)) for level in shipped_experiments()]
     assert all(is_free_play(level_of(text)) for text in texts)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["first-cut", "moving-day", "rolling-blackouts"])
 def test_a_level_that_is_opened_keeps_its_budgets_even_if_it_loses_its_id(name):
     play = FreePlay(playground_text(find_level(name).source)).run_to(1)
@@ -54,6 +56,7 @@ def test_the_readings_count_what_the_history_has():
     assert f"{failed} failed   {wrong} wrong" in play.screen()
 
 
+@pytest.mark.slow
 def test_free_play_cannot_be_lost_but_the_same_night_as_a_level_can():
     text = level_text_from_form({"length": "30s"}) + "faults: [{at: 2s, for: 10s, cut: us | eu}]\n"
     free = FreePlay(text).run_to(25)
@@ -63,6 +66,7 @@ def test_free_play_cannot_be_lost_but_the_same_night_as_a_level_can():
     assert "max" not in free.screen(WIDE)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     "form",
     [

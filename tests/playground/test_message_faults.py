@@ -98,6 +98,7 @@ def test_a_fault_that_meets_nothing_is_reported_and_leaves_later_requests_alone(
     assert "No such message" in experiment.view.requests.caption
 
 
+@pytest.mark.slow
 def test_an_injected_fault_meets_the_next_request():
     game = capgame.start(text())
     game.advance_to("14s")
@@ -129,6 +130,7 @@ def test_real_servers_refuse_the_fault(fault):
         check_supported(configure_run(load_text(text(fault))), "etcd")
 
 
+@pytest.mark.slow
 def test_the_fault_stays_with_its_request_through_edits_and_sharing():
     source = text(LOST_ANSWER)
     for edited in (
@@ -142,6 +144,7 @@ def test_the_fault_stays_with_its_request_through_edits_and_sharing():
     assert not load_text(follow_causes(source, without_requests(source, [1]))).faults
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("direction", [-1, 1])
 def test_the_fault_stays_with_a_heal_that_is_nudged_past_a_request(direction):
     source = text("at: 4.5s, for: 1.5s, cut: us | eu", "at: 6s, lose: copy n1 -> n3")
@@ -171,6 +174,7 @@ def test_the_node_that_times_out_first_starts_the_election():
     assert next(line for line in trace if line.startswith("5") and " Vote " in line).startswith("5100000 n3>")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", REGISTERS)
 @pytest.mark.parametrize("action", ["write n1", "write n3", "read n2"])
 def test_stepping_stops_at_every_message(strategy, action):

@@ -52,6 +52,7 @@ def new_cluster_form(**fields: str) -> SetupForm:
     return SetupForm(text, form_from_level(load_text(text)), title="", does="")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_default_playground_of_each_strategy_earns_three_stars_without_faults(strategy: str) -> None:
     knobs = {knob.name: knob.parse(knob.default) for knob in STRATEGIES[strategy].knobs.values()}

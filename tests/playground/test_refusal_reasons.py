@@ -105,6 +105,7 @@ def test_a_split_vote_is_named_and_each_voter_shows_its_vote():
         assert vote in experiment.screen()
 
 
+@pytest.mark.slow
 def test_a_vote_that_one_rival_will_win_is_never_called_split():
     experiment = Experiment(RAFT + RIVALS).begin()
     assert not any("Split" in view.headline.sentence for view in experiment.frames())

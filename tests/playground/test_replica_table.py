@@ -113,6 +113,7 @@ def test_hints_for_keys_without_a_column_are_counted():
         assert row.endswith(f" {count} hints")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("size", [*SIZES, (100, 30)])
 @pytest.mark.parametrize("machines", ["2+1", "5", "4+3", "3+3+3", "4+4+4+3"])
 def test_customers_move_no_card_and_every_node_has_a_row(machines, size):

@@ -33,6 +33,7 @@ def labels(report, width):
     return [re.sub("[│─▸◂✕]", "", row[7:]).strip() for row in canvas.text().splitlines()]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("node", ["n1", "n3"])
 @pytest.mark.parametrize(("election_timeout", "completion"), [("1s", "ok"), ("10s", "info")])
 def test_the_heartbeat_that_commits_a_write_after_lost_acks_is_drawn(node, election_timeout, completion):

@@ -64,6 +64,7 @@ def test_a_lost_write_is_marked_while_another_product_is_shown():
     assert "✕ n1 acknowledged" in panel_rows(experiment)[2]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("workload", supported_workloads("raft"))
 def test_nine_nodes_leave_room_for_the_request_and_its_answer(workload):
     experiment = Experiment(machines="5+4", workload=workload)
@@ -74,6 +75,7 @@ def test_nine_nodes_leave_room_for_the_request_and_its_answer(workload):
     assert not any("…" in row for row in arrows)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("limit", [6, 8, 10])
 @pytest.mark.parametrize(("machines", "node"), [("3+2", "n5"), ("5+4", "n9")])
 def test_a_short_diagram_still_shows_that_the_leader_waits_for_an_ack(machines, node, limit):

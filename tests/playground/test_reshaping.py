@@ -106,6 +106,7 @@ def test_requests_faults_and_moves_of_a_removed_machine_are_named():
     assert state.past.moves == moves[1:]
 
 
+@pytest.mark.slow
 def test_a_long_list_of_removed_steps_ends_with_a_count():
     text = NEW
     for number in range(1, 15):
@@ -145,6 +146,7 @@ def test_removing_a_region_removes_its_round_trips_and_the_faults_that_name_it()
     assert notes.startswith("WEST is gone. 1 step is removed: ")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", ["raft", "primary-backup", "chain"])
 def test_the_crowned_machine_leads_the_run(strategy):
     text = level_text_from_form({"strategy": strategy, "customers": "0/s"})
@@ -190,6 +192,7 @@ def test_a_draft_stops_at_the_limits_and_says_why():
     assert (len(draft.placement), draft.problem) == (5, "The map has room for 5 regions.")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     "change", [{"customers": "5/s"}, {"apart": "10ms"}, {"workload": "lock"}, {"strategy": "chain"}]
 )

@@ -116,6 +116,7 @@ def test_a_reads_path_ends_with_the_repair_that_it_caused(node):
     assert hops[-2:] == [("n3", node, MessageKind.VALUE), (node, "n3", MessageKind.READ_REPAIR)]
 
 
+@pytest.mark.slow
 def test_a_heal_is_followed_by_anti_entropy_and_not_by_a_read_repair():
     experiment = Experiment(strategy="quorum").do("cut eu | us", "write n1", "heal")
     state = PlaygroundState(experiment.level.source, at=experiment.session.now)

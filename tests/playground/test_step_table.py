@@ -55,6 +55,7 @@ def test_a_write_that_the_final_check_finds_lost_is_marked() -> None:
     assert own_row(PlaygroundState(LATE_FAILOVER)) == ["ok ✕ lost"]
 
 
+@pytest.mark.slow
 def test_the_playgrounds_own_row_includes_its_moves() -> None:
     moves = ((SECOND_US, parse_immediate_move("reads n3 stale")),)
     assert own_row(PlaygroundState(FIVE_STEPS, moves, 2 * SECOND_US))[2] == "1 ✕ stale"

@@ -4,6 +4,8 @@ import re
 from pathlib import Path
 from types import SimpleNamespace
 
+import pytest
+
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.reruns.jobs import job
@@ -13,6 +15,7 @@ from tests.support.workers import client_on
 PAGE = Path(__file__).parents[2] / "docs" / "architecture.md"
 
 
+@pytest.mark.slow
 async def test_the_example_gives_a_screen_and_a_command_the_score_of_the_idle_run():
     module, call = re.findall(r"```python\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
     level = find_level("overbooked")

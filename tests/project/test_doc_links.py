@@ -40,6 +40,7 @@ def missing_paths(page):
     return sorted(name for name in names if not any((base / name).exists() for base in bases))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
 def test_links_and_paths_exist(page):
     assert broken_links(page) + missing_paths(page) == []

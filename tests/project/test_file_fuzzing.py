@@ -153,6 +153,7 @@ def spoiled(dice: random.Random, data: bytes) -> bytes:
     return data
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("tried", TRIED)
 def test_corrupted_file_is_read_or_rejected_within_time_and_memory_limits(kind: str, tried: range) -> None:

@@ -8,6 +8,7 @@ from capgame.cli.app import COMMANDS, run
 from capgame.render.text import text_width
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("words", [[], *([name] for name in COMMANDS)], ids=["capgame", *COMMANDS])
 def test_help_fits_80_columns(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     assert run([*words, "--help"]) == 0

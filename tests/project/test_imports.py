@@ -129,6 +129,7 @@ def test_simulated_code_never_calls_id_or_hash(part: str) -> None:
         assert not found, f"{path.relative_to(ROOT)} calls {found}"
 
 
+@pytest.mark.slow
 def test_no_package_imports_a_private_name_of_another() -> None:
     root = Path(capgame.__file__).parent
     offences = [

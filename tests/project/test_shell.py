@@ -34,6 +34,7 @@ def test_windows_gets_the_quoting_of_cmd(word, quoted, monkeypatch):
 
 @pytest.mark.skipif(sys.platform == "win32", reason="quoting for a POSIX shell")
 class TestPosix:
+    @pytest.mark.slow
     @given(st.lists(st.text(alphabet="a 1'\"$`\\!%&<>#*~\n中")))
     def test_joined_words_round_trip_through_shlex(self, words):
         assert shlex.split(shell.join(words)) == words

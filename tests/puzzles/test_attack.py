@@ -80,6 +80,7 @@ def test_default_puzzle_uses_the_claim_of_the_strategy_and_only_faults_it_tolera
     assert "slow-clock" not in dict(build_puzzle(find_level("first-cut"), knobs={"reads": "lease"}).menu)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("level", "asked", "says"),
     [

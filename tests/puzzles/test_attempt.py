@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
@@ -55,6 +56,7 @@ VERBS = st.one_of(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=60)
 @given(st.lists(VERBS, max_size=25))
 @example([("add_fault", CUT), ("end_at", 5 * SECOND_US), ("start_at", 12 * SECOND_US)])  # it ends with the night

@@ -52,6 +52,7 @@ def test_undefended_attack_gives_the_anomaly_that_the_attacker_saw(puzzle):
     assert seen.sentence in [wrong.sentence for wrong in result.anomalies]
 
 
+@pytest.mark.slow
 def test_defender_wins_by_tuning_the_responsible_knob():
     level = build_defence_level(WATCH, PAR)
     result = run_level(level, moves=["page 1 + 2s tune reads log"]).result
@@ -66,6 +67,7 @@ def test_the_code_of_an_attack_on_a_shipped_puzzle_is_short_and_verifies():
     assert original_puzzle(verify(replay).level) == WATCH
 
 
+@pytest.mark.slow
 def test_attack_code_embeds_a_custom_puzzle():
     level = build_defence_level(load_text(f"{LEASE}  par: 5\n"), PAR)
     again = verify(decode_run(encode_run(run_level(level).result, level))).level
@@ -78,6 +80,7 @@ def test_puzzle_with_a_changed_price_is_not_taken_for_the_shipped_one():
     assert original_puzzle(build_defence_level(cheap, PAR)) is None
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("old", "new", "error"),
     [

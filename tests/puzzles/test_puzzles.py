@@ -26,6 +26,7 @@ def broken(puzzle: Puzzle, script: FaultScript) -> ClaimViolation | None:
     return run_attack(puzzle, script).violation
 
 
+@pytest.mark.slow
 def test_puzzles_are_no_part_of_the_campaign() -> None:
     assert len(PUZZLES) == 16
     assert not set(PUZZLES) & {level.id for level in load_all_levels()}
@@ -53,6 +54,7 @@ def set_right(puzzle: Puzzle, chair: PuzzleSpec) -> tuple[Puzzle, FaultScript]:
     return replace(puzzle, level=replace(level, workload=replace(level.workload, identity=True))), honest
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", [name for name in PUZZLES if chair_of(name)[1].par])
 def test_remedy_survives_the_par_script(name: str) -> None:
     puzzle, chair = chair_of(name)

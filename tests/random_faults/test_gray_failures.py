@@ -42,6 +42,7 @@ def test_kernels_give_equal_traces_with_every_fault_kind(strategy: str) -> None:
     assert len(digests) == 1
 
 
+@pytest.mark.slow
 def test_lying_disks_lose_writes_that_a_majority_acknowledged() -> None:
     """With honest disks the same power failure loses nothing."""
     power = Fault(15 * SECOND, "crash", "us eu", 2 * SECOND, (("disk", "lose"),))

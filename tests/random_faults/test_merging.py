@@ -146,6 +146,7 @@ def check_convergence(case: Case, numbers: range) -> None:
         assert AnomalyKind.DIVERGED_WRITE not in kinds(outcome), outcome
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sample_cases(CASES, 7))
 def test_only_allowed_anomalies_occur_under_random_faults(name: str) -> None:
     check_seeds(brief(CASES[name]), range(1))
@@ -155,11 +156,13 @@ def test_only_allowed_anomalies_occur_under_random_faults(name: str) -> None:
 JOINED = {name: it for name, it in CASES.items() if it.knobs.get("type") != "op" and it.strategy is not Causal}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sample_cases(JOINED, 3))
 def test_replicas_converge_despite_wiped_disks(name: str) -> None:
     check_convergence(replace(brief(JOINED[name]), kinds=("crash", "cut", "isolate")), range(1))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["crdt likes, by operations", "crdt carts", "causal feeds"])
 def test_replicas_converge_after_a_lying_disk_is_repaired(name: str) -> None:
     """Updates that it never sent are lost. Everything else comes back."""
@@ -197,6 +200,7 @@ def test_kernels_give_equal_traces_under_random_faults(name: str) -> None:
 # ── what they come to where nothing holds them
 
 
+@pytest.mark.slow
 def test_unchecked_operations_are_counted_twice_when_duplicated() -> None:
     case = Case(Crdt, LIKES, knobs={"type": "op-unchecked"}, kinds=("link",))
     assert any(AnomalyKind.DOUBLE_ADD in kinds(case.run(number)) for number in range(4))

@@ -67,6 +67,7 @@ def check_seeds(scenario: Scenario, numbers: range) -> None:
     assert reached["failover-by-monitor"] > len(numbers) // 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("where", SCENARIOS)
 def test_safe_failover_has_no_anomalies_under_random_faults(where: str) -> None:
     first = REPLACED[where]
@@ -88,6 +89,7 @@ def test_kernels_give_equal_traces_under_random_faults() -> None:
 SETTINGS = map(" ".join, product(("async", "semi-sync", "sync"), ("off", "timeout"), ("primary", "confirmed")))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("setting", sample_cases(SETTINGS, 4))
 def test_fixed_primary_has_no_anomalies_under_random_faults(setting: str) -> None:
     """Without failover, even async replication is safe: every acknowledged write is on the primary's disk."""
@@ -106,6 +108,7 @@ def test_nearest_reads_are_stale_but_eventually_consistent() -> None:
         assert not outcome.charges, outcome
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("weaker", "number"), [({"fencing": "try"}, 19), ({"reads": "primary"}, 0), ({"fallback": "timeout"}, 0)], ids=str
 )

@@ -27,6 +27,7 @@ def play(deadline_us, stalls_s):
     return timeline.lag
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("deadline_us", "stalls_s", "starved"),
     [

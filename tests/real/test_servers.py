@@ -371,6 +371,7 @@ def test_servers_inherit_neither_proxies_nor_etcd_settings(monkeypatch):
     assert inherited & (dropped | kept) == kept
 
 
+@pytest.mark.slow
 def test_a_server_that_cannot_listen_is_reported_with_its_log(monkeypatch, tmp_path):
     pytest.importorskip("httpcore")
     program = tmp_path / "etcd"

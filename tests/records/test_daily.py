@@ -33,6 +33,7 @@ def test_shifts_of_past_dates_never_change():
     check_golden(GOLDEN, "".join(f"{' '.join(map(str, shift_for_date(day)))}\n" for day in days))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("programme", of.ROTATIONS, ids=lambda programme: str(programme.since))
 def test_rotation_draws_each_level_once_and_its_editions_exist(programme):
     drawn = {shift_for_date(programme.since + timedelta(days=day))[1:3] for day in range(len(programme.levels))}

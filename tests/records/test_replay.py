@@ -89,6 +89,7 @@ def test_replay_with_refused_moves_verifies() -> None:
 # ── what was changed afterwards
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("key", ["score", "stars", "uptime.spent", "uptime.budget", "truth.spent", "truth.charged"])
 def test_changed_claim_is_reported_with_the_true_value(run: HeadlessRun, text: str, key: str) -> None:
     true = claims_of_result(run.result)[key]
@@ -96,6 +97,7 @@ def test_changed_claim_is_reported_with_the_true_value(run: HeadlessRun, text: s
         verify(parse_replay(changed(text, f"{key}: ", f"{key}: 999.5"), "mine"))
 
 
+@pytest.mark.slow
 def test_loss_claimed_as_a_win_fails_verification() -> None:
     lost = run_level(find_level("first-cut"))
     lie = changed(format_replay(lost.result, lost.config.level), "outcome: ", "outcome: won")

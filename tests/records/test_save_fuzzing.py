@@ -33,6 +33,7 @@ def damaged(dice: random.Random, thing: Any) -> Any:
     return changed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tried", seeds(150, 30_000))
 def test_corrupted_save_is_usable_or_backed_up(tmp_path: Path, tried: range) -> None:
     """A usable save can be read, updated, merged and written."""

@@ -128,6 +128,7 @@ def test_merge_keeps_the_latest_tries_of_both_saves() -> None:
     assert joined["levels"]["first-cut"]["tries"] == [*theirs[3:], *ours]
 
 
+@pytest.mark.slow
 def test_released_saves_merge_idempotently(tmp_path: Path) -> None:
     """Also with malformed optional keys."""
     saves = [json.loads((folder / SAVE_FILE_NAME).read_text()) for folder in RELEASED]

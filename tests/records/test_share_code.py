@@ -185,6 +185,7 @@ def test_code_from_newer_rules_or_format_is_undecided(code: str) -> None:
 # ── what was changed on purpose
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("change", "says"),
     [
@@ -239,6 +240,7 @@ def test_level_id_in_a_code_cannot_be_a_path(blink: RunResult) -> None:
     )
 
 
+@pytest.mark.slow
 def test_decompression_bomb_is_rejected() -> None:
     packer = zlib.compressobj(9, zlib.DEFLATED, -15)
     bomb = b"".join(packer.compress(bytes(1_000_000)) for _ in range(50)) + packer.flush()

@@ -105,6 +105,7 @@ def test_strategy_that_drops_updates_breaks_its_contract(strategy, kind, model):
         assert result.counts["phantom-read"] >= 5
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("kind", "model"), [*CASES, ("lock", "invariant"), ("lock", "linearizable")])
 def test_saying_no_to_everything_loses(kind, model):
     assert play(SaysNo, kind, model).outcome == "lost"
@@ -115,6 +116,7 @@ def test_declining_every_cas_of_the_initial_value_loses(model):
     assert play(SaysNo, "config", model, "read: 50%, cas: 50%").outcome == "lost"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("kind", "model"), CASES)
 def test_applying_updates_twice_loses_unless_they_are_idempotent(kind, model):
     result = play(AppliesTwice, kind, model)

@@ -84,6 +84,7 @@ def test_without_replication_every_acknowledged_update_is_charged(workload):
     assert result.truth.spent == len(updates) > 10
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("kind", [kind for kind in TRAFFIC if kind != "lock"])
 @pytest.mark.parametrize("cut", ["at: 2s", "at: 2s, for: 3s", "at: 7s"])
 def test_replicas_that_are_never_repaired_agree_with_the_recount(kind, cut):
@@ -92,6 +93,7 @@ def test_replicas_that_are_never_repaired_agree_with_the_recount(kind, cut):
     assert disagreements(run) == []
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("workload", ["register, keys: 2, reads: 50%", BANK])
 @pytest.mark.parametrize("cut_s", [4, 10])
 def test_charges_cover_the_updates_since_the_sides_parted(workload, cut_s):

@@ -56,6 +56,7 @@ def recount(run):
     return tuple([op_id for op_id in held if held[op_id] == pattern] for pattern in ({False}, {False, True}))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("runs", [2, pytest.param(soak_size(100, 3), marks=pytest.mark.soak)])
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_exactly_the_updates_missing_from_the_balances_are_charged(scenario, runs):

@@ -20,6 +20,7 @@ def test_generated_run_agrees_with_the_recount(number):
     assert disagreements(generated_run(number)) == []
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("number", [number for number in range(40) if number % 10 in (3, 4, 8)] + [144])
 def test_sums_without_reports_keep_to_the_bounds_that_the_history_proves(number, monkeypatch):
     monkeypatch.setattr(ReplicaInspector, "reported_updates", lambda *_: None)
@@ -77,6 +78,7 @@ ROUNDS = [
 ]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("harm", "workload", "key", "steps"), ROUNDS)
 def test_the_same_harm_done_again_is_charged_again(harm, workload, key, steps):
     for times in (1, 2, 3):
@@ -125,6 +127,7 @@ def test_a_lost_update_and_the_reads_that_missed_it_cost_the_dearer_of_the_two(w
     assert (cost(2), cost(20)) == (7, 7 if model == "eventual" else 20)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("model", ["linearizable", "eventual"])
 @pytest.mark.parametrize(
     ("workload", "update", "read"),

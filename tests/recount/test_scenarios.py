@@ -79,6 +79,7 @@ def test_update_that_was_already_charged_can_still_break_a_contract(number, cont
     assert generated_run(number, contract).result.contracts == {contract: "broken"}
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("model", ["causal", "eventual", "linearizable"])
 def test_no_leaks_is_checked_under_every_model(model):
     level = make_level(

@@ -18,6 +18,7 @@ FROZEN = {
 EDITIONS = read_edition_index(shipped_folder() / EARLIER_EDITIONS_FOLDER / EDITION_INDEX_FILE)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", FROZEN)
 def test_a_released_id_keeps_its_scenario_offers_and_plays(name):
     level, frozen = find_level(name), FROZEN[name]

@@ -33,6 +33,7 @@ def best_shown(folder, level=LEVEL):
     return Campaign(level, Progress(folder)).briefing().best
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", RELEASES)
 def test_the_best_run_gets_todays_score_and_its_stars_still_count(tmp_path, release):
     today = run_level(LEVEL).result
@@ -58,6 +59,7 @@ def test_an_edit_is_still_told_from_a_change_of_rules(tmp_path, release):
     assert not best_shown(tmp_path).is_from_earlier_text
 
 
+@pytest.mark.slow
 def test_an_edited_promise_is_noticed_although_the_rules_changed_too(tmp_path):
     save = json.loads((HERE / "b8a2705f" / "own-level.save").read_text("utf-8"))
     allowed_ppm = 1_000_000 - LEVEL.score.truth_ppm

@@ -65,6 +65,7 @@ def without_the_module_judge(monkeypatch):
     monkeypatch.delitem(vars(transactions), "judge", raising=False)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", SNAPSHOT)
 def test_a_released_module_has_its_names_members_and_keywords(name):
     module = import_module(name)

@@ -373,6 +373,7 @@ def test_released_rival_of_a_week_still_loads():
     assert (night.score, night.cost[:2]) == (412, (31, 7))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("commit", "expected"),
     [

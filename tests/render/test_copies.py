@@ -121,6 +121,7 @@ def test_on_a_large_screen_no_link_runs_through_a_third_node():
     assert not any(chip.x <= x < chip.right and chip.y <= y < chip.bottom for x, y in cells)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("level", "seconds", "choices"),
     [

@@ -44,6 +44,7 @@ def test_the_tune_move_names_up_to_two_knobs(name, expected):
     assert expected in QuotableText(tune.brief)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", level_names())
 def test_the_smallest_screen_says_what_each_move_does(name):
     view = build_shift_view(run_until(find_level(name), 0))

@@ -76,6 +76,7 @@ def test_fixtures_have_short_reprs(capgame_start, capgame_run):
     assert (repr(capgame_start), repr(capgame_run)) == ("<capgame.start>", "<capgame.run>")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("is_named", [True, False])
 @pytest.mark.parametrize("strategy", ["crdt", "raft"])
 def test_a_stale_or_failed_read_wins_over_a_later_sound_one(strategy, is_named):
@@ -86,6 +87,7 @@ def test_a_stale_or_failed_read_wins_over_a_later_sound_one(strategy, is_named):
     assert "read of flag at n3" in report(game, message=repr(reads) if is_named else "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_named", [True, False])
 def test_a_lost_result_wins_over_a_later_won_one(is_named):
     results = [capgame.run(level, strategy="raft") for level in (LEVEL, LEVEL.replace("90%", "10%"))]

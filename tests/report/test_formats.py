@@ -55,6 +55,7 @@ def test_card_bar_splits_a_second_into_correct_wrong_and_unserved() -> None:
     assert re.findall(r'height="([\d.]+)"', "".join(_served_bars([row]))) == ["48.0", "16.0", "32.0"]
 
 
+@pytest.mark.slow
 def test_markdown_report_escapes_untrusted_text() -> None:
     """Code blocks are exempt, and every table row keeps its number of cells."""
     prose = markdown_report(shot()).partition("```")[0]

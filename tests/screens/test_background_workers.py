@@ -81,6 +81,7 @@ def test_projection_of_a_future_instant_is_not_shown_early() -> None:
     asyncio.run(asyncio.wait_for(main(), 30))
 
 
+@pytest.mark.slow
 def test_only_a_current_projection_declares_the_shift_lost() -> None:
     """A late one is shown but declares nothing, and a move makes it stale."""
     lost = ProductProjection(ZERO, Decimal(1_000_000), (), ())

@@ -37,6 +37,7 @@ def routed_at(second):
     return run_level(LEVEL, moves=[f"{second}s route eu n1"]).result
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("second", "how", "is_earned"),
     [(3, {}, True), (4, {}, False), (2, {"went_back": True}, False), (2, {"watched": True}, False)],

@@ -155,6 +155,7 @@ async def test_trade_off_reports_a_missing_worker_and_keys_still_work(tmp_path):
         assert player.shift.config.offer.name == "raft"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("width", [80, 120, 124, 200])
 async def test_a_contract_leaves_the_limit_on_other_wrong_answers_in_view(tmp_path, width):
     async with briefed(tmp_path, find_level("the-like-button"), size=(width, 24)) as player:
@@ -171,6 +172,7 @@ async def test_the_map_shows_the_quorum_and_follows_its_setting(tmp_path, size):
         assert player.text.count(tr("chooser.needs", count=3, n=5)) == 1  # only the leader gathers one
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("name", "times"), [("opening-bell", ["0:22"]), ("read-the-room", []), ("sold-out", [])])
 async def test_the_timeline_has_the_crowds_that_change_alike_every_night_and_no_hidden_fault(tmp_path, name, times):
     async with briefed(tmp_path, replace(find_level(name), story="A story."), size=(80, 24)) as player:

@@ -61,6 +61,7 @@ async def test_a_page_without_moves_stops_only_the_first_level_and_is_shown_in_b
         assert page.says[0][:30] in player.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "seed", "is_calm"),
     [("43-seconds", "ABC", True), ("43-seconds", "FIBRE", False), ("one-bad-port", "BINO3", True)],

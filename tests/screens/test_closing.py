@@ -14,6 +14,7 @@ from tests.random_input.events import mouse_event
 from tests.support.players import TIMEOUT_S, playing
 
 
+@pytest.mark.slow
 async def test_extra_close_key_does_not_close_the_screen_below(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         assert isinstance(player.app.screen, HomeScreen)

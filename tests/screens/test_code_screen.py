@@ -25,6 +25,7 @@ async def show(player, view):
     await player.look()
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("size", [(80, 24), (120, 40), (200, 60)])
 async def test_a_long_code_has_backslashes_on_screen_and_none_when_it_is_selected(tmp_path, size):
     async with playing(tmp_path, size=size, home=True) as player:
@@ -37,6 +38,7 @@ async def test_a_long_code_has_backslashes_on_screen_and_none_when_it_is_selecte
         assert player.app.screen.get_selected_text() == LINE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ink", list(RenderMode))
 async def test_every_code_state_is_shown_as_text(tmp_path, ink):
     async with playing(tmp_path, size=(80, 24), home=True, options=PlayerOptions(ink=ink)) as player:

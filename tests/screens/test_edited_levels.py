@@ -74,6 +74,7 @@ def test_lower_score_on_the_new_text_is_its_best_and_the_old_one_is_kept(tmp_pat
     assert Progress(tmp_path).best("kiosk").score == before
 
 
+@pytest.mark.slow
 def test_variant_of_a_shipped_level_neither_takes_nor_replaces_its_best_run(tmp_path):
     shipped = find_level("first-cut")
     variant = capgame.run("first-cut", faults=["{at: 3s, for: 2s, crash: n1}"])._level

@@ -137,6 +137,7 @@ def press(console: InputState, session: Session, keys: list[str]) -> Move | None
     return move
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("keys", "move"), PICKED.items())
 def test_keys_build_the_expected_move_and_only_enter_makes_it(keys: str, move: str) -> None:
     session, console = at_the_console(RAFT if VERBS[move.split()[0]].key in "xcu" else "")
@@ -262,6 +263,7 @@ async def test_confirmation_keeps_its_warning_after_a_move_on_another_product(tm
         assert console.current_preview == warning
 
 
+@pytest.mark.slow
 async def test_small_screen_shows_the_response_to_a_move(tmp_path: Path) -> None:
     """At 80x24, two rows of verbs hide the command row unless it has a message."""
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, skip_home=True, size=(80, 24)) as player:

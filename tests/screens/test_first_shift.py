@@ -71,7 +71,6 @@ async def test_automatic_pause_shows_its_reason_in_place_of_the_speed(tmp_path: 
         assert "/ 0:46  " + tr("game.stop-page") + "\n" in player.text
 
 
-@pytest.mark.slow
 async def test_first_level_is_won_with_three_stars_by_keys_alone(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("space")

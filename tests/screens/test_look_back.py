@@ -221,6 +221,7 @@ async def test_look_back_can_switch_products(tmp_path: Path) -> None:
             await player.until(lambda shown=shown: screen.view and screen.view.products[shown].shown)
 
 
+@pytest.mark.slow
 async def test_resuming_a_watched_run_pauses_at_pages_again(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         player.app.post_message(StartShift(watch=True))

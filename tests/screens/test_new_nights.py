@@ -55,6 +55,7 @@ def test_players_get_different_seeds_after_the_first(tmp_path: Path) -> None:
     assert NightPicker(kept_by_an_older_game, {}).next(level) != level.seed
 
 
+@pytest.mark.slow
 def test_new_seed_has_a_different_cause_from_the_last_two(tmp_path: Path) -> None:
     level, nights = find_level("stampede"), NightPicker(Progress(tmp_path), {})
     causes = [cause_for_seed(level, nights.next(level)).name for _ in range(60)]
@@ -63,6 +64,7 @@ def test_new_seed_has_a_different_cause_from_the_last_two(tmp_path: Path) -> Non
     assert causes[4:] != causes[:-4], "in a fixed order, the next cause would be known"
 
 
+@pytest.mark.slow
 def test_with_two_causes_the_same_one_may_repeat(tmp_path: Path) -> None:
     level, nights = (
         replace(find_level("stampede"), causes=find_level("stampede").causes[:2]),

@@ -51,6 +51,7 @@ async def run_until_paused(player):
     return real_us
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("level", "offer", "seconds", "moves", "expected"),
     [
@@ -77,6 +78,7 @@ def test_attention_that_returns_in_time_is_a_decision():
     assert no_decision_left(session_at(level, "raft", 13, [(12, "reads n3 stale")]))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("seconds", "matters"), [(4, True), (35.5, True), (35.500001, False)])
 def test_timing_matters_exactly_while_a_paid_move_can_take_effect(seconds, matters):
     session = session_at("overbooked", "crdt", seconds)
@@ -143,6 +145,7 @@ async def test_a_level_without_moves_speeds_up_after_its_page(tmp_path):
         assert 16 * S < real_us < 18 * S  # 8 s until the page, and the other 22 at 2× to 4×
 
 
+@pytest.mark.slow
 async def test_the_slower_key_returns_to_normal_speed(tmp_path):
     async with playing(tmp_path) as player:
         shift = await begin(player, "sold-out", "raft")

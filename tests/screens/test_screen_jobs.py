@@ -1,5 +1,7 @@
 """A screen's background jobs go first while it is in sight, and end with it."""
 
+import pytest
+
 from capgame.playback.result import account_for_result
 from capgame.reruns.jobs import Worker, job
 from capgame.tui.engine.scheduler import Priority
@@ -7,6 +9,7 @@ from tests.support.players import idle_result, playing
 from tests.support.workers import FakeWorker, HeldPool, job_of
 
 
+@pytest.mark.slow
 async def test_leaving_the_result_cancels_its_jobs(tmp_path):
     worker = FakeWorker()
     async with playing(tmp_path) as player:
@@ -22,6 +25,7 @@ async def test_leaving_the_result_cancels_its_jobs(tmp_path):
         assert unawaited.cancelled()
 
 
+@pytest.mark.slow
 async def test_the_result_gives_way_to_its_what_if_and_goes_first_again_afterwards(tmp_path):
     async with playing(tmp_path) as player:
         player.app.scheduler.adopt(Worker.ANALYSIS, HeldPool())

@@ -98,6 +98,7 @@ async def test_no_color_variable_selects_line_mode(tmp_path: Path, monkeypatch: 
         assert "╭──" in player.text
 
 
+@pytest.mark.slow
 def test_empty_no_color_variable_is_ignored(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """See no-color.org."""
 

@@ -179,6 +179,7 @@ async def test_text_pasted_at_home_is_verified_or_rejected(
         assert quote("game.no-clipboard-text") in QuotableText(notices[1])
 
 
+@pytest.mark.slow
 def test_slow_verification_times_out(result: RunResult) -> None:
     """A code's author controls how long it takes."""
     view = asyncio.run(screens.verify_code(encode_run(result, FIRST), Platform(), 0.01))

@@ -10,6 +10,7 @@ from tests.support.players import CONSOLE_OPEN, FIRST_CUT, SECOND_US, playing
 from tests.support.quotes import quote
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "waits"),
     [("sold-out", False), ("overbooked", False), ("closing-night", False), ("rain-or-shine", True)],
@@ -35,6 +36,7 @@ async def test_a_retry_waits_with_the_last_move_selected(tmp_path, level):
         assert player.shift.live.paused
 
 
+@pytest.mark.slow
 async def test_details_are_introduced_while_the_clock_runs_until_there_is_trouble(tmp_path):
     async with playing(tmp_path, level=find_level("just-looking"), skip_home=True) as player:
         await player.press("enter")

@@ -46,6 +46,7 @@ async def test_the_move_bar_alone_offers_the_moves_at_an_alert(tmp_path):
         assert "space  run your move" in player.text
 
 
+@pytest.mark.slow
 async def test_a_hint_stops_a_running_shift_in_which_nothing_is_lost(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await begin(player)

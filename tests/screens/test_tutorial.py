@@ -81,6 +81,7 @@ def test_a_copy_travels_along_the_link_and_stops_at_the_cut():
     assert [box.number for box in steps[1].animation.end.replicas.values()] == [10, 10]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("language", "ink"), [("en", RenderMode.FULL), ("en", RenderMode.ASCII), ("zh_CN", RenderMode.FULL)]
 )
@@ -118,6 +119,7 @@ async def test_the_first_launch_leads_through_the_tutorial_to_the_first_level(tm
     assert not is_first_launch(Progress(tmp_path))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("keys", "option"), [("right", 0), ("tab down", 1), ("up", 1), ("right right left", 0)])
 async def test_arrows_and_tab_mark_an_option_and_enter_takes_it(tmp_path, keys, option):
     async with playing(tmp_path, size=(80, 24), tutorial=None) as player:
@@ -128,6 +130,7 @@ async def test_arrows_and_tab_mark_an_option_and_enter_takes_it(tmp_path, keys, 
         assert tutorial.step.sentence == choose(option)[CHOICE + 1].sentence
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("key", ["x", "w", "enter"])
 async def test_the_notice_for_a_wrong_key_covers_nothing(tmp_path, key):
     async with playing(tmp_path, size=(80, 24), tutorial=None, notifications=True) as player:

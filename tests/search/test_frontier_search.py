@@ -215,6 +215,7 @@ def test_the_printed_keys_make_a_level_whose_claims_hold(tmp_path):
     assert "<svg" in svg.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_a_level_without_moves_or_knobs_gets_no_targets(tmp_path):
     text = "".join(line for line in LEVEL.splitlines(keepends=True) if not line.startswith("moves"))
     done = capgame("frontier", write_level(tmp_path, text), "--search", "--seeds=1", "--jobs=1", "--json")

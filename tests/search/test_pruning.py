@@ -29,6 +29,7 @@ def figures(level, moves):
     return result.uptime.value, result.truth.value
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("moves", "needed"),
     [

@@ -38,6 +38,7 @@ PLAYS = [
 ]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("score", SCORES)
 @pytest.mark.parametrize("plays", PLAYS)
 def test_comments_order_and_own_plays_stay_and_found_plays_are_replaced(score, plays):

@@ -126,6 +126,7 @@ def test_playground_links_open_and_can_be_copied_back(visit) -> None:
     visit(play, f"#{encode_playground(steps)}")
 
 
+@pytest.mark.slow
 def test_invalid_link_shows_an_error_over_the_usual_first_screen(visit) -> None:
     async def play(page: Page) -> None:
         await page.shows(quote("site.link-refused"))

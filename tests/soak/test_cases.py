@@ -24,6 +24,7 @@ from capgame.strategies.strategy import Strategy
 NUMBERS = range(6)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_generated_case_round_trips_through_a_level_file(strategy: str) -> None:
     for number in NUMBERS:
@@ -42,6 +43,7 @@ def test_strategy_scenarios_name_valid_knobs_faults_and_verbs(strategy: type[Str
         assert all(verb in strategy.verbs or not VERBS[verb].protocol for verb in scenario.moves)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_each_seed_generates_one_distinct_case(strategy: str) -> None:
     assert all(generate_case(strategy, "7K3Q") == generate_case(strategy, "7K3Q") for _ in range(3))
@@ -50,6 +52,7 @@ def test_each_seed_generates_one_distinct_case(strategy: str) -> None:
     )
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_most_cases_stay_within_the_assumptions_of_their_claim(strategy: str) -> None:
     """The others say why the claim is void."""

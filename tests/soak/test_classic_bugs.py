@@ -126,6 +126,7 @@ def test_retry_does_not_hide_another_failure_of_the_same_kind() -> None:
     ]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_sparse_case_is_a_repeatable_level_without_traffic(strategy: str) -> None:
     case = generate_sparse_case(strategy, "TESTS")

@@ -35,6 +35,7 @@ ABORTING = {  # level: moves, and the node that stops
 }
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", ABORTING)
 def test_a_node_with_a_corrupt_log_stops_and_the_pager_says_so(name: str) -> None:
     moves, node = ABORTING[name]

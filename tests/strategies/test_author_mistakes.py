@@ -56,6 +56,7 @@ def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path,
     assert "Traceback" not in result.stderr
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [

@@ -83,6 +83,7 @@ def tallies(session):
     return sample(session, 15_000, read)[1:]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", KNOBS)
 def test_an_idle_cluster_sends_only_heartbeats_and_acks(strategy):
     update = {"at": "2s", "to": "n1", "op": "reserve", "key": "e0", "value": 1} if strategy == "escrow" else WRITE
@@ -165,6 +166,7 @@ def test_a_tally_grows_nearest_first_and_stops_at_the_answer(strategy, knobs, st
     assert tallies(start(strategy, knobs, requests=[step]))[-len(order) :] == expected
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("strategy", "knobs", "step"),
     [("raft", {"reads": "lease"}, READ), ("primary-backup", {"replication": "async"}, WRITE), ("chain", {}, READ)],
@@ -173,6 +175,7 @@ def test_a_request_that_waits_for_no_replica_has_no_tally(strategy, knobs, step)
     assert tallies(start(strategy, knobs, requests=[step])) == []
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("strategy", "knobs"), [("raft", {}), ("majority", {}), ("quorum", {"n": 5, "w": 3})])
 def test_a_failed_write_keeps_its_short_tally_after_the_heal(strategy, knobs):
     cut = {"at": "1900ms", "for": "5s", "cut": "n1 n4 | n2 n3 n5"}

@@ -462,6 +462,7 @@ def test_an_expired_tombstone_is_not_replicated() -> None:
 # ── what it says of itself
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("nodes", [{"n1": "us", "n2": "us", "n3": "eu"}, HALL], ids=("three", "five on a ring"))
 @pytest.mark.parametrize(("r", "w"), [("1", "1"), ("2", "2"), ("3", "1"), ("1", "3")])
 @pytest.mark.parametrize("conflict", ["lww", "siblings"])

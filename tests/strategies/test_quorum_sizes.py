@@ -58,6 +58,7 @@ def test_majority_register_answers_only_with_a_majority(size, side, is_majority,
     assert succeeds(split_cluster("majority", size, side), f) == is_majority
 
 
+@pytest.mark.sampled
 @splits
 @pytest.mark.parametrize("f", ["read", "write"])
 def test_chain_goes_on_only_with_a_majority(size, side, is_majority, f) -> None:
@@ -66,6 +67,7 @@ def test_chain_goes_on_only_with_a_majority(size, side, is_majority, f) -> None:
     assert succeeds(lab, f) == is_majority
 
 
+@pytest.mark.sampled
 @splits
 def test_chain_changes_its_members_only_with_a_majority(size, side, is_majority) -> None:
     lab = split_cluster("chain", size, side)
@@ -73,6 +75,7 @@ def test_chain_changes_its_members_only_with_a_majority(size, side, is_majority)
     assert list(lab.node("n1").view().line) == names(1, side if is_majority else size)
 
 
+@pytest.mark.sampled
 @splits
 def test_chain_renews_a_lease_only_with_a_majority(size, side, is_majority) -> None:
     lab = split_cluster("chain", size, side, reads="clean")

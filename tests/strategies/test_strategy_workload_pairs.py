@@ -76,6 +76,7 @@ def test_cases_cover_every_workload() -> None:
     assert set(REFUSED) <= set(PAIRS)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("pair", sample_cases(map("-".join, PLAYED), 4))
 def test_kernels_give_equal_results_for_each_pair(pair: str) -> None:
     strategy, workload = pair.rsplit("-", 1)

@@ -138,6 +138,7 @@ STUDENTS = {
 }  # fmt: skip
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("name", "encoding"), STUDENTS.items())
 def test_the_roster_decides_the_code_page_of_a_zip(name, encoding):
     """In their code pages, 郑伟 is valid UTF-8, and 許功 has backslashes."""

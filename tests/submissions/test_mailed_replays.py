@@ -42,6 +42,7 @@ CHANGES: dict[str, Callable[[str], str]] = {
 }
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("change", CHANGES)
 def test_a_changed_replay_gives_the_same_result(change: str, tmp_path: Path) -> None:
     result = capgame.run(LEVEL)

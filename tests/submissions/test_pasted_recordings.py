@@ -232,6 +232,7 @@ def test_replay_survives_a_bom_and_added_whitespace(way: Callable[[str], str], b
     assert str(bad.found).startswith(f"mine:{line}: seed: 'FULL'")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stride", [31, pytest.param(soak_size(1, 7), marks=pytest.mark.soak)])
 def test_replay_with_any_field_changed_is_rejected_or_matches_its_claims(blink: RunResult, stride: int) -> None:
     lines = format_replay(blink, replace(FIRST, shipped=False)).split("\n")

@@ -20,6 +20,7 @@ from tests.support.command import capgame
 from tests.support.quotes import QuotableText, quote
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("form", [code, replay])
 @pytest.mark.parametrize("charset", ["utf-8", "latin-1"])
 @pytest.mark.parametrize("cte", ["base64", "quoted-printable", "8bit"])
@@ -80,6 +81,7 @@ def test_a_folder_with_only_a_damaged_mail_keeps_its_released_exit_code():
     assert capgame("rank", ".", "--jobs=1").returncode == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["rank", "replay"])
 def test_every_refusal_names_its_file(command):
     cut, wrong = replay().partition("level_below")[0], replay().replace("offer: crdt", "offer: raft")
@@ -90,6 +92,7 @@ def test_every_refusal_names_its_file(command):
     assert gus.startswith("gus.capreplay: ")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["rank", "replay"])
 def test_escape_sequences_in_names_do_not_reach_the_terminal(command):
     runs = {"a.txt": code(), "b.txt": code("PEAR"), "c.txt": code()[:40], "d.txt": "hello"}
@@ -277,6 +280,7 @@ BAD_SUBMISSIONS = {
 }
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", BAD_SUBMISSIONS)
 def test_a_bad_submission_is_listed_with_its_reason_and_the_rest_rank(name):
     content, reason = BAD_SUBMISSIONS[name]
@@ -325,6 +329,7 @@ def test_a_file_that_uses_up_the_limit_on_codes_leaves_the_ordinary_ones_readabl
     assert rank("a.zip") == ([("bo", "KIWI")], ["a.zip/ada.txt", "a.zip/cy.txt"])
 
 
+@pytest.mark.slow
 def test_a_code_is_read_from_a_mail_with_a_large_picture():
     message = mail("Ada", code())
     message.add_attachment(b"\x89PNG\0" + bytes(3_500_000), "image", "png", filename="screen.png")

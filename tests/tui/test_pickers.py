@@ -31,6 +31,7 @@ def press(state, *keys):
     return [state.press(key, key if len(key) == 1 else "")[1] for key in keys][-1]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("level", "offer", "verb", "keys", "move"),
     [

@@ -55,6 +55,7 @@ def replicas(empty: Any, update: Update, steps: Steps, dice: random.Random) -> t
     return states, deltas
 
 
+@pytest.mark.sampled
 @each_type
 @given(steps=numbers, seed=st.integers(0, 1000))
 def test_join_is_idempotent_commutative_and_associative(empty: Any, update: Update, steps: Steps, seed: int) -> None:
@@ -65,6 +66,7 @@ def test_join_is_idempotent_commutative_and_associative(empty: Any, update: Upda
     assert a.join(b).join(c) == a.join(b.join(c))
 
 
+@pytest.mark.sampled
 @each_type
 @given(steps=numbers, seed=st.integers(0, 1000))
 def test_shuffled_and_duplicated_deltas_converge_to_the_joined_state(

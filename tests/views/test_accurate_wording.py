@@ -189,6 +189,7 @@ def test_money_lost_with_a_disk_is_reported_once_the_crash_is_seen(how: str, exp
     assert wiped_shares(bank) == ({"n1"} if "wipe" in how else set())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fog", ["off", "on"])
 def test_stranded_money_is_reported_as_an_upper_bound(fog: str) -> None:
     """n2 pays out behind a cut and nobody learns of it. In fog, only the debrief reports it."""

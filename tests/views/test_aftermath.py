@@ -127,6 +127,7 @@ def test_a_preview_says_only_that_the_far_side_is_out_of_reach():
     assert not tried_preview(session, "freeze n1").unreachable
 
 
+@pytest.mark.slow
 def test_the_far_side_stays_visible_unless_the_level_hides_it():
     level = find_level("volunteers-wanted")
     view = build_shift_view(at("", 20, offer="crdt", level=replace(level, show=replace(level.show, far_side=True))))

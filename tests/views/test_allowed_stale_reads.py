@@ -27,6 +27,7 @@ def labelled(session):
     return {picture.node for picture in build_shift_view(session).copies if picture.serves_stale}
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("height", [8, 10, 11, 12, 13])
 def test_the_label_fits_a_small_map(height):
     view = build_shift_view(run("just-looking", "raft", "DERO6", 10, "reads n3 stale"))

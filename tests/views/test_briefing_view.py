@@ -91,6 +91,7 @@ def test_counts_are_rounded_down_to_two_digits(count: str, shown: int) -> None:
     assert round_down_to_two_digits(Decimal(count)) == shown
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", NAMES)
 def test_every_offer_of_every_level_has_a_briefing(name: str) -> None:
     """Each has its presets and a baseline latency per group and operation, and reveals no fault."""

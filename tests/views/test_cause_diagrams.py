@@ -113,6 +113,7 @@ def test_step_times_have_just_enough_decimals_to_differ() -> None:
     assert format_step_times(at[1:]) == ["1.9", "12.0", "12.0"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", ["A", "B", "C"])
 def test_an_oversold_seat_is_shown_with_a_sale_from_the_other_side_of_the_cut(seed):
     level = find_level("overbooked")

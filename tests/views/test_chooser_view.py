@@ -268,6 +268,7 @@ def test_every_system_on_a_card_is_in_the_docs():
             assert all(name in sources for name in systems.split(", "))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("name", "offer", "expected"),
     [
@@ -285,6 +286,7 @@ def test_the_prices_name_stale_reads_when_they_cost_the_default_price():
     assert "3 per lost write, 1 per stale read" in product.limits.prices
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("name", "rate"),
     [

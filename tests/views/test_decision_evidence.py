@@ -75,6 +75,7 @@ def test_late_finding_gives_its_age_and_whether_the_node_is_used():
     assert quote("console.found-unused") not in read_out(run_until(level("quorum", faults=faults), 6 * S))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("width", range(80, 130, 5))
 def test_undo_label_stays_on_the_row_of_its_move(width):
     session = run_until(level("primary-backup"), 8 * S, moves=["1s drain n3", "1s fence n4", "1s freeze n2"])

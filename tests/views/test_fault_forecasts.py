@@ -77,6 +77,7 @@ def test_region_cut_forecast_matches_a_run(name: str) -> None:
         held_against(run, forecast_region_cut(run.config, region))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("name", sample_cases(CASES, 5))
 def test_leader_crash_forecast_matches_a_run(name: str) -> None:
     """A leaderless strategy loses its first node."""

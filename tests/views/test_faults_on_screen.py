@@ -63,6 +63,7 @@ SHOWN = {
 }
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("fault", SHOWN)
 def test_a_fault_is_on_the_map_and_in_the_headline(fault: str) -> None:
     screens: list[str] = []

@@ -23,6 +23,7 @@ def headline_at(level, second, *moves):
     return QuotableText(build_shift_view(run_until(level, int(second * S), moves=moves)).headline.sentence)
 
 
+@pytest.mark.slow
 def test_overload_refusals_are_named_in_fog():
     assert quote("reasons.overloaded", node="n2") in headline_at(BLIND, 33, "page 1 + 3s route tower n2")
 

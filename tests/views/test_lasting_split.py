@@ -34,6 +34,7 @@ def primaries_after(session, move):
     return sum(status.leads for status in session.service.statuses().values())
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("move", ["repair n1", "restart n1"])
 @pytest.mark.parametrize(("manner", "second"), [("stays", 17), ("steps-down", 8)])
 def test_the_preview_says_what_would_end_the_split(move, manner, second):

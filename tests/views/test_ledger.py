@@ -51,6 +51,7 @@ def test_the_screen_has_one_count_of_what_is_at_risk(size):
     assert "★" not in screen
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("allow", "moves", "condition"),
     [

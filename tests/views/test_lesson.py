@@ -35,6 +35,7 @@ debrief:
 """
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("choices", "expected"),
     [

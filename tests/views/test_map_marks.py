@@ -34,6 +34,7 @@ def during(*cuts):
     return run_until(load_text(LEVEL + "".join(f"  - {{at: 2s, cut: '{cut}'}}\n" for cut in cuts)), 6 * S)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("mode", RenderMode)
 @pytest.mark.parametrize(
     "cuts", [["us | eu"], ["n3 | n1 n2"], ["n1 | n2 n3"], ["us | eu", "n3 | n1 n2"], ["n3 | n1 n2", "c:eu | n1 n2"]]

@@ -58,6 +58,7 @@ def session_at(level, second, *moves, **choices):
     return session
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("old", "new"),
     [("7/s", "{0s: 7/s, 1001ms: 40/s}"), ("7/s", "{0s: 7/s, 12s: 1/s}"), ("n2}]", "n2}, {at: 12s, crash: n1}]")],
@@ -67,6 +68,7 @@ def test_a_preview_uses_no_hidden_crowd_or_fault(old, new):
     assert outlook_of(plain, "route b n1") == outlook_of(other, "route b n1")
 
 
+@pytest.mark.slow
 def test_an_early_transfer_is_credited_with_the_election_that_it_spares():
     session = session_at(find_level("rain-or-shine"), 1, offer="raft", seed="SODA8")
     assert change(session, "transfer n3")[0] < -20
@@ -134,6 +136,7 @@ score: {uptime: 50%, correctness: 90%}
 """
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("text", "second", "move"),
     [
@@ -165,6 +168,7 @@ def test_a_move_just_before_a_heal_is_measured_beyond_it():
     assert change(session, "fence n1")[0] > 0
 
 
+@pytest.mark.slow
 def test_a_freeze_before_any_fault_is_not_discounted():
     level = load_text(NIGHT.replace("[route]", "[freeze]").replace("10s, for: 9s", "20s, for: 5s"))
     assert cause_seconds(main_view(level, "1s freeze n1")) == [1]
@@ -192,12 +196,14 @@ def test_the_report_states_no_bound_and_its_score_once():
     assert text.split().count(str(run.result.score)) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["link: n2 <-> n3, loss: 1%", "slow: n3, factor: 2", "crash: n3", "cut: n3 | n1 n2"])
 def test_an_unrelated_fault_does_not_hide_a_missed_replay(fault):
     level = case("diagnosis-background-fault", "link: n2 <-> n3, loss: 1%", fault)
     assert main_view(level, "2s promote n2").cause == tr("account.not-reconciled")
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("cut", "regions"),
     [
@@ -214,6 +220,7 @@ def test_the_account_says_which_sides_had_no_majority(cut, regions):
     assert {op.group for op in run.service.judge.offered if op.id in explained} == set(regions)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("text", "at", "needed"),
     [

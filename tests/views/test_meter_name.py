@@ -40,6 +40,7 @@ def meter(level, **choices):
     return final_meters(run.config.level, run.result)[1], run.result
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("parts", "name"),
     [

@@ -20,6 +20,7 @@ def when(session: Session, phrase: Quote) -> list[int]:
     return [line.at for line in build_shift_view(session).log if phrase in QuotableText(line.text)]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("strategy", "workload", "end"),
     [

@@ -228,6 +228,7 @@ HIDDEN = "{at: 1s, cut: n2 | n3, unseen: 5s, if: b}"
 FOG = "monitor: {sites: [a], at: a}\n  fog: on"
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("faults", "more", "cluster", "moves", "third"),
     [

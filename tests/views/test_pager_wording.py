@@ -35,6 +35,7 @@ def shown_log(session):
     return " ".join(line.text for line in build_shift_view(session).log)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("fault", "text"),
     [

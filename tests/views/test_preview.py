@@ -41,6 +41,7 @@ def in_fog(*faults):
     return load_text(source.replace("  ops: us\n", "  ops: us\n  fog: on\n  monitor: {at: us, auto: off}\n"))
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_the_first_sentence_of_every_preview_fits_in_a_row(strategy):
     workload = "tickets" if strategy == "escrow" else next(iter(WORKLOADS))
@@ -124,6 +125,7 @@ def test_preview_accounts_for_a_pending_move():
     assert quote("preview.two-primaries") not in sentence(tried_preview(session, "promote n2"))
 
 
+@pytest.mark.slow
 def test_a_risky_move_needs_confirmation_even_if_its_outlook_loses_nothing():
     session = at(level("primary-backup"), "", 2)
     assert tried_preview(session, "promote n2").harmful
@@ -203,6 +205,7 @@ def test_in_fog_an_earlier_promotion_is_a_possible_rival(delay):
     assert quote("preview.perhaps-two") in text or quote("preview.risk-primary-running", old="n2") in text
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("faults", "moves", "risk"),
     [

@@ -42,6 +42,7 @@ def test_previews_match_the_table():
     )
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("members", "quorum"), [(2, 2), (3, 2), (4, 3)])
 def test_the_preview_of_new_members_gives_their_majority(members, quorum):
     move = "reconfigure " + " ".join(f"n{index + 1}" for index in range(members))

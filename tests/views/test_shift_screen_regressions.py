@@ -125,6 +125,7 @@ def test_outdated_good_news_and_urgent_news_bypass_the_hold(first, second):
     assert [hold.show(first, 0, 0), hold.show(second, 1, 1)] == [first, second]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("strategy", ["raft", "crdt", "causal"])
 def test_regions_are_capitalized_as_on_the_map(strategy):
     faults = ("at: 1s, for: 4s, cut: us | eu", "at: 6s, for: 3s, link: us <-> eu, delay: 300ms, unseen: 2s")

@@ -85,6 +85,7 @@ def test_an_unknown_detail_is_refused_and_a_value_that_fits_no_workload_is_repor
     assert prices().warnings == ()
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("detail", "pattern"),
     [

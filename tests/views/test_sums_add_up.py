@@ -43,6 +43,7 @@ def test_lost_writes_cost_their_price_and_each_covers_one_read_of_its_key():
     assert sum(len(item.anomalies) for item in observed_account(run).items) == 113 + 7
 
 
+@pytest.mark.slow
 def test_writes_that_a_promotion_lost_are_dated_at_the_promotion():
     run = early_promotion()
     assert {wrong.at_us for wrong in run.result.by_kind["lost-write"]} == {run.service.cluster.takeovers[1].at}
@@ -72,6 +73,7 @@ def test_one_count_of_wrong_answers_is_shown():
     assert sum(len(item.anomalies) for item in observed_account(run).items) == 168
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("number", range(30))
 def test_every_charge_is_a_whole_price_or_a_refund(number):
     result = generated_run(number).result
@@ -120,6 +122,7 @@ def test_overdrafts_of_different_sizes_are_separate_terms():
     assert describe_sum(correctness_usage(level, run_level(level).result)) == "1 overdraft × 6 + 1 overdraft × 2"
 
 
+@pytest.mark.slow
 def test_a_late_wrong_answer_is_among_its_regions_failed_requests():
     run = run_level(find_level("43-seconds"), strategy="pb-semi", seed="MANGO", traced=False)
     [east] = region_outcomes(run.service)

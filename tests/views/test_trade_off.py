@@ -53,6 +53,7 @@ def small(fault=CUT, deadline="400ms", model="linearizable", plays=""):
     return load_text(LEVEL.format(fault=fault, deadline=deadline, model=model, plays=plays))
 
 
+@pytest.mark.slow
 def test_the_picture_counts_the_requests_that_the_partition_cost():
     run = run_level(small(), strategy="raft", traced=False)
     result = run.result

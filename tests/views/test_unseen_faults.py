@@ -72,6 +72,7 @@ def causes(seen):
     return [*marked, *seen.cuts, *seen.noise, *seen.faults]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("fault", FAULTS)
 def test_unseen_fault_is_hidden_until_its_delay_is_over(fault):
     early, late = build_shift_view(at(7, fault)), build_shift_view(at(8, fault))
@@ -82,6 +83,7 @@ def test_unseen_fault_is_hidden_until_its_delay_is_over(fault):
     assert len(causes(late)) == 2
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize(("fault", "finding"), FAULTS.items())
 def test_probe_of_the_node_reveals_the_fault(fault, finding):
     seen = build_shift_view(at(5, fault, "4s probe n1"))
@@ -176,6 +178,7 @@ def test_fault_end_is_reported_only_if_the_fault_was_found(lasts, expected):
     assert (tr("faults.slow-over", target="n1", count=1) in lines) is expected
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("fault", [*FAULTS, "link: c:a -> [n2 n3], loss: 5%", "link: n1 <-> *, loss: 5%"])
 def test_pager_describes_the_fault_without_target_syntax(fault):
     key, _, rest = fault.partition(": ")
@@ -280,6 +283,7 @@ def test_probe_reports_the_current_capacity(node, rate):
     assert any(quote("console.can-do", rate=rate) in QuotableText(line.text) for line in build_shift_view(session).log)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rate", "finding"), [(22, quote("console.load-takes", taken="22", rate="60")), (70, quote("console.is-loaded"))]
 )
@@ -312,6 +316,7 @@ def test_unneeded_clock_move_costs_attention_if_refunds_are_off(refund, left):
     assert build_shift_view(session).attention.have == left
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("fault", [fault for fault in FAULTS if fault.startswith(("cut", "link", "clock"))])
 def test_probe_also_reports_visible_faults(fault):
     both = f"disk-full: n3}}\n  - {{at: 2s, {fault}"
