@@ -152,7 +152,7 @@ def _rate(
     losing_offers = {play.choices.offer for play in plays} - {play.offer for play in scores}
     rating = _Rating(
         findings + sum(load(night) <= 1 for night in tricks),
-        sum(getattr(promises, name) < getattr(current, name) for name in weak_promises(promises)),
+        sum(name not in weak_promises(current) for name in weak_promises(promises)),
         len(losing_offers) if idle else 0,  # with nothing that must lose, promises would sink until every offer won
         max(0, THIRD_STAR_WANTED - _stars(promises, reference)[1]),
         chosen != best_play(scores),
