@@ -38,7 +38,9 @@ SURPLUS_KINDS = {
     AnomalyKind.NO_SEAT: AnomalyKind.LOST_SEAT,
     AnomalyKind.OVERSOLD: AnomalyKind.LOST_SEAT,
 }
-CATCH_UP_US = 5_000_000  # for this long after a wipe, a store that looks empty is taken to have got nothing back
+# A wiped node needs time to copy its data back. For this long, an empty store is taken to have got nothing back, and
+# not to have applied every removal.
+CATCH_UP_US = 5_000_000
 
 
 class Concerns(NamedTuple):

@@ -48,7 +48,7 @@ from capgame.values.units import SECOND_US
 
 SINGLES_PART = 0.7  # of the budget, for step 1
 NEAR_US = 3 * SECOND_US  # a harm this soon after a suspect's start or end is likely to be related
-OUTAGE_GAP_US = 2 * SECOND_US
+OUTAGE_GAP_US = 2 * SECOND_US  # a region that was served for this long has come out of its outage
 
 
 def attribute(

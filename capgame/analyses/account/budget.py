@@ -11,7 +11,7 @@ from collections.abc import Callable
 from capgame.analyses.account.causes import Cause, Causes
 from capgame.analyses.account.comparison import Comparison
 
-EVENT_BUDGET = 250_000
+EVENT_BUDGET = 250_000  # 20 to 40 nights of most main levels, and a few seconds of waiting after the longest
 MAX_RERUNS = 40  # each costs at least `EVENT_BUDGET` divided by this
 
 # Plays the night without some causes, up to a time. It returns None if that run crashes.

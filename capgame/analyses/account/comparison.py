@@ -32,8 +32,8 @@ from capgame.analyses.account.harms import FAILED, WHOLE_NIGHT_FAMILIES, Harm, H
 
 SIGNIFICANT_DEVIATIONS = 2.5
 CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
-NOTABLE_PART = 0.2
-NEARLY_ALL = 0.8
+NOTABLE_PART = 0.2  # of a group; less proves nothing even together with other groups
+NEARLY_ALL = 0.8  # leaves room for the requests that a shift in timing harms in any rerun
 AS_GOOD_AS_ALL = 0.95  # the rest of such a group is not worth a search of its own
 
 

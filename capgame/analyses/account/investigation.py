@@ -20,7 +20,6 @@ from capgame.analyses.account.suspects import list_omissions, list_prime_suspect
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
-from capgame.game.past import can_replay_run
 from capgame.game.results.schema import RunResult, product_results
 from capgame.game.script import TimedMoves
 from capgame.levels.level import Level
@@ -32,7 +31,7 @@ def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:
 
     If the run can't be repeated, its items have no causes.
     """
-    if not _has_harm(run.result) or not can_replay_run(run.judged):
+    if not _has_harm(run.result) or not run.judged.is_replayable:
         return observed_account(run)
     moves = tuple((record.at, record.move) for record in run.judged.operator.records)
     return _investigate(run.judged.config, moves, run.result, events) or observed_account(run)

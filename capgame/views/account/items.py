@@ -26,7 +26,7 @@ from capgame.views.wording.correctness import format_cost
 
 MAX_REGIONS_NAMED = 3
 MAX_LEADING_ITEMS = 3
-NOTABLE_SHARE = 0.02  # of a limit
+NOTABLE_SHARE = 0.02  # of a limit; less moves the score by only a few points, so a result need not show it
 POOL_MARK = "·"
 NO_PRICES: Mapping[str, Decimal] = MappingProxyType({})
 
