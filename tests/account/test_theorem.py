@@ -7,7 +7,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.views.account.items import describe_theorem
 from tests.account.reading import views_of
-from tests.views.test_trade_off import CRASH, CUT, NODES_ONLY, small
+from tests.support.two_regions import CRASH, CUT, NODES_ONLY, small
 
 REFUSED = tr("account.theorem-refused")
 ANSWERED = tr("account.theorem-answered")

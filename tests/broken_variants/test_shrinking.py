@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from capgame.soak.shrink import Shrinker
-from tests.broken_variants.test_variants import MOST, SEEDS, TWINS
+from tests.broken_variants.all_variants import MOST, SEEDS, TWINS
 from tests.broken_variants.variant import Twin
 
 

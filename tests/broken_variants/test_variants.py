@@ -6,30 +6,12 @@ import pytest
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.strategies.quorum import Quorum
-from tests.broken_variants import (
-    chain_variants,
-    majority_variants,
-    merging_variants,
-    primary_backup_variants,
-    quorum_variants,
-    raft_variants,
-)
+from tests.broken_variants.all_variants import MOST, SEEDS, TWINS
 from tests.broken_variants.quorum_variants import CalledLinearizable
 from tests.broken_variants.variant import Twin
 from tests.support.fault_runs import run_case
 from tests.support.sampling import sample_cases, seeds
 
-SEEDS = 200  # within so many a twin must be caught
-MOST = 4  # faults that it takes
-
-TWINS = {
-    **raft_variants.TWINS,
-    **chain_variants.TWINS,
-    **primary_backup_variants.TWINS,
-    **majority_variants.TWINS,
-    **quorum_variants.TWINS,
-    **merging_variants.TWINS,
-}
 each_twin = pytest.mark.parametrize("twin", TWINS.values(), ids=TWINS)
 
 

@@ -7,7 +7,7 @@ from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS, Bank, Cart, Counter, Register, Tickets, apply_operation
 from tests.checkers import brute, definitions
 from tests.checkers.random_service import Service, Text, cas_question, register_question, text_question
-from tests.checkers.test_objects_brute_force import bank_question, counter_question, lock_run, member_question
+from tests.support.object_histories import bank_question, counter_question, lock_run, member_question
 
 OPENING, SEATS = 5, 2
 CART = member_question("add", "remove", "view", [3, 2, 3])

@@ -14,7 +14,7 @@ from capgame.checkers.verdict import Verdict
 from capgame.history.operation import Completion
 from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS
-from tests.checkers import random_models, test_jepsen_workloads
+from tests.checkers import random_jepsen, random_models
 from tests.checkers.jepsen_definitions import DEFINITIONS
 from tests.support.sampling import seeds
 
@@ -25,7 +25,7 @@ def history(model, seed):
     if model in random_models.ALL:
         recorded = random_models.history(model, seed)
     else:
-        recorded = RecordedHistory(test_jepsen_workloads.history(model, seed), None)
+        recorded = RecordedHistory(random_jepsen.history(model, seed), None)
     share = rng.choice([0.5, 0.8, 1])
     operations = [_failed(op, rng) if rng.random() < share else op for op in recorded.operations]
     return replace(recorded, operations=operations)

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import json
 import os
 import random
 import subprocess
 import sys
-from functools import cache
 from pathlib import Path
 
 import pytest
@@ -15,43 +13,21 @@ import pytest
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.results.builder import build_result
-from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
-from capgame.levels.level import Level
 from capgame.sim.stepped import run_headless, run_stepped
-from capgame.strategies import STRATEGIES
 from tests.support.every_verb import level
+from tests.support.stormy_runs import MOVES, digests, stormy, whole
 
 S = 1_000_000
-FAULTS = (
-    "at: 3s, for: 3s, cut: us | eu, flap: {down: 1s, every: 2s}",
-    "at: 4s, for: 2s, pause: n2",
-    "at: 5s, for: 2s, crash: n5, disk: wipe",
-)
-MOVES = (("4.2s", "shed eu 30"), ("5.000001s", "drain n3"), ("7s", "route eu n1"), ("7s", "restart n2"))
 AT = {"4.2s": 4_200_000, "5.000001s": 5_000_001, "7s": 7_000_000}
-SCRIPT = tuple(f"{at} {move}" for at, move in MOVES)
-
-
-def stormy(strategy: str) -> Level:
-    return level(strategy, "tickets" if strategy == "escrow" else "register", faults=FAULTS, duration="10s")
-
-
-@cache
-def whole(strategy: str) -> RunResult:
-    return run_level(stormy(strategy), moves=SCRIPT).result
 
 
 PROGRAM = """
 import sys
 sys.path.insert(0, ".")
-from tests.game.test_determinism import digests
+from tests.support.stormy_runs import digests
 print(digests())
 """
-
-
-def digests() -> str:
-    return json.dumps({strategy: whole(strategy).digest for strategy in STRATEGIES})
 
 
 @pytest.mark.slow

@@ -19,10 +19,10 @@ from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.values.units import SECOND_US
 from capgame.views.sequence.tracing import Loss, OperationTrail
 from capgame.workloads import WORKLOADS
-from tests.strategies.test_strategy_workload_pairs import ASKED, PLAYED, level_of
 from tests.support.item_examples import case_of, diagram_of, item_of
 from tests.support.quotes import QuotableText, quote
-from tests.workloads.test_new_workload import FlagsWorkload
+from tests.support.workload_pairs import ASKED, PLAYED, level_of
+from tests.workloads.flags import FlagsWorkload
 
 MISSING, DOWN, UNKNOWN, SUPERSEDED, LOGGED, REPLACED, SHOWN = Holding
 CUT_LEVEL = """

@@ -6,9 +6,9 @@ import pytest
 
 from capgame.history.operation import OK, Operation
 from capgame.sim.requests import Ok
-from tests.ledger.test_charges import judged
-from tests.ledger.test_cheats import play
-from tests.ledger.test_models import blamed, scripted
+from tests.ledger.fed_judge import judged
+from tests.ledger.scripted_requests import blamed, scripted
+from tests.support.ledger_cases import play
 
 WORKLOADS = [  # each with an update and a read
     ("register", "write", "read"),

@@ -7,7 +7,7 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.parser import parse_level
-from tests.ledger.test_cheats import play
+from tests.support.ledger_cases import play
 
 NODES = ("n1", "n2", "n3")
 FORK = "3s promote n3"

@@ -14,7 +14,8 @@ import pytest
 
 from capgame.strategies import STRATEGIES
 from tests.ledger.priced import NODES, QUIET_S, lasting_harm_case
-from tests.ledger.test_score_laws import READS, samples
+from tests.recount.reference_counts import READS
+from tests.support.sampling import samples
 
 
 def late_moves(case, rng):

@@ -8,7 +8,7 @@ from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.views.debrief.notes import describe_hidden_costs
-from tests.ledger.test_cheats import case_level, fates, play, updates
+from tests.support.ledger_cases import case_level, fates, play, updates
 
 FORCE = "3s force n1"
 

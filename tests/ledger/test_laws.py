@@ -7,9 +7,9 @@ import pytest
 
 from tests.ledger.generated import LATE_MS, NODES, generated_case
 from tests.recount.recount_runs import disagreements
+from tests.recount.reference_counts import READS
 from tests.support.sampling import soak_size
 
-READS = ("read", "view", "balance", "list")
 SAMPLES = [
     pytest.param(range(20), marks=pytest.mark.slow, id="few"),
     pytest.param(range(1000, 1000 + soak_size(500, 20)), marks=pytest.mark.soak, id="many"),

@@ -12,10 +12,10 @@ from capgame.history.operation import INFO, OK, Operation
 from capgame.values.sequential import SequentialSpec, StepResult
 from tests.checkers import brute
 from tests.checkers.random_service import Service, register_question
-from tests.checkers.test_objects_brute_force import bank_question, lock_run, member_question
-from tests.ledger.test_charges import judged
-from tests.ledger.test_cheats import play
-from tests.ledger.test_models import blamed
+from tests.ledger.fed_judge import judged
+from tests.ledger.scripted_requests import blamed
+from tests.support.ledger_cases import play
+from tests.support.object_histories import bank_question, lock_run, member_question
 from tests.support.sampling import soak_size
 
 COUNTER = "counter, add: 100%"

@@ -2,11 +2,12 @@
 
 import pytest
 
+from capgame.game.headless import run_level
 from capgame.game.ledger.sides import find_sides
 from capgame.values.sequential import Cart, Tickets
 from capgame.workloads.copies import UpdateReport
-from tests.ledger.test_cheats import TICKETS, WORKLOADS, case_level, run_level
-from tests.ledger.test_rules import (
+from tests.support.ledger_cases import TICKETS, WORKLOADS, case_level
+from tests.support.written_ledgers import (
     BANK,
     COUNTER,
     REGISTER,

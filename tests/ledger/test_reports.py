@@ -11,9 +11,9 @@ from capgame.strategies.majority import Majority
 from capgame.strategies.primary_backup import PrimaryBackup
 from capgame.strategies.raft import Raft
 from capgame.values.sequential import READ_OPERATIONS, apply_operation
-from tests.ledger.test_cheats import WORKLOADS, case_level, play
 from tests.recount.recount_runs import make_level
-from tests.recount.test_broken_strategies import NeverReplicates
+from tests.support.beginner_strategies import NeverReplicates
+from tests.support.ledger_cases import WORKLOADS, case_level, play
 
 
 class Reports(NeverReplicates):

@@ -12,27 +12,13 @@ from capgame.moves import VERBS
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.workloads import WORKLOADS
 from tests.ledger.priced import END_S, QUIET_S, partition_case, unconfirmed_case
-from tests.support.sampling import soak_size
+from tests.recount.reference_counts import READS
+from tests.support.sampling import samples
 
-READS = ("read", "view", "balance", "list")
 LASTING = ("lost-write", "lost-add", "lost-seat", "money-lost", "money-made", "resurrected-item")
 LASTING += ("double-add", "double-charge", "diverged-write")
 STRONGEST_FIRST = ("linearizable", "invariant", "sequential", "transactional-causal", "causal", "sessions", "eventual")
 WEAK_KINDS = ("lost-own-write", "went-back", "leak")
-
-
-def samples(few, many, *, plain=None):
-    """Return ranges of case numbers. With `plain`, CI gets only that many of the few, and the soak gets them all.
-
-    A short soak repeats the few, since another sample of that size may have too few of the rare cases.
-    """
-    ranges = [
-        pytest.param(range(few), marks=pytest.mark.soak if plain else pytest.mark.slow, id="few"),
-        pytest.param(range(soak_size(1000, 0), soak_size(1000 + many, few)), marks=pytest.mark.soak, id="many"),
-    ]
-    if plain:
-        ranges.append(pytest.param(range(plain), marks=pytest.mark.slow, id="plain"))
-    return ranges
 
 
 def spent(run):

@@ -8,8 +8,8 @@ from capgame.game.headless import run_level
 from capgame.game.recovery import estimate_recovery
 from capgame.i18n import tr
 from capgame.views.wording.correctness import describe_free_harm
-from tests.ledger.test_charges import BANK, COUNTER, charges, judged
-from tests.ledger.test_cheats import case_level, play
+from tests.ledger.fed_judge import BANK, COUNTER, charges, judged
+from tests.support.ledger_cases import case_level, play
 
 CART = "cart, carts: 1, add: 100%"
 TICKETS = "tickets, seats: 2, reserve: 100%"

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from tests.search.test_frontier_search import LEVEL
 from tests.support.command import capgame
+from tests.support.searches import LEVEL
 
 
 @pytest.mark.parametrize(

@@ -28,6 +28,7 @@ HARM_BY_KIND = {
     "stale-read": "stale", "new-old-inversion": "stale", "lost-own-write": "stale", "went-back": "stale",
     "leak": "stale", "phantom-read": "phantom", "split-brain": "split",
 }  # fmt: skip
+WORKLOAD_MODELS = [(kind, model) for kind in TRAFFIC if kind != "lock" for model in WORKLOADS[kind].models]
 
 
 def make_level(workload, strategy, *, score="", faults=(), requests=(), rate=6, seconds=8, seed="KIWI"):

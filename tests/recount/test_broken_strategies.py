@@ -4,51 +4,10 @@ import pytest
 
 import capgame
 from capgame.i18n import using_language
-from capgame.strategies import NodeStatus, Ok, Read, Refused, Strategy, Write, on
-from capgame.values.sequential import apply_operation
+from capgame.strategies import Ok
 from capgame.workloads import WORKLOADS
-from tests.recount.recount_runs import TRAFFIC, make_level
-
-
-class NeverReplicates(Strategy):
-    """Keeps a copy of its own."""
-
-    leaderless = True
-
-    def view(self):
-        return NodeStatus(role="copy", leads=False, epoch=0, newest=0)
-
-    def apply(self, f, key, argument):
-        value, no = apply_operation(self.sequential, vars(self).setdefault("states", {}), f, key, argument)
-        return Ok(value, self.name, no)
-
-    def answer(self, read):
-        return self.apply(read.f, read.key, None)
-
-    def update(self, write):
-        return self.apply(write.f, write.key, write.value)
-
-    @on(Read)
-    def read(self, _source, read):
-        return self.answer(read)
-
-    @on(Write)
-    def write(self, _source, write):
-        return self.update(write)
-
-
-class StoresNothing(NeverReplicates):
-    """Acknowledges every update."""
-
-    def update(self, write):
-        return Ok(write.value, self.name)
-
-
-class ReadsNone(StoresNothing):
-    """Forgets to return the value."""
-
-    def answer(self, _read):
-        return Ok(None, self.name)
+from tests.recount.recount_runs import TRAFFIC, WORKLOAD_MODELS, make_level
+from tests.support.beginner_strategies import NeverReplicates, ReadsNone, RefusesReads, SaysNo, StoresNothing
 
 
 class ReadsConstant(StoresNothing):
@@ -56,20 +15,6 @@ class ReadsConstant(StoresNothing):
 
     def answer(self, _read):
         return Ok(-7, self.name)
-
-
-class RefusesReads(StoresNothing):
-    """Lets nobody see that it stores nothing."""
-
-    def answer(self, _read):
-        return Refused("busy")
-
-
-class SaysNo(NeverReplicates):
-    """Declines every update."""
-
-    def update(self, write):
-        return Ok(write.value, self.name, "no")
 
 
 class AppliesTwice(NeverReplicates):
@@ -85,9 +30,6 @@ class AppliesTwice(NeverReplicates):
         return reply
 
 
-CASES = [(kind, model) for kind in TRAFFIC if kind != "lock" for model in WORKLOADS[kind].models]
-
-
 def play(strategy, kind, model, traffic="", rate=10):
     contract = {"bank": "money-conserved", "lock": ""}.get(kind, "no-lost-writes")
     workload = f"{kind}, {traffic or TRAFFIC[kind]}"
@@ -95,7 +37,7 @@ def play(strategy, kind, model, traffic="", rate=10):
     return capgame.run(level, strategy=strategy)
 
 
-@pytest.mark.parametrize(("kind", "model"), CASES)
+@pytest.mark.parametrize(("kind", "model"), WORKLOAD_MODELS)
 @pytest.mark.parametrize("strategy", [NeverReplicates, StoresNothing, ReadsNone, ReadsConstant, RefusesReads])
 @pytest.mark.slow
 def test_strategy_that_drops_updates_breaks_its_contract(strategy, kind, model):
@@ -106,7 +48,7 @@ def test_strategy_that_drops_updates_breaks_its_contract(strategy, kind, model):
 
 
 @pytest.mark.sampled
-@pytest.mark.parametrize(("kind", "model"), [*CASES, ("lock", "invariant"), ("lock", "linearizable")])
+@pytest.mark.parametrize(("kind", "model"), [*WORKLOAD_MODELS, ("lock", "invariant"), ("lock", "linearizable")])
 def test_saying_no_to_everything_loses(kind, model):
     assert play(SaysNo, kind, model).outcome == "lost"
 
@@ -117,7 +59,7 @@ def test_declining_every_cas_of_the_initial_value_loses(model):
 
 
 @pytest.mark.sampled
-@pytest.mark.parametrize(("kind", "model"), CASES)
+@pytest.mark.parametrize(("kind", "model"), WORKLOAD_MODELS)
 def test_applying_updates_twice_loses_unless_they_are_idempotent(kind, model):
     result = play(AppliesTwice, kind, model)
     assert result.won == (kind not in ("counter", "bank"))

@@ -11,10 +11,10 @@ from capgame.history.operation import FAIL, INFO, Operation
 from capgame.levels.catalogue import find_level
 from capgame.strategies import Refused
 from capgame.values.sequential import READ_OPERATIONS, Register
-from tests.ledger.test_rules import close_keys
-from tests.recount.recount_runs import TRAFFIC, compare, disagreements, make_level
-from tests.recount.test_broken_strategies import CASES, NeverReplicates
+from tests.recount.recount_runs import TRAFFIC, WORKLOAD_MODELS, compare, disagreements, make_level
+from tests.support.beginner_strategies import NeverReplicates
 from tests.support.sampling import soak_size
+from tests.support.written_ledgers import close_keys
 
 LEVELS = Path(__file__).parent / "cases"
 BANK = "bank, accounts: 3, opening: 5000, deposit: 30%, withdraw: 40%, balance: 30%"
@@ -59,15 +59,18 @@ def generated_level(kind, model, number):
     )
 
 
-@pytest.mark.parametrize(("kind", "model"), CASES)
+@pytest.mark.parametrize(("kind", "model"), WORKLOAD_MODELS)
 @pytest.mark.parametrize("strategy", [NeverReplicates, RefusesFinalReads, ClaimsToHaveALeader, OnlyOneNodeAnswers])
 @pytest.mark.slow
 def test_never_replicating_loses_without_a_contract(strategy, kind, model):
-    assert capgame.run(generated_level(kind, model, CASES.index((kind, model))), strategy=strategy).outcome == "lost"
+    assert (
+        capgame.run(generated_level(kind, model, WORKLOAD_MODELS.index((kind, model))), strategy=strategy).outcome
+        == "lost"
+    )
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("kind", "model"), CASES)
+@pytest.mark.parametrize(("kind", "model"), WORKLOAD_MODELS)
 def test_never_replicating_loses_on_many_generated_levels(kind, model):
     levels = (generated_level(kind, model, number) for number in range(100, 100 + soak_size(30, 2)))
     assert [level.seed for level in levels if capgame.run(level, strategy=NeverReplicates).won] == []

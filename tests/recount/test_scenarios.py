@@ -17,7 +17,7 @@ from capgame.runtime.user_errors import print_notice
 from capgame.sim.stepped import run_headless
 from capgame.views.shift.budget_usage import correctness_usage
 from tests.recount.recount_runs import generated_run, make_level
-from tests.recount.test_broken_strategies import ReadsNone, RefusesReads, SaysNo
+from tests.support.beginner_strategies import ReadsNone, RefusesReads, SaysNo
 
 CASES = Path(__file__).parent / "cases"
 

@@ -19,10 +19,9 @@ from capgame.tui.app.application import CapgameApp
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.editor.text_area import LevelTextArea
 from capgame.tui.shift.screen import ShiftScreen
-from tests.search.test_advice import LIBRARY
-from tests.search.test_frontier_search import LEVEL
 from tests.support.players import ManualFrameClock, Player
 from tests.support.quotes import quote
+from tests.support.searches import LEVEL, LIBRARY
 from tests.support.workers import lose_keeper
 
 

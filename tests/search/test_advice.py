@@ -9,22 +9,12 @@ from ruamel.yaml import YAML
 
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_file, load_text
-from tests.search.test_one_step import CLUSTER, FILE, REGISTER, TICKETS, search, unwrapped
 from tests.support.command import capgame
 from tests.support.own_units import small_level
+from tests.support.searches import CLUSTER, FILE, LIBRARY, REGISTER, TICKETS, search, unwrapped
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("in_empty_folder")]
 
-LIBRARY = """
-capgame: 1
-id: mine
-cluster: {regions: {north: {nodes: n1 n2, clients: 20/s}, south: {nodes: n3, clients: 20/s}}}
-score: {uptime: 90%}
-duration: 12s
-workload: {kind: tickets, list: 60%, reserve: 40%, seats: 20}
-faults: [{at: 4s, for: 4s, cut: north | south}]
-strategies: [raft]
-"""
 FERRY = f"""{CLUSTER}
 strategies: {{raft: {{leader: n1}}}}
 workload: {{kind: register, keys: 3}}

@@ -22,25 +22,11 @@ from capgame.reruns.trials import run_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.search.frontier import _best_by_offer, _targets, proposed_keys, search_frontier
-from capgame.search.targets import ConfirmedPlay, SearchObstacle, Targets, best_play, propose_targets
+from capgame.search.targets import SearchObstacle, Targets, best_play, propose_targets
 from capgame.values.units import SECOND_US
 from tests.support.command import capgame
 from tests.support.results import make_result
-
-SCENARIO = """
-capgame: 1
-id: seats
-cluster:
-  regions:
-    us: {nodes: n1 n2, clients: 3/s}
-    eu: {nodes: n3, clients: 9/s}
-strategies: {raft: {leader: n1}, crdt: {}}
-workload: {kind: tickets, seats: 56, reserve: 60%, list: 40%}
-duration: 14s
-faults: [{at: 1s..2s, for: 11s, cut: us | eu, page: 1s}]
-moves: {budget: 1, refill: 1m, allow: [reads, freeze], from: page}
-"""
-LEVEL = SCENARIO + "score: {model: eventual, uptime: 60%, correctness: 90%}\n"
+from tests.support.searches import LEVEL, SCENARIO, confirmed
 
 
 @cache
@@ -52,16 +38,6 @@ def write_level(tmp_path, text=LEVEL):
     path = tmp_path / "seats.yaml"
     path.write_text(text, encoding="utf-8")
     return str(path)
-
-
-def confirmed(offer, *nights, idle=False, keeps_contracts=True):
-    candidate = RunChoices(offer, moves=() if idle else ("0s freeze n3",))
-    contracts = {"no-lost-writes": "kept" if keeps_contracts else "broken"}
-    results = (
-        TrialOutcome(make_result(uptime={"value": uptime}, truth={"value": correctness}, contracts=contracts))
-        for uptime, correctness in nights
-    )
-    return ConfirmedPlay(candidate, tuple(results))
 
 
 def propose(plays, current):

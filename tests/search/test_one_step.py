@@ -23,41 +23,14 @@ from capgame.reruns.trials import run_play
 from capgame.runtime.user_files import match_loaded_files
 from capgame.search.explorer import Explorer
 from tests.support.command import capgame
+from tests.support.searches import CLUSTER, FILE, REGISTER, TICKETS, search, unwrapped
 
-FILE = Path("mine.yaml")
-CLUSTER = """
-capgame: 1
-id: mine
-cluster: {regions: {us: {nodes: n1 n2, clients: 3/s}, eu: {nodes: n3, clients: 3/s}}}
-duration: 15s
-"""
-REGISTER = f"""{CLUSTER}
-faults: [{{at: 3s, for: 10s, cut: us | eu}}]
-score: {{uptime: 95%}}
-strategies: [raft, crdt]
-workload: {{kind: register, keys: 1}}
-moves: {{allow: [reads]}}
-"""
-TICKETS = f"""{CLUSTER}
-score: {{uptime: 80%, model: invariant}}
-strategies: [escrow]
-workload: {{kind: tickets, seats: 200, reserve: 50%, list: 50%}}
-"""
 HOPELESS = TICKETS.replace("80%", "80%, correctness: 99%") + "moves: {allow: [freeze]}\n"
 STALE = TICKETS + "plays:\n  - {name: reference, strategy: gone}  # found by --search\n"
 TEMPLATE = new_level_text("mine")
 SMALL_TEMPLATE = re.sub(r"  pb-async:.*\n", "", TEMPLATE).replace("12/s", "2/s").replace("8/s", "6/s")
 
 pytestmark = pytest.mark.usefixtures("in_empty_folder")
-
-
-def search(text, *words, runs=6):
-    FILE.write_text(text, encoding="utf-8")
-    return capgame("frontier", str(FILE), "--search", f"--runs={runs}", "--seeds=1", "--jobs=1", *words)
-
-
-def unwrapped(text):
-    return " ".join(text.split())
 
 
 @pytest.mark.slow

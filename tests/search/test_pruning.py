@@ -8,7 +8,7 @@ from capgame.levels.loader import load_file, load_text
 from capgame.levels.nights import draw_night
 from capgame.reruns.runner import Runner
 from capgame.search.pruning import Pruner
-from tests.search.test_one_step import FILE, search
+from tests.support.searches import FILE, search
 
 VACCINES = """
 capgame: 1

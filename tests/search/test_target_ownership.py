@@ -19,9 +19,8 @@ from capgame.playground.state import PlaygroundState
 from capgame.search.ownership import TargetOwners
 from capgame.search.targets import Targets, propose_targets
 from capgame.search.writing import with_proposal
-from tests.search.test_frontier_search import SCENARIO, confirmed
-from tests.search.test_one_step import FILE, search, unwrapped
 from tests.support.quotes import QuotableText, quote
+from tests.support.searches import FILE, SCENARIO, confirmed, search, unwrapped
 
 pytestmark = pytest.mark.usefixtures("in_empty_folder")
 

@@ -19,8 +19,8 @@ from capgame.playground.state import PlaygroundState
 from capgame.search.targets import Targets
 from capgame.search.tuning import Tuner
 from capgame.search.writing import require_editable, with_proposal
-from tests.search.test_frontier_search import LEVEL, SCENARIO
 from tests.support.command import capgame
+from tests.support.searches import LEVEL, SCENARIO
 
 TARGETS = Targets(Promises(0.6, 0.9), (610, 730), (), RunChoices("crdt"))
 FOUND = [{"name": "reference", "strategy": "crdt", "moves": ["page 1 + 0s freeze n3"]}]

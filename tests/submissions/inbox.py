@@ -13,6 +13,9 @@ from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
+from capgame.submissions.extraction import read_submissions
+from capgame.submissions.roster import NotedRun, Roster
+from capgame.submissions.roster_file import parse_roster
 from tests.support.command import capgame
 
 LEVEL = load_text(
@@ -28,6 +31,11 @@ score: {uptime: 50%}
 """,
     "homework.yaml",
 )
+ROSTER = (
+    'Student,ID,Login ID,Section ID\n,,,,\n"Quill, Ada",501,aquill,700\n'
+    "Bo Reed,2026,bo-reed7,700\nCy Lee,503,clee,701\nAnn Cy Lee,7,,700\n"
+)
+ADA, BO, CY, ANN = "Quill, Ada", "Bo Reed", "Cy Lee", "Ann Cy Lee"
 
 
 @pytest.fixture(autouse=True)
@@ -85,3 +93,16 @@ def zipped(files, method=zipfile.ZIP_DEFLATED):
         for name, content in files.items():
             archive.writestr(name, content)
     return data.getvalue()
+
+
+def owners(files, roster=ROSTER, column="", folder="in"):
+    """Return the seed of each student's run."""
+    contents = {name: text.encode() if isinstance(text, str) else text for name, text in files.items()}
+    runs = [
+        run
+        for name, data in contents.items()
+        for found in read_submissions(data, f"{folder}/{name}")
+        for run in found.recordings
+    ]
+    matcher = Roster(parse_roster(roster, "roster.csv", column), runs, [folder], column=column)
+    return {run.who: run.replay.seed for run in matcher.pick_best([NotedRun(run, "") for run in runs]).best.values()}

@@ -16,8 +16,7 @@ from capgame.submissions.mail import read_mails
 from capgame.submissions.mail_text import header_text, join_flowed_lines
 from capgame.submissions.senders import split_address
 from capgame.submissions.tables import without_number_format
-from tests.submissions.inbox import code, in_empty_folder, names, rank, replay, rows, write, zipped  # noqa: F401
-from tests.submissions.test_run_owners import ADA, owners
+from tests.submissions.inbox import ADA, code, in_empty_folder, names, owners, rank, replay, rows, write, zipped  # noqa: F401
 
 
 def message(body, content_type="text/plain", encoding="7bit", sender="Ada"):

@@ -10,31 +10,9 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from capgame.i18n import tr
-from capgame.submissions.extraction import read_submissions
-from capgame.submissions.roster import NotedRun, Roster
 from capgame.submissions.roster_file import parse_roster
-from tests.submissions.inbox import code, in_empty_folder, rows, write  # noqa: F401
+from tests.submissions.inbox import ADA, ANN, BO, CY, ROSTER, code, in_empty_folder, owners, rows, write  # noqa: F401
 from tests.support.command import capgame
-
-ROSTER = (
-    'Student,ID,Login ID,Section ID\n,,,,\n"Quill, Ada",501,aquill,700\n'
-    "Bo Reed,2026,bo-reed7,700\nCy Lee,503,clee,701\nAnn Cy Lee,7,,700\n"
-)
-ADA, BO, CY, ANN = "Quill, Ada", "Bo Reed", "Cy Lee", "Ann Cy Lee"
-
-
-def owners(files, roster=ROSTER, column="", folder="in"):
-    """Return the seed of each student's run."""
-    contents = {name: text.encode() if isinstance(text, str) else text for name, text in files.items()}
-    runs = [
-        run
-        for name, data in contents.items()
-        for found in read_submissions(data, f"{folder}/{name}")
-        for run in found.recordings
-    ]
-    matcher = Roster(parse_roster(roster, "roster.csv", column), runs, [folder], column=column)
-    return {run.who: run.replay.seed for run in matcher.pick_best([NotedRun(run, "") for run in runs]).best.values()}
-
 
 COMMENTS = st.lists(
     st.sampled_from(['"', "\r", "\n", "\r\n", "\u2028", "\x85", "\f", ",", ";", "\t", " ", "é", "so"])

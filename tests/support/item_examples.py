@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from capgame.analyses.account.investigation import observed_account
+from capgame.game.headless import RunChoices
 from capgame.playback.cases.diagram import CaseDiagram
 from capgame.playback.cases.example import example_of_item
 from capgame.playback.cases.narration import CaseNarrator
+from capgame.playback.cases.story import build_case
 
 
 def item_of(run, kind):
@@ -21,3 +23,17 @@ def diagram_of(run, item):
 def case_of(run, item):
     example = example_of_item(run, item)
     return CaseNarrator(example.product, example.case, example.title).steps()
+
+
+def items_of(level, result):
+    return observed_account(
+        RunChoices.of_result(result, level).run(level, until_us=result.stopped_us, traced=False)
+    ).items
+
+
+def first_case(level, result):
+    return build_case(level, result, items_of(level, result)[0])
+
+
+def text_of(steps):
+    return " ".join(step.sentence for step in steps)

@@ -59,3 +59,17 @@ def level_names() -> list[str]:
 def few_levels() -> tuple[Level, ...]:
     """Return a few small levels, for properties that hold for any level and need a run of each offer."""
     return tuple(map(find_level, ("first-cut", "two-rooms", "odd-one-out")))
+
+
+def samples(few, many, *, plain=None):
+    """Return ranges of case numbers. With `plain`, CI gets only that many of the few, and the soak gets them all.
+
+    A short soak repeats the few, since another sample of that size may have too few of the rare cases.
+    """
+    ranges = [
+        pytest.param(range(few), marks=pytest.mark.soak if plain else pytest.mark.slow, id="few"),
+        pytest.param(range(soak_size(1000, 0), soak_size(1000 + many, few)), marks=pytest.mark.soak, id="many"),
+    ]
+    if plain:
+        ranges.append(pytest.param(range(plain), marks=pytest.mark.slow, id="plain"))
+    return ranges

@@ -15,7 +15,7 @@ from capgame.tui.engine.stepping import STEP_US, describe_step, step_to_next_eve
 from capgame.tui.progress.campaign import Campaign
 from capgame.views.shift.cluster_map import flight_views
 from capgame.views.shift.visibility import VisibilityFilter
-from tests.game.test_request_path import new_session
+from tests.support.one_key_sessions import new_session
 
 
 def test_step_stops_with_a_message_half_way() -> None:

@@ -12,8 +12,8 @@ from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import next_decision_time, no_decision_left, skip_target
-from tests.ledger.test_cheats import case_level
 from tests.support.every_verb import run_until
+from tests.support.ledger_cases import case_level
 from tests.support.previews import change, instant_preview, preview_without_outlook, tried_preview
 
 BOTH_SELL = ("5s promote n2", "17s freeze n1")

@@ -8,7 +8,7 @@ from capgame.render.map.cluster_map import draw_map
 from capgame.render.state import RenderState
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import run_until
-from tests.views.test_main_shift_screen import SECOND, run, screen
+from tests.support.shift_moments import SECOND, run, screen
 
 LEVEL = """
 capgame: 1

@@ -27,8 +27,8 @@ from capgame.views.case.selection import is_overtaken_list
 from capgame.views.case.wording import wording_for
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.wording.values import format_value
-from tests.ledger.test_cheats import case_level
-from tests.support.item_examples import case_of, diagram_of, item_of
+from tests.support.item_examples import case_of, diagram_of, first_case, item_of, items_of, text_of
+from tests.support.ledger_cases import case_level
 from tests.support.sampling import soak_except
 
 pytestmark = pytest.mark.slow
@@ -78,25 +78,11 @@ def rivals_of(level, result):
     return [option.source for option in finish(list_rivals(level, result, offers))]
 
 
-def items_of(level, result):
-    return observed_account(
-        RunChoices.of_result(result, level).run(level, until_us=result.stopped_us, traced=False)
-    ).items
-
-
-def first_case(level, result):
-    return build_case(level, result, items_of(level, result)[0])
-
-
 @cache
 def rival_case(name):
     level = find_level(name)
     result = reference_result(name)
     return build_case(level, result, rivals_of(level, result)[0])
-
-
-def text_of(steps):
-    return " ".join(step.sentence for step in steps)
 
 
 def assert_nothing_is_clipped(steps):

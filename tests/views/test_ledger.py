@@ -19,8 +19,8 @@ from capgame.sim.stepped import run_stepped
 from capgame.views.copy_picture import Mark
 from capgame.views.ledger import ledger_bar
 from capgame.views.shift.builder import build_shift_view
-from tests.ledger.test_cheats import REPLAY, case_level, play, updates
 from tests.support.command import capgame as run_command
+from tests.support.ledger_cases import REPLAY, case_level, play, updates
 
 PROMOTE = "2s promote n2"
 

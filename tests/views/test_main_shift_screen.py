@@ -10,8 +10,6 @@ from capgame.game.results.projection import project_run
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves.parser import parse_immediate_move
-from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
 from capgame.views.briefing.plan import plan_knobs
@@ -20,21 +18,9 @@ from capgame.views.preview.help import describe_knobs
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ReplicaStatus
 from tests.support.previews import instant_preview, preview_without_outlook
+from tests.support.shift_moments import run, screen
 
 SECOND = 1_000_000
-
-
-def run(name, offer, seed, seconds, move=""):
-    session = Session(configure_run(find_level(name), offer=offer, seed=seed), kernel="stepped", watched=True)
-    if move:
-        run_stepped(session.advance(session.pages[0].at + SECOND))
-        assert session.operator.submit(parse_immediate_move(move)).accepted
-    run_stepped(session.advance(int(seconds * SECOND)))
-    return session
-
-
-def screen(seen, look=None):
-    return draw_shift((80, 24), seen, look or RenderState(reduced_motion=True)).text()
 
 
 def statuses(session, start, end):

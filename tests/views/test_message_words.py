@@ -10,7 +10,7 @@ from capgame.strategies.raft.messages import AppendEntries, RequestVote
 from capgame.values.log import LogEntry
 from capgame.views.sequence.fields import describe_body
 from capgame.views.wording.messages import describe_sending, message_label
-from tests.game.test_request_path import new_session
+from tests.support.one_key_sessions import new_session
 
 BATCH = AppendEntries(2, 0, 0, tuple(LogEntry(2, Write("x", value, 9)) for value in range(5)), 0, 0)
 

@@ -9,7 +9,6 @@ import pytest
 from capgame.analyses.known_plays import known_plays
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
-from capgame.levels.loader import load_text
 from capgame.render.canvas import Span
 from capgame.render.charts.promise_chart import PromiseAxis
 from capgame.render.debrief.trade_off import table_row
@@ -21,36 +20,7 @@ from capgame.views.debrief.rows import play_row
 from tests.account.reading import views_of
 from tests.support.debriefs import screen_text, words
 from tests.support.quotes import quote
-
-LEVEL = """
-capgame: 1
-id: small
-title: Small
-act: 1
-cluster:
-  regions:
-    us: {{nodes: n1 n2, clients: 8/s}}
-    eu: {{nodes: n3, clients: 8/s}}
-  rtt: {{inside: 2ms, us~eu: 80ms}}
-strategies:
-  raft: {{leader: n1}}
-  crdt: {{gossip: 100ms}}
-  pb: {{is: primary-backup, reads: nearest}}
-workload: {{kind: register, keys: 3, reads: 70%}}
-deadline: {deadline}
-duration: 12s
-seed: KIWI
-faults: [{fault}]
-moves: {{budget: 3, allow: [route, reads]}}
-score: {{uptime: 90%, correctness: 90%, model: {model}}}
-plays: [{plays}]
-"""
-CUT, NODES_ONLY = "{at: 2s, for: 8s, cut: us | eu}", "{at: 2s, for: 8s, cut: n3 | n1 n2}"
-CRASH = "{at: 2s, for: 8s, crash: n3}"
-
-
-def small(fault=CUT, deadline="400ms", model="linearizable", plays=""):
-    return load_text(LEVEL.format(fault=fault, deadline=deadline, model=model, plays=plays))
+from tests.support.two_regions import NODES_ONLY, small
 
 
 @pytest.mark.slow
