@@ -3,6 +3,7 @@
 from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.reasons import MechanismSeen
 from capgame.game.headless import run_level
+from capgame.levels.catalogue import find_level
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.notes import result_items
 
@@ -26,3 +27,9 @@ def mechanism(view):
 def cause_seconds(view):
     """Return the second in which each of an item's causes began."""
     return [cause.at_us // SECOND_US for cause in view.item.causes]
+
+
+def items_of(level, **choices):
+    level = find_level(level) if isinstance(level, str) else level
+    run = run_level(level, traced=False, **choices)
+    return result_items(level, run.result, account_of(run))

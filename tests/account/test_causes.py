@@ -11,10 +11,15 @@ from capgame.analyses.account.investigation import account_of, observed_account
 from capgame.analyses.account.items import Basis, Meter
 from capgame.game.headless import run_level
 from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.report.text import text_report
+from capgame.views.account.items import describe_theorem
+from capgame.views.debrief.ending import describe_broken_limits
 from tests.account.fund import FUND
-from tests.account.reading import main_view, views_of
+from tests.account.reading import cause_seconds, items_of, main_view, views_of
+from tests.support.announced_cut import NIGHT
+from tests.support.level_files import case
 from tests.support.own_units import HOTEL
 from tests.support.quotes import QuotableText, quote
 
@@ -220,3 +225,57 @@ score: {uptime: 90%}
     view = main_view(level, "0s route eu n1")
     assert view.item.basis is Basis.STRATEGY
     assert "too few backups" in view.why
+
+
+@pytest.mark.slow
+def test_a_freeze_before_any_fault_is_not_discounted():
+    level = load_text(NIGHT.replace("[route]", "[freeze]").replace("10s, for: 9s", "20s, for: 5s"))
+    assert cause_seconds(main_view(level, "1s freeze n1")) == [1]
+
+
+@pytest.mark.parametrize("more", ["", "  - {at: 17s, for: 3s, crash: n1}\n"])
+@pytest.mark.slow
+def test_a_forced_fork_is_put_down_to_the_move(more):
+    level = case("forced-fork", "moves:", more + "moves:")
+    view = main_view(level, "5s force n3")
+    assert tr("account.move", move="force n3", at="0:05") in view.cause
+    assert view.item.failover is None
+
+
+@pytest.mark.parametrize("effects", ["300ms, loss: 1%", "1ms, loss: 90%"])
+def test_a_bad_link_is_named_with_both_effects_since_either_may_do_the_harm(effects):
+    level = case("slow-links", "300ms, loss: 1%", effects)
+    assert main_view(level).cause == "messages delayed and lost between A and B at 0:04"
+
+
+@pytest.mark.slow
+def test_weights_are_stated_with_the_limit_and_counted_in_the_items():
+    level = find_level("r-plus-w")
+    run = run_level(level, strategy="two-and-two", seed="MANGO", traced=False)
+    failed = [op for op in run.service.judge.offered if not op.in_time]
+    assert "Failed writes count 3x." in describe_broken_limits(level, run.result)
+    assert account_of(run, events=0).total(Meter.UPTIME) == sum(3 if op.f == "write" else 1 for op in failed)
+
+
+@pytest.mark.slow
+def test_wiped_disks_are_blamed_instead_of_the_partition_or_an_idle_move():
+    moves = ["10.2s tune cart.gossip 1s"]
+    items = items_of("the-long-night", strategy="cart=crdt,bank=escrow", seed="MANGO", moves=moves)
+    for view in items[:3]:
+        assert "wiped" in view.cause
+        assert "tune" not in view.cause
+        assert "disk" in view.why
+    assert not describe_theorem(items)
+
+
+@pytest.mark.slow
+def test_slow_links_are_blamed_instead_of_an_old_route():
+    moves = ["9.1s route ap n4", "9.1s reads n4 stale", "24.1s route eu n2", "24.1s transfer n2"]
+    main, *_ = items_of("speed-of-light", strategy="raft", seed="MANGO", moves=moves)
+    assert [(cause.fault.word, cause.at_us) for cause in main.item.causes] == [("link", 46_000_000)]
+
+
+@pytest.mark.slow
+def test_clock_jump_is_among_the_first_items():
+    items = items_of("tomorrows-writes", seed="MANGO", moves=["4.6s clock n1"])
+    assert "bad clock on n1 at 0:22" in [view.cause for view in items[:2]]

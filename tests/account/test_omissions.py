@@ -4,11 +4,16 @@ import pytest
 
 from capgame.analyses.account.items import Meter
 from capgame.analyses.account.reasons import NoSeatLeft
+from capgame.game.headless import run_level
 from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.views.account.items import describe_theorem
 from capgame.views.debrief.lesson import lesson_view
 from tests.account.fund import FUND, play
-from tests.account.reading import cause_seconds
+from tests.account.reading import cause_seconds, items_of, main_view
 from tests.bench.diagnosis import MAIN, omissions
+from tests.support.account_levels import BOX_OFFICE_MOVES, small_level
+from tests.support.level_files import case
 
 
 @pytest.mark.slow
@@ -86,3 +91,43 @@ def test_the_main_item_is_never_false_when_a_reference_move_is_left_out(omitted_
 @pytest.mark.soak
 def test_the_main_item_points_at_a_reference_move_that_was_left_out(omitted_moves):
     assert sum(row.points_at_it for row in omitted_moves) >= 0.9 * len(omitted_moves)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", ["link: n2 <-> n3, loss: 1%", "slow: n3, factor: 2", "crash: n3", "cut: n3 | n1 n2"])
+def test_an_unrelated_fault_does_not_hide_a_missed_replay(fault):
+    level = case("diagnosis-background-fault", "link: n2 <-> n3, loss: 1%", fault)
+    assert main_view(level, "2s promote n2").cause == tr("account.not-reconciled")
+
+
+@pytest.mark.slow
+def test_freeze_after_the_heal_is_an_item_that_equals_what_a_thaw_saves():
+    level = find_level("two-box-offices")
+    price, left_on, *_ = items_of(level, seed="SARO2", moves=BOX_OFFICE_MOVES)
+    frozen = run_level(level, seed="SARO2", moves=BOX_OFFICE_MOVES).result
+    thawed = run_level(level, seed="SARO2", moves=["38s thaw n1", *BOX_OFFICE_MOVES]).result
+    assert price.cause == "the price of your “freeze n1” at 0:17"
+    assert left_on.item.omission.move.text == "thaw n1"
+    assert left_on.item.count == frozen.uptime.spent - thawed.uptime.spent
+
+
+@pytest.mark.slow
+def test_three_star_win_has_a_price_but_no_omission_or_theorem():
+    items = items_of("two-box-offices", seed="SARO2", moves=[*BOX_OFFICE_MOVES, "39s thaw n1"])
+    assert items[0].cause.startswith("the price of")
+    assert not any(view.item.omission for view in items)
+    assert not describe_theorem(items)
+
+
+@pytest.mark.slow
+def test_move_is_not_left_on_after_a_fault_that_it_did_not_answer():
+    [main] = items_of(small_level("crdt", "{at: 8s, crash: n3, for: 2s}"), moves=["1s shed a 50"])
+    assert main.cause.startswith("the price of")
+
+
+@pytest.mark.slow
+def test_seats_that_a_replay_would_have_saved_are_not_said_to_be_sold_twice():
+    unreconciled, resold, *_ = items_of("two-box-offices", moves=["5s promote n2"])
+    assert unreconciled.item.omission
+    assert "same seats" not in unreconciled.why
+    assert "same seats" in resold.why

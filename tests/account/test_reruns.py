@@ -13,12 +13,14 @@ from capgame.analyses.account.investigation import account_of
 from capgame.analyses.account.items import Basis
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.session import Session
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.playback.result import account_for_result
 from capgame.reruns import checkpoints
 from capgame.reruns.forking import PLATFORM_CAN_FORK
 from capgame.reruns.steps import finish
 from capgame.sim.stepped import run_stepped
+from tests.account.reading import items_of
 
 TEXT = """
 capgame: 1
@@ -149,3 +151,15 @@ def test_scripts_do_not_even_import_the_investigation(arguments):
     )
     assert "capgame.game.session" in imports.stderr
     assert "capgame.analyses.account.investigation" not in imports.stderr
+
+
+@pytest.mark.slow
+def test_broken_contract_does_not_leave_the_other_meter_unmeasured():
+    assert all(view.item.basis is not Basis.UNKNOWN for view in items_of("keep-the-receipt", strategy="async"))
+
+
+@pytest.mark.slow
+def test_a_budget_of_about_one_rerun_goes_to_the_node_that_was_in_the_way():
+    run = run_level(find_level("the-undead-leader"), strategy="raft", seed="OWL")
+    main = account_of(run).items[0]
+    assert [cause.target for cause in main.causes] == ["r1"]

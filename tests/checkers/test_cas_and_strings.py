@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
+import capgame
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.objects import append_kv
@@ -233,3 +236,10 @@ def test_an_indeterminate_append_may_or_may_not_be_visible():
     for text in ("b", "ab", "ba"):
         assert got(lost, kept, op(3, "get", text, 4, 5)).verdict is Verdict.VALID
     assert got(lost, kept, op(3, "get", "a", 4, 5)).verdict is Verdict.INVALID
+
+
+def test_cas_operations_that_replace_one_value_are_explained_as_such():
+    anomalies = capgame.check_history(
+        Path(__file__).parents[1] / "recount" / "cases" / "threecas.edn", model="cas-register"
+    ).anomalies
+    assert [(anomaly.kind, "the same value" in anomaly.sentence) for anomaly in anomalies] == [("stale-read", True)] * 2

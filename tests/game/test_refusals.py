@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from capgame.game.scoring.bounds import AvailabilityBound
-from capgame.game.scoring.refusals import RefusalCause, group_refusals
+from capgame.game.scoring.refusals import RefusalCause, ResponseStatus, group_refusals
+from capgame.game.scoring.windows import GroupWindow, WindowEntry
 from capgame.history.operation import Completion, Operation
 from capgame.i18n import join_names, tr, tr_reason, tr_term
 from capgame.workloads import WORKLOADS
@@ -153,3 +154,11 @@ def test_every_workload_has_plural_nouns_for_its_operations(
     (cause,) = group_refusals(refused, [AvailabilityBound.MAJORITY] * len(refused), WORKLOADS[workload].plural)
     assert cause.sentence == tr("refusals.refused", subject=subject, why="n1 is fenced")
     assert set(WORKLOADS[workload].nouns) <= set(WORKLOADS[workload].operations)
+
+
+def test_stale_token_refusals_are_counted_as_one_reason():
+    window = GroupWindow()
+    stale = [f"r1 has seen token 30, and refuses token {token}" for token in range(3)]
+    for why in ("n1 hears no leader", "n1 hears no leader", *stale):
+        window.count(WindowEntry(ResponseStatus.REFUSED, why=why))
+    assert window.why == stale[-1]

@@ -1,4 +1,4 @@
-"""Split brain, consistency models for objects, free anomalies, and the documented limits of the verdicts."""
+"""Split brain, contracts, consistency models for objects, free anomalies, and the documented limits of the verdicts."""
 
 import pytest
 
@@ -12,6 +12,8 @@ from capgame.sim.cluster import Leadership
 from capgame.workloads import WORKLOADS
 from tests.account.reading import views_of
 from tests.checkers.recording import Recording
+from tests.recount.recount_runs import generated_run, make_level
+from tests.support.level_files import case
 
 CUT = "{at: 2s, for: 6s, cut: us | eu}"
 PRIMARY_BACKUP = "is: primary-backup, primary: n1, replication: async, fencing: off"
@@ -155,3 +157,27 @@ def test_one_stale_read_can_get_later_correct_reads_charged():
     """The limit that docs/verdicts.md describes."""
     run = run_level(find_level("speed-of-light"), moves=["8.1s reads n2 stale", "8.1s reads n3 stale"])
     assert any(anomaly.nodes[0] not in ("n2", "n3") for anomaly in run.result.by_kind[AnomalyKind.NEW_OLD_INVERSION])
+
+
+@pytest.mark.parametrize("identity", ["on", "off"])
+def test_add_that_a_retry_doubled_is_charged_once(identity):
+    result = run_level(case("retry-on", "identity: on", f"identity: {identity}")).result
+    assert (result.counts, result.score) == ({"double-add": 1}, 880)
+
+
+@pytest.mark.parametrize(("number", "contract"), [(99, "no-lost-writes"), (144, "money-conserved")])
+def test_update_that_was_already_charged_can_still_break_a_contract(number, contract):
+    assert generated_run(number, contract).result.contracts == {contract: "broken"}
+
+
+@pytest.mark.sampled
+@pytest.mark.parametrize("model", ["causal", "eventual", "linearizable"])
+def test_no_leaks_is_checked_under_every_model(model):
+    level = make_level(
+        "feed, users: 2, read: 50%, post: 25%, set-acl: 25%",
+        "quorum, r: 1, w: 1",
+        score=f"model: {model}, contracts: [no-leaks]",
+        faults=["{at: 1s, link: a <-> b, loss: 50%}"],
+        rate=20,
+    )
+    assert run_level(level).result.contracts == {"no-leaks": "broken"}

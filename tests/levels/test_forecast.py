@@ -3,9 +3,11 @@
 import pytest
 
 import capgame
+from capgame.api.forecast import observe_forecast
 from capgame.game.config import configure_run
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.levels import forecast
 from capgame.levels.catalogue import find_level
 from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night
 from capgame.levels.loader import load_text
@@ -22,12 +24,15 @@ from capgame.tui.messages import StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US as S
 from capgame.views.briefing.chooser import LevelExperience
+from capgame.views.briefing.details import briefing_view
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import next_decision_time, skip_target
+from tests.support.announced_cut import ANNOUNCED, NIGHT
 from tests.support.players import playing
 from tests.support.previews import instant_preview, outlook_of, tried_preview
+from tests.support.shift_moments import run, screen
 
 LEVEL = """
 capgame: 1
@@ -224,3 +229,34 @@ async def test_every_night_that_is_played_was_first_on_the_choice_page(tmp_path)
             assert shown == forecast_view(player.shift.config.level, BEFORE_SHIFT)
             seeds.append(player.shift.config.seed)
     assert seeds[0] != seeds[1] == seeds[2]
+
+
+def test_the_timeline_says_that_only_the_end_of_a_cut_is_unknown():
+    text = screen(build_shift_view(run("closing-night", "primary-backup", "BORI6", 1)))
+    assert f" {tr('forecast.until', fault=tr('forecast.replicas'))} ???" in text
+
+
+@pytest.mark.parametrize("hiding", ["", ", unseen: 20s"])
+def test_the_forecast_does_not_leak_a_hidden_start(hiding):
+    level = load_text(NIGHT.replace("at: 10s", f"at: 5s..15s{hiding}") + "forecast: [{faults: range, crowds: exact}]")
+    _, early, *_, late = sorted((draw_night(level, seed) for seed in "ABCDE"), key=lambda night: night.faults[0].at)
+    start = early.faults[0].at
+    for show in (forecast.forecast_at, forecast_view, observe_forecast):
+        assert (show(early, start) == show(late, start)) == bool(hiding)
+        for now in (start - 1, 5 * S, -1):  # as after a rewind
+            assert show(early, now) == show(late, now)
+
+
+def test_the_forecast_is_worked_out_once_for_all_frames(monkeypatch):
+    level = load_text(ANNOUNCED)
+    assert forecast_view(level, 0).faults
+    monkeypatch.delattr(forecast, "_covered_faults")
+    assert [len(forecast_view(level, at).faults) for at in (S, 19 * S - 1, 19 * S)] == [1, 1, 0]
+
+
+def test_the_details_have_the_rates_of_the_forecast():
+    level = find_level("skeleton-crew")
+    brief, night = briefing_view(level, night="WASA6"), draw_night(level, "WASA6")
+    for shown, real in zip(brief.regions, night.cluster.regions, strict=True):
+        assert list(shown.load) == [(step.at, step.milli, step.milli) for step in real.clients]
+    assert brief.contract.requests == brief.contract.max_requests

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.levels.catalogue import find_level
+from capgame.levels.catalogue import find_edition, find_level
+from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_calls
 from capgame.levels.sections.rules import ScriptedPage
 
@@ -22,3 +23,8 @@ def test_authored_page_text_replaces_the_default_sentences() -> None:
     assert [page.at - cut.at for page in page_calls(late)] == [2_000_000, 7_000_000]
     rung = replace(alone, pages=(ScriptedPage(cut.at + 2_000_000, "Look."),))
     assert [page.says for page in page_calls(rung)] == [("Look.",)]
+
+
+def test_first_page_is_the_same_for_every_cause():
+    likes = find_edition("ten-million-likes", "853b7386079dfeb5")  # two faults ring at once
+    assert {page_calls(force_cause(likes, cause.name))[0].says[0] for cause in likes.causes} == {likes.faults[0].say}

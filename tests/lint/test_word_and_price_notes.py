@@ -1,9 +1,12 @@
-"""Notes on a unit whose forms were guessed, and on a price for a harm that can't happen."""
+"""Notes on a unit whose forms were guessed, a price for a harm that can't happen, and a harm that the score misses."""
 
 import pytest
 
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.lint.report import schema_only_report
+from capgame.lint.score_notes import score_notes
+from tests.support.level_files import case
 from tests.support.own_units import small_level
 
 
@@ -71,3 +74,12 @@ def test_price_of_a_possible_harm_gets_no_note(parts):
 
 def test_price_that_the_loader_warns_of_is_noted_once():
     assert len(notes("score.prices", prices="overdraft: 2")) == 1
+
+
+def test_lint_notes_lost_writes_that_the_score_would_miss():
+    def noted(level):
+        return [note.tried for note in score_notes(level)]
+
+    assert noted(case("lone-primary")) == ["score.contracts"]
+    assert noted(case("lone-primary", "reads: 50%", "keys: fresh")) == []
+    assert noted(find_level("two-rooms")) == []

@@ -6,13 +6,16 @@ from typing import Any
 
 import pytest
 
+import capgame
 from capgame.i18n import tr, tr_capitalized, using_language
 from capgame.nemesis.descriptions import describe_cut, describe_past_fault
 from capgame.nemesis.faults import Fault, Flap
 from capgame.nemesis.partitions.topology import Topology
 from capgame.nemesis.runner import Nemesis
+from capgame.runtime.user_errors import print_notice
 from tests.support.chinese import last_translated  # noqa: F401 - a fixture
 from tests.support.harness import MS, THREE, Lab, S
+from tests.support.level_files import case
 from tests.support.quotes import quote
 
 TOPOLOGY = Topology({"us": ("n1", "n2"), "eu": ("n3",)}, ("us", "eu"))
@@ -351,3 +354,9 @@ def test_settle_ends_all_machine_faults() -> None:
 
 def _trace(lab: Lab) -> list[str]:
     return [*lab.timeline.trace.kept, *lab.timeline.trace.lines]
+
+
+def test_fault_that_hits_nothing_says_so(capsys):
+    print_notice.cache_clear()
+    capgame.run(case("gc-pause"))
+    assert "`pause: holder` hit nothing" in capsys.readouterr().err

@@ -81,3 +81,14 @@ def test_a_declined_write_is_recorded_alike_in_every_language():
     with using_language("zh_CN"):
         chinese = play(SaysNo, "register", "linearizable")
     assert chinese.refusals[0].cause == english.refusals[0].cause
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("level", "strategy"),
+    [("the-like-button", ReadsNone), ("keep-the-receipt", RefusesReads), ("mind-the-gap", SaysNo)],
+)
+def test_strategy_that_stores_nothing_loses_a_shipped_level(level, strategy):
+    result = capgame.run(level, strategy=strategy)
+    assert result.outcome == "lost"
+    assert "kept" not in result.contracts.values()

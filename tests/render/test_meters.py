@@ -8,13 +8,16 @@ from decimal import Decimal
 
 import pytest
 
+from capgame.game.results.projection import project_run
 from capgame.levels.catalogue import find_level
 from capgame.render.shift.meters import METER_ROWS, draw_meters
+from capgame.sim.stepped import run_stepped
 from capgame.views.briefing.limits import limits_view
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 from tests.render.shift_views import look
 from tests.support.every_verb import run_until
+from tests.support.shift_moments import run, screen
 
 
 def meter_rows(view: ShiftView) -> list[str]:
@@ -42,3 +45,16 @@ def test_a_harm_that_no_contract_forbids_has_its_limit_from_the_start():
 def test_the_choice_page_has_a_short_wording_with_that_limit():
     limits = limits_view(find_level("chain-gang"), 0, [(Decimal(1_000), Decimal(50))])
     assert limits.correctness[1] == "max 16; no lost writes"
+
+
+def test_at_risk_count_is_shown_beside_the_used_budget():
+    night = "one-cart-two-phones", "siblings", "RAMO6", 9.3
+    projection = run_stepped(project_run(run(*night)))
+    seen = build_shift_view(run(*night), lambda _: projection)
+    at_risk = sum(loss.price for loss in projection.products[0].losses)
+    assert seen.savable
+    assert f"{at_risk} at risk; max 6" in screen(seen)
+
+
+def test_a_contract_stays_on_the_screen_once_wrong_answers_are_counted():
+    assert "max 299; promise ✓" in screen(build_shift_view(run("the-like-button", "crdt", "RINA6", 12)))

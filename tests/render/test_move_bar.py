@@ -10,14 +10,17 @@ import pytest
 from capgame.levels.catalogue import find_level
 from capgame.render.shift.move_bar import draw_move_bar, move_bar_height
 from capgame.render.shift.screen import draw_shift
+from capgame.render.state import RenderState
 from capgame.tui.week.night import NIGHT_DISPLAY
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import AttentionView, VerbView
 from capgame.week import Week
 from tests.render.shift_views import first_cut, look
-from tests.support.every_verb import run_until
+from tests.support.every_verb import level, run_until
 from tests.support.quotes import QuotableText, quote
 from tests.support.sampling import level_names
+
+S = 1_000_000
 
 
 def test_attention_counter_is_hidden_without_a_budget() -> None:
@@ -81,3 +84,12 @@ def test_wrapped_moves_stand_in_columns():
 def test_a_move_names_its_product_only_if_that_costs_no_row():
     named = ["(orders)" in week_bar(width, fog=True)[0][0] for width in (100, 120)]
     assert named == [False, True]
+
+
+@pytest.mark.sampled
+@pytest.mark.parametrize("width", range(80, 130, 5))
+def test_undo_label_stays_on_the_row_of_its_move(width):
+    session = run_until(level("primary-backup"), 8 * S, moves=["1s drain n3", "1s fence n4", "1s freeze n2"])
+    rows = draw_shift((width, 36), build_shift_view(session), RenderState()).text().splitlines()
+    assert any("drain/undrain" in row for row in rows)
+    assert not any(row.lstrip().startswith("/") for row in rows)

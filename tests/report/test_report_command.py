@@ -77,3 +77,18 @@ def test_recording_can_be_read_from_a_pipe(capsys: pytest.CaptureFixture[str]) -
     assert run(["report", f"/dev/fd/{reads}", "--format", "pdf"]) == 2
     os.close(reads)
     assert QuotableText(capsys.readouterr().err).startswith("--format: " + quote("errors.is-not", value="'pdf'"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("suffix", ["md", "html"])
+def test_report_counts_overdrafts_instead_of_a_share_of_answers(tmp_path, suffix):
+    replay, report = str(tmp_path / "r.capreplay"), tmp_path / f"r.{suffix}"
+    run(["run", "payday", "--strategy", "crdt", "--json", "--save", replay])
+    assert run(["report", replay, "--out", str(report)]) == 0
+    text = report.read_text(encoding="utf-8")
+    assert "at most 103 overdrafts" in text
+    figures = (
+        ["51 of 103 overdrafts"] if suffix == "md" else ["OVERDRAFTS</b> (correctness) max 103", "<span>51</span>"]
+    )
+    assert all(figure in text for figure in figures)
+    assert "% correct" not in text

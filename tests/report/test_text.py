@@ -8,13 +8,16 @@ from typing import Any
 import pytest
 
 from capgame.analyses.account.items import Account
+from capgame.game.headless import run_level
 from capgame.game.rerun import rerun_command
 from capgame.game.results.schema import RunResult
+from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.rules import Debrief
 from capgame.report.summary import DebriefSummary
-from capgame.report.text import debrief_text, min_wrong_answers_line
+from capgame.report.text import debrief_text, min_wrong_answers_line, text_report
 from tests.support.accounts import failed_item, wrong_item
+from tests.support.level_files import case, oracle_level
 from tests.support.quotes import QuotableText, quote
 from tests.support.results import SMALL_CUT, make_result
 
@@ -117,3 +120,17 @@ def test_all_items_are_listed_on_request(level: Level) -> None:
 def test_minimum_wrong_answers_line_appears_only_if_lower() -> None:
     assert QuotableText(min_wrong_answers_line(169, 120)).endswith(quote("pages.fewest", count=120))
     assert min_wrong_answers_line(169, 169) == min_wrong_answers_line(169, None) == ""
+
+
+def test_the_report_states_no_bound_and_its_score_once():
+    run = run_level(case("no-majority-in-time"))
+    text = text_report(run)
+    assert "could have" not in text
+    assert text.split().count(str(run.result.score)) == 1
+
+
+@pytest.mark.slow
+def test_wrong_answers_that_were_listed_are_not_said_to_be_at_least_zero():
+    report = QuotableText(text_report(run_level(oracle_level("at-least-zero"), traced=False)))
+    assert f"3 {tr('harm.resurrected-item.name', count=3)}" in report
+    assert quote("pages.fewest") not in report

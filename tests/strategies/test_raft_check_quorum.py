@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import pytest
 
+from capgame.game.headless import run_level
 from capgame.sim.requests import Ok
 from capgame.strategies.raft import RequestVote, RequestVoteReply
 from tests.strategies.raft_lab import FIVE, leaders, led
 from tests.support.harness import MS, Lab, S
+from tests.support.level_files import case
 
 
 def half_deaf(**knobs: str) -> Lab:
@@ -118,3 +120,9 @@ def test_a_leader_that_stepped_down_stops_serving_local_reads() -> None:
     asked = lab.read("n1")
     lab.advance(100 * MS)
     assert not isinstance(asked.reply, Ok)
+
+
+@pytest.mark.slow
+def test_vote_gets_a_full_timeout_after_a_slow_pre_vote():
+    on, off = (run_level(case("prevote-timer"), knobs={"pre-vote": value}).result for value in ("on", "off"))
+    assert on.uptime.in_time > 0.8 * off.uptime.in_time > 0

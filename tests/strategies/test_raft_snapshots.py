@@ -5,6 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
+from capgame.game.headless import run_level
 from capgame.sim.requests import Ok
 from capgame.strategies.raft import InstallSnapshot, Raft, RaftSnapshot
 from capgame.strategies.state_machine import StateSnapshot
@@ -13,6 +14,7 @@ from capgame.values.quorum import Membership
 from capgame.values.sequential import StepResult
 from tests.strategies.raft_lab import MemoryStorage, fill, idle, leaders, led
 from tests.support.harness import MS, Lab, S
+from tests.support.level_files import case
 
 ALL = Membership(("n1", "n2", "n3"))
 
@@ -188,3 +190,8 @@ def test_a_leader_that_lost_entries_in_a_snapshot_of_a_follower_keeps_working() 
     lab.advance(1 * S)
     write(lab, 40, node=leaders(lab)[-1].split()[0], first=100)
     assert lab.settled("k1") == dict.fromkeys(("n1", "n2", "n3"), 139)
+
+
+def test_duplicated_replies_do_not_multiply_snapshots():
+    once, twice = (run_level(case("dup-100", ", duplicate: 100%", fault)).result for fault in ("", ", duplicate: 100%"))
+    assert twice.events < 4 * once.events

@@ -51,6 +51,7 @@ workload: {kind: tickets, list: 60%, reserve: 40%, seats: 20}
 faults: [{at: 4s, for: 4s, cut: north | south}]
 strategies: [raft]
 """
+HOPELESS = TICKETS.replace("80%", "80%, correctness: 99%") + "moves: {allow: [freeze]}\n"
 
 
 def search(text, *words, runs=6):

@@ -15,8 +15,10 @@ from capgame.views.shift.decisions import next_decision_time, no_decision_left, 
 from tests.support.every_verb import run_until
 from tests.support.ledger_cases import case_level
 from tests.support.previews import change, instant_preview, preview_without_outlook, tried_preview
+from tests.support.shift_moments import session_at
 
 BOTH_SELL = ("5s promote n2", "17s freeze n1")
+S = 1_000_000
 
 
 def at(name, seconds, *moves, offer="", level=None):
@@ -196,3 +198,12 @@ def test_previews_count_the_waiting_sales_that_a_refund_leaves():
     assert preview_without_outlook(session, "refund 5").sentence.endswith(left)
     session.submit("refund 5")
     assert f"redo {waiting - 5} " in instant_preview(session, "reconcile all replay").sentence
+
+
+def test_a_shift_can_be_skipped_as_soon_as_the_replay_is_ordered():
+    level = find_level("two-box-offices")
+    heal = (level.faults[0].at + level.faults[0].for_us) / S
+    session = session_at(replace(level, moves=replace(level.moves, budget=9)), heal + 1, "10s promote n2")
+    assert skip_target(session, build_shift_view(session)) == session.now + S
+    assert session.submit("reconcile all replay").accepted
+    assert skip_target(session, build_shift_view(session)) == session.duration

@@ -8,7 +8,7 @@ from capgame.render.map.cluster_map import draw_map
 from capgame.render.state import RenderState
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import run_until
-from tests.support.shift_moments import SECOND, run, screen
+from tests.support.shift_moments import S, run, screen
 
 LEVEL = """
 capgame: 1
@@ -50,8 +50,8 @@ def test_a_replica_that_is_behind_but_refuses_reads_has_no_label():
 @pytest.mark.parametrize("offer", ["raft", "crdt", "quorum", "primary-backup"])
 @pytest.mark.parametrize("second", [2, 4, 8, 10, 14])
 def test_a_labelled_replica_would_be_charged_under_linearizability(offer, second):
-    lenient = run_until(load_text(LEVEL % "eventual"), second * SECOND, offer=offer, seed="A")
-    strict = run_until(load_text(LEVEL % "linearizable"), second * SECOND, offer=offer, seed="A")
+    lenient = run_until(load_text(LEVEL % "eventual"), second * S, offer=offer, seed="A")
+    strict = run_until(load_text(LEVEL % "linearizable"), second * S, offer=offer, seed="A")
     charged = {node.name for node in build_shift_view(strict).nodes if node.status.is_incorrect}
     assert labelled(lenient) <= charged
     assert not labelled(strict)

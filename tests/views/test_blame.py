@@ -7,7 +7,9 @@ from dataclasses import replace
 import pytest
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.game.headless import run_level
 from capgame.i18n import tr, tr_reason
+from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.views.shift.builder import build_shift_view
@@ -15,6 +17,7 @@ from capgame.views.shift.view import Headline
 from capgame.views.wording.anomalies import describe_anomaly
 from tests.support.every_verb import level, run_until
 from tests.support.previews import instant_preview
+from tests.support.quotes import quote
 
 S = 1_000_000
 BUSY = """
@@ -121,3 +124,19 @@ def test_probe_is_suggested_only_if_the_level_allows_it():
 def test_a_headline_begins_with_a_capital_a_number_or_a_name(strategy, fault, second):
     first = head(busy(strategy, fault), second).sentence.split()[0]
     assert first[0].isupper() or first.isdigit() or first.rstrip(",") in ("n1", "n2", "n3")
+
+
+def test_a_freeze_is_not_blamed_for_requests_that_fail_without_it():
+    level = find_level("just-looking")
+    session = run_level(level, strategy="raft", seed="NEBO4", moves=["page 1 + 1s freeze n3"], until_us=14 * S).session
+    assert session.cluster.machines["n3"].frozen
+    assert tr("trouble.is-frozen", who="n3") not in build_shift_view(session).headline.sentence
+    assert tr("preview.reads-as-usual", node="n3") in instant_preview(session, "reads n3").sentence
+
+
+@pytest.mark.slow
+def test_leader_is_not_called_stale_when_a_follower_read_a_concurrent_write() -> None:
+    moves = ["8.1s reads n2 stale", "8.1s reads n3 stale"]
+    service = run_level(find_level("speed-of-light"), moves=moves, until_us=16 * S).service
+    (anomaly,) = (one.anomaly for one in service.judge.charges if one.anomaly.nodes[0] == "n1")
+    assert describe_anomaly(service, anomaly) == quote("trouble.disagreed", nodes="n1 and n2")

@@ -7,18 +7,23 @@ from decimal import Decimal
 
 import pytest
 
+from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.levels.nights import force_cause
 from capgame.levels.offer_names import offer_names_by_product
+from capgame.playback.chooser import chooser_view
 from capgame.strategies.knob import FailureMode
 from capgame.tui.briefing.contract import correctness_allowance
+from capgame.views.briefing.chooser import LevelExperience
 from capgame.views.briefing.contract import round_down_to_two_digits
 from capgame.views.briefing.details import briefing_view
+from capgame.views.briefing.plan import plan_knobs
 from tests.support.every_verb import edition
-from tests.support.quotes import refusal
+from tests.support.players import briefing_text
+from tests.support.quotes import quote, refusal
 from tests.support.sampling import level_names
 
 FIRST = find_edition("first-cut", "03a82c2ada17e0a3")  # of a minute: 1,800 requests are easy to reckon with
@@ -29,6 +34,10 @@ NAMES = [name for name in level_names() if not find_level(name).products]  # eac
 
 def opened(level: Level, *knobs: str) -> Level:
     return replace(level, plan_knobs=knobs)
+
+
+def details_text(level):
+    return briefing_text(level, "d")
 
 
 @pytest.mark.parametrize("name", NAMES)
@@ -175,3 +184,22 @@ def test_anomaly_that_cannot_exhaust_the_budget_is_called_cheap() -> None:
     level = replace(FIRST, score=replace(FIRST.score, prices=(("stale-read", "0.005"),)))
     stale = tr("harm.stale-read.name", count=2)
     assert correctness_allowance(briefing_view(level).contract) == tr("briefing.cheap", kind=stale)
+
+
+def test_a_briefing_that_announces_faults_does_not_call_them_unknown():
+    level = find_level("odd-one-out")
+    assert "0:40" in level.story
+    assert quote("screens.unknown-faults") in details_text(level)
+
+
+def test_a_share_that_is_weighted_by_price_is_not_shown_as_a_share_of_answers():
+    level = find_level("two-rooms")
+    (product,) = chooser_view(level, {}, LevelExperience()).products
+    assert product.limits.correctness_name.harm == "PENALTY POINTS"
+    assert "%" not in product.limits.correctness[0]
+    assert quote("chooser.penalty-limit") in details_text(level)
+
+
+def test_a_latency_cost_names_the_region_that_pays_it():
+    config = configure_run(find_level("man-overboard"), offer="quorum", knobs={"w": "2"})
+    assert plan_knobs(config)[0].costs == "+40 ms per write in FERRY"

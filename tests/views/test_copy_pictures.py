@@ -27,6 +27,7 @@ from tests.oracle.report import Report
 from tests.oracle.truth import Truth
 from tests.support.previews import known_state
 from tests.support.sampling import sample_cases
+from tests.support.shift_moments import run, screen
 
 LEVEL = """
 capgame: 1
@@ -397,3 +398,19 @@ def test_a_late_customer_gives_way_once_nobody_is_answered():
     game = start("orders", "primary-backup: {replication: async}", faults)
     assert "too late" in view_at(game, 1.9).customer.texts[0]
     assert view_at(game, 5).customer.texts[1] == tr("copies.no-answer")
+
+
+def test_an_oversell_is_counted_while_every_replica_shows_seats_left():
+    session = run("sold-out", "crdt", "KIWI", 16)
+    seen = build_shift_view(session)
+    sold = sum(op.f == "reserve" and op.in_time and not op.no for op in session.judge.history.operations)
+    assert screen(seen).count("seats left") == 3
+    assert screen(seen).count(tr("copies.count-over", figure=sold - 300)) == 3
+    assert not any(copy.number(Mark.OVER) for copy in build_shift_view(run("sold-out", "crdt", "KIWI", 12)).copies)
+
+
+def test_with_a_key_for_each_write_the_isolated_replica_counts_the_writes_that_it_lacks():
+    session = run("man-overboard", "crdt", "WAVE", 8)
+    keys = [op.key for op in session.judge.history.operations if op.f == "write" and op.in_time]
+    lacking = sum(not session.cluster.machines["n5"].node.copy_of(key) for key in keys)
+    assert build_shift_view(session).copy_at("n5").number(Mark.MISSING) == lacking > 0

@@ -5,10 +5,12 @@ from decimal import Decimal
 import pytest
 
 from capgame.analyses.correctness import measure_correctness
+from capgame.game.headless import run_level
 from capgame.i18n import using_level_words
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.views.briefing.contract import contract_view
+from capgame.views.shift.budget_usage import correctness_usage
 from capgame.views.wording.correctness import describe_usage
 from tests.support.own_units import small_level
 
@@ -44,3 +46,12 @@ def test_the_details_allow_for_the_meters_harm_alone(prices):
     with using_level_words(level.words):
         (allowance,) = contract_view(level).allowances
     assert allowance.endswith("oversold doses")
+
+
+@pytest.mark.slow
+def test_meter_counts_overdrafts_and_shows_the_free_declines():
+    session = run_level(find_level("payday"), strategy="crdt").session
+    tally = session.judge.meters.tally
+    wordings, working, *_ = correctness_usage(session, tally, tally, itemized=True)
+    assert "51 of 103 allowed overdrafts" in wordings[0]
+    assert "156 customers" in working

@@ -20,9 +20,11 @@ from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import NodeView, ShiftView
 from tests.support.every_verb import level, run_until
 from tests.support.quotes import refusal
+from tests.support.small_shifts import small
 
 CLEAR = (Path(__file__).parent.parent / "levels" / "robot-awake.yaml").read_text(encoding="utf-8")
 FOGGED = CLEAR.replace("allow: [tune", "allow: [probe, tune").replace("  monitor:", "  fog: on\n  monitor:")
+S = 1_000_000
 
 
 def session_of(text: str, until_s: float) -> Session:
@@ -107,3 +109,12 @@ def test_promoting_a_stopped_primary_does_not_reveal_how_it_stopped(kind: str) -
     foggy = replace(clear, cluster=replace(clear.cluster, fog=True))
     (record,) = run_until(foggy, 15 * SECOND_US, moves=["2s promote n1"]).operator.records
     assert record.why == tr("console.silent", node="n1")
+
+
+@pytest.mark.parametrize("way", [[], ["1s route a n2"]])
+@pytest.mark.parametrize(("probed", "known"), [("n1", True), ("n3", False)])
+def test_probed_full_disk_stays_the_stated_cause_in_fog(probed: str, known: bool, way: list[str]) -> None:
+    shift = small("{at: 1s, disk-full: n1}", cluster="monitor: {sites: [b], at: b}\n  fog: on")
+    seen = build_shift_view(run_until(shift, 12 * S, moves=[*way, f"2s probe {probed}"]))
+    assert (seen.nodes[0].disk == "full") is known
+    assert ("disk" in seen.headline.sentence) is known

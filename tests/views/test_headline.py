@@ -20,19 +20,23 @@ from capgame.game.config import configure_run
 from capgame.game.results.projection import project_run
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_reason, tr_term
-from capgame.levels.catalogue import find_edition
+from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_times
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.autopause import groups_below_half
-from capgame.views.claims import Culprit, Diverged
+from capgame.views.claims import Culprit, Diverged, RequestsFailing
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.quiet import QUIET_AFTER_MOVE_US, is_quiet
 from capgame.views.shift.view import Headline
 from capgame.views.wording.regions import describe_error
+from capgame.week import Week, week_seed
+from capgame.week.troubles import ORDERS, PROFILES
 from tests.support.every_verb import edition, level, run_until
 from tests.support.quotes import QuotableText, quote
+from tests.support.shift_moments import shipped_view_at, views_at
 
 S = 1_000_000
 LEVELS = Path(__file__).parent.parent / "levels"
@@ -452,3 +456,35 @@ def test_no_contract_is_at_risk_just_because_a_paused_primary_is_being_replaced(
     ahead = run_stepped(project_run(copy))
     assert ahead.products[0].broken
     assert not build_shift_view(live, lambda at: ahead if at >= ahead.at else None).savable
+
+
+@pytest.mark.parametrize("shown", [ORDERS, PROFILES])
+@pytest.mark.slow
+def test_shift_is_neither_calm_nor_fast_forwarded_while_every_order_fails(shown):
+    week = Week(week_seed("2026-12-21"), fair=False)
+    week.begin_night("")
+    session, dusk = week.session, week.session.now
+    run_stepped(session.advance(dusk + 10 * S))
+    assert week.submit("restart n4").accepted
+    session.shown = shown
+    for second in range(11, 22):
+        run_stepped(session.advance(dusk + second * S))
+        assert session.orders.judge.meters.group_window("us", session.now).served == 0
+        assert build_shift_view(session).headline.mood == "trouble"
+        assert not is_quiet(session, decision_window_us=QUIET_AFTER_MOVE_US)
+
+
+@pytest.mark.slow
+def test_failures_during_an_election_are_counted_and_not_called_fine():
+    view = shipped_view_at("odd-one-out", "VADE4", 42)
+    failing = next(claim for claim in view.headline.claims if isinstance(claim, RequestsFailing))
+    assert view.headline.mood == "trouble"
+    assert 2 * failing.count > failing.total
+    assert view.headline.sentence.startswith(tr("headline.failed", count=failing.count, total=failing.total, seconds=2))
+
+
+def test_a_few_failures_among_late_answers_do_not_change_the_headline():
+    session = Session(configure_run(find_level("r-plus-w"), seed="SOSI7", offer="two-and-two"))
+    headlines = [view.headline for view in views_at(session, range(4 * S, 10 * S, S))]
+    assert {headline.tag for headline in headlines} == {tr("headline.tag-late", group="HALL")}
+    assert all(tr("faults.every-delay-label") in headline.sentence for headline in headlines)

@@ -6,10 +6,12 @@ import pytest
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition
+from capgame.levels.loader import load_text
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
 from tests.support.every_verb import run_until
 from tests.support.quotes import quote
+from tests.support.small_shifts import TEXT
 
 S = 1_000_000
 FEED = find_edition("unfriend-then-post", "1442b2d494a8ada4")
@@ -45,3 +47,17 @@ def test_headline_ignores_a_removed_chain_node_while_others_have_trouble():
     moves = "page 1 + 0s probe n4", "page 1 + 1s reconfigure n1 n2 n3"
     assert "n4" not in head(CHAIN, 17.9, "craq", "SAME4", *moves).sentence
     assert "n2" in head(CHAIN, 33, "craq", "SAME4", *moves).sentence
+
+
+@pytest.mark.parametrize(("price", "hurt"), [("0.001", False), ("1", True)])
+def test_other_product_is_flagged_for_stale_reads_only_if_they_are_costly(price: str, hurt: bool) -> None:
+    cart = "workload: {kind: cart, carts: 2, add: 40%, remove: 20%, view: 40%}, deadline: 400ms, share: 50%"
+    score = f"score: {{uptime: 50%, truth: 95%, prices: {{stale-read: {price}}}}}"
+    offers = {"bank": "raft: {leader: n1}", "cart": "crdt: {gossip: 4s}"}
+    rest = "".join(f"  {name}: {{strategies: {{{offer}}}, {cart}, {score}}}\n" for name, offer in offers.items())
+    text = (TEXT % ("", "")).replace("n2 n3}", "n2 n3, clients: 30/s}")
+    session = run_until(load_text(f"{text}products:\n{rest}"), 7 * S)
+    seen = build_shift_view(session)
+    assert session.services[1].charged("a")
+    assert seen.products[1].hurt is hurt
+    assert (seen.headline.tag == tr("headline.tag-trouble-in", product="CART")) is hurt

@@ -10,9 +10,11 @@ from capgame.render.map.cluster_map import map_layout
 from capgame.render.map.walls import draw_walls
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
+from capgame.sim.stepped import run_stepped
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import run_until
+from tests.support.shift_moments import run, screen
 
 S = 1_000_000
 LEVEL = """
@@ -28,6 +30,7 @@ requests:
 score: {uptime: 50%}
 faults:
 """
+SECOND = 1_000_000
 
 
 def during(*cuts):
@@ -79,3 +82,21 @@ def test_the_level_about_latency_labels_its_link_and_names_its_values():
     ).text()
     assert " 80 ms " in text
     assert "■ hat #" in text
+
+
+@pytest.mark.parametrize(("name", "offer"), [("two-out-of-three", "one"), ("scan-now-ask-later", "loose")])
+@pytest.mark.slow
+def test_messages_do_not_cover_a_region_title(name, offer):
+    session = run(name, offer, "", 6)
+    for tick in range(120, 200):
+        run_stepped(session.advance(tick * SECOND // 20))
+        seen = build_shift_view(session)
+        text = screen(seen, RenderState())
+        for region in (region for region in seen.regions if region.cut_off):
+            subject = f"{' '.join(region.nodes)} " if region.customers_connected else ""
+            assert f"{region.name.upper()}  {subject}cut off" in text
+
+
+def test_a_region_whose_customers_are_still_connected_names_the_node_that_is_cut_off():
+    assert "FERRY  n5 cut off" in screen(build_shift_view(run("man-overboard", "crdt", "WAVE", 14)))
+    assert "EU  cut off" in screen(build_shift_view(run("opening-bell", "crdt", "BEAR", 4)))

@@ -5,19 +5,30 @@ from __future__ import annotations
 import pytest
 
 from capgame.game.session import Session
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.levels.nights import force_cause
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import level, run_until
 from tests.support.quotes import QuotableText, Quote, quote
+from tests.support.shift_moments import pager_texts
+from tests.support.small_shifts import ONE, small
 
 S = 1_000_000
 CUT = "at: 1s, for: 3s, cut: n5 | *"
 SWAPPED, UNFINISHED = quote("console.repair-swapped", node="n5"), quote("console.move-unfinished")
+BACK = "reconfigure n1 n3 n4 n2"
 
 
 def when(session: Session, phrase: Quote) -> list[int]:
     return [line.at for line in build_shift_view(session).log if phrase in QuotableText(line.text)]
+
+
+def rejoining(until_s: float, *more: str) -> Session:
+    """Return a run in which n2 was removed from the chain and is added again at 43 s."""
+    moves = ["13s reconfigure n1 n3 n4", "13s route b n1", f"41s {BACK}", *more]
+    return run_until(force_cause(find_level("chain-gang"), "busy"), round(until_s * S), offer="craq", moves=moves)
 
 
 @pytest.mark.sampled
@@ -114,3 +125,47 @@ def test_repair_report_ignores_wiped_writes_and_does_not_reveal_an_unseen_crash(
     assert is_reported("at: 1s, cut: n1 n2 | n3 n4 n5", "at: 6s, crash: n2, unseen: 1m") == [False, True]
     alone = "at: 1s, cut: n1 | n2 n3 n4 n5", "at: 1s, cut: c:us -/- n1"
     assert is_reported(*alone, "at: 2s, for: 1s, crash: n1, disk: wipe") == [False, False]
+
+
+@pytest.mark.slow
+def test_rejoining_chain_node_is_shown_as_catching_up():
+    session = rejoining(43.8, "42.5s probe n2")
+    seen = build_shift_view(session)
+    assert [node.name for node in seen.nodes if node.catching_up] == ["n2"]
+    assert seen.headline.tag == tr("headline.tag-catching-up", node="N2")
+    assert tr("trouble.is-catching-up", who="n2") in seen.headline.sentence
+    assert tr("console.move-begun", text=BACK, nodes="n2", count=1) in pager_texts(session)
+    assert tr("console.move-done", text="reconfigure n1 n3 n4") in pager_texts(session)
+    assert tr("console.is-catching-up") in session.cluster.news[-1][1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("second", [40, 50])
+def test_a_node_that_is_left_out_or_has_joined_is_not_catching_up(second):
+    assert not any(node.catching_up for node in build_shift_view(rejoining(second)).nodes)
+
+
+def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
+    session = run_until(small("{at: 1s, disk-full: n2}"), 12 * S, moves=["2s repair n2", "7s repair n3"])
+    lines = [line.text for line in session.log.lines if line.kind == "you"]
+    begun, ended = (
+        tr("console.repair-begun", text="repair n3"),
+        tr("console.repair-caught-up", text="repair n3", node="n3") + ".",
+    )
+    assert lines == [tr("strategies.pb-repair-full", node="n2"), begun, ended]
+
+
+@pytest.mark.parametrize(
+    ("fault", "expected"),
+    [
+        ("cut: n1 | *", "console.repair-alone"),
+        ("crash: n3", "console.repair-partly"),
+        ("cut: n1 | *, unseen: 9s", "console.repair-begun"),
+    ],
+)
+def test_repair_reports_the_peers_that_it_is_known_not_to_reach(fault: str, expected: str) -> None:
+    shift = small(
+        f"{{at: 2500ms, {fault}}}", ONE % ("crdt: {}", "kind: counter, add: 70%, read: 30%, keys: 2", "no-lost-writes")
+    )
+    line = next(line for line in run_until(shift, 4 * S, moves=["2s repair n1"]).log.lines if line.kind == "you")
+    assert quote(expected) in QuotableText(line.text)

@@ -1,14 +1,20 @@
-"""Pages that ring after their fault, and wrong answers after `replace`. Scripts keep the released words."""
+"""Pages about a fault that is over, and wrong answers after `replace`. Scripts keep the released words."""
 
 import pytest
 
 from capgame.api.observation import observe
+from capgame.game.headless import run_level
+from capgame.i18n import tr
 from capgame.levels.loader import load_text
+from capgame.report.text import text_report
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.pager import read_page
 from capgame.views.wording.anomalies import as_shown
-from tests.support.every_verb import run_until
+from tests.support.account_levels import WRONG_TERMINAL
+from tests.support.every_verb import level, run_until
+from tests.support.shift_moments import pager_texts
+from tests.support.small_shifts import small
 
 LEVEL = """
 capgame: 1
@@ -24,6 +30,7 @@ duration: 20s
 score: {uptime: 50%}
 moves: {budget: 5, allow: [replace]}
 """
+S = 1_000_000
 
 
 def play(*faults, moves=(), until_s=8):
@@ -33,6 +40,10 @@ def play(*faults, moves=(), until_s=8):
 
 def shown_log(session):
     return " ".join(line.text for line in build_shift_view(session).log)
+
+
+def pager(faults: str, seconds: int) -> list[str]:
+    return [line.text for line in run_until(small(faults), seconds * S).log.lines if line.kind == "info"]
 
 
 @pytest.mark.sampled
@@ -82,3 +93,57 @@ def test_screens_do_not_call_a_replacement_a_crash():
 def test_crash_that_wipes_a_disk_is_still_called_a_crash():
     session = play("at: 6s, for: 1s, crash: n3, disk: wipe", until_s=19)
     assert "n3 crashed at 6.0 s" in shown_log(session)
+
+
+@pytest.mark.parametrize(("crash_s", "is_told"), [(4, False), (5, False), (6, True)])
+def test_fault_end_is_not_reported_for_a_crashed_node(crash_s, is_told):
+    faults = ("at: 2s, for: 3s, slow: n2, factor: 5", f"at: {crash_s}s, for: 9s, crash: n2")
+    lines = pager_texts(run_until(level("raft", faults=faults), 7 * S))
+    assert (tr("faults.slow-over", target="n2", count=1) in lines) is is_told
+
+
+def test_fault_end_is_still_reported_for_running_nodes():
+    faults = ("at: 2s, for: 3s, slow: n2 n3, factor: 5", "at: 5s, for: 9s, crash: n2")
+    session = run_until(level("raft", faults=faults), 7 * S)
+    assert [line.text for line in session.log.lines if line.at == 5 * S] == [
+        tr("faults.slow-over", target="n3", count=1)
+    ]
+
+
+def test_a_link_is_not_back_to_normal_if_it_is_cut_in_the_same_instant():
+    link = "at: 2s, for: 3s, link: n1 <-> n2, delay: 50ms"
+    lines = [
+        [line.text for line in run_until(level("raft", faults=(link, cut)), 7 * S).log.lines if line.at == 5 * S]
+        for cut in ("at: 4s, for: 9s, cut: n1 | n2 n3", "at: 5s, for: 9s, cut: n1 | n2 n3")
+    ]
+    assert lines[0][0] in lines[1]
+
+
+@pytest.mark.slow
+def test_replaced_node_is_not_said_to_have_crashed():
+    run = run_level(load_text(WRONG_TERMINAL), moves=["15s replace db1"])
+    text = " ".join(text_report(run).split())
+    assert any("crashed" in wrong.sentence for wrong in run.result.anomalies), "stored sentences keep their words"
+    assert "your “replace db1”" in text
+    assert "crash" not in text
+
+
+@pytest.mark.parametrize(
+    ("first", "then"),
+    [
+        ("link: n3 <-> *, delay: 20ms", "link: n3 <-> *, delay: 40ms"),
+        ("link: n3 <-> *, delay: 20ms", "cut: n3 | *"),
+        ("cut: n3 | *", "cut: n3 | n1"),
+        ("slow: n3, factor: 2", "slow: n3, factor: 3"),
+    ],
+)
+def test_recovery_is_not_announced_if_an_unseen_fault_takes_over(first: str, then: str) -> None:
+    ends = f"{{at: 1s, for: 3s, {first}}}"
+    assert len(pager(ends, 5)) == 1
+    assert not pager(f"{ends}, {{at: 4s, unseen: 9s, {then}}}", 5)
+
+
+@pytest.mark.parametrize(("page", "expected"), [("1s", 1), ("10m", 0)])
+def test_link_recovery_is_announced_once_and_only_after_a_page(page: str, expected: int) -> None:
+    link = f"link: n3 <-> *, delay: 20ms, page: {page}"
+    assert len(pager(f"{{at: 1s, for: 3s, {link}}}, {{at: 2s, for: 2s, {link}}}", 5)) == expected

@@ -18,9 +18,12 @@ from capgame.moves import Move
 from capgame.moves.validation import suggest_arguments
 from capgame.strategies import STRATEGIES
 from capgame.views.preview.dispatch import preview_move, wants_outlook
+from capgame.views.preview.help import describe_knobs, describe_verbs
+from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import WORKLOADS, edition, level, run_until
-from tests.support.previews import as_move, change, instant_preview, known_state, tried_preview
+from tests.support.previews import as_move, change, instant_preview, known_state, preview_without_outlook, tried_preview
 from tests.support.quotes import QuotableText, quote
+from tests.support.shift_moments import run, screen
 
 S = 1_000_000
 ROW = 78  # cells that a sentence has in an 80x24 terminal
@@ -241,3 +244,70 @@ def test_a_transfer_over_a_slow_link_says_how_long_it_takes(at_s, is_said):
     session = run_level(find_level("the-last-seat"), strategy="escrow", seed="ABC", until_us=at_s * 1_000_000).session
     sentence = instant_preview(session, "rebalance n2 n3 200").sentence
     assert (tr("preview.transfer-delayed", time="4.5 s") in sentence) == is_said
+
+
+def test_r_and_w_range_up_to_the_number_of_replicas():
+    session = run_until(load_text(level("quorum").source.replace("[read-repair]", "[r, w]")), S)
+    three = tr("strategies.takes-count", low=1, high=3)  # of five nodes
+    assert three in dict(describe_knobs(session.config))["w"]
+    assert instant_preview(session, "tune r").allowed_values == three
+
+
+@pytest.mark.parametrize(
+    ("fault", "id_"),
+    [
+        ("cut: n1 | *", "preview.exchange-alone"),
+        ("cut: us | eu", "preview.exchange-partly"),
+        ("cut: n1 | *, unseen: 9s", "preview.exchange"),
+    ],
+)
+def test_repair_across_a_visible_cut_warns_in_its_preview(fault, id_):
+    session = run_until(level("crdt", faults=(f"at: 1s, {fault}",)), 2 * S)
+    fact = instant_preview(session, "repair n1")
+    assert fact.sentence == quote(id_, node="n1")
+    assert fact.harmful is (id_ == "preview.exchange-alone")
+
+
+def test_clock_preview_and_help_mention_the_time_server_in_every_act():
+    for act in (1, 4):
+        session = run_until(replace(level("quorum", faults=("at: 0s, clock: n1, jump: 9s, unseen: 9s",)), act=act), S)
+        assert quote("preview.clock-unseen", node="n1") in QuotableText(instant_preview(session, "clock n1").sentence)
+    helps = {verb.name: text for verb, text in describe_verbs(session.config)}
+    assert tr("help.more-clock") in helps["clock"]
+
+
+def test_clock_preview_excludes_the_error_of_the_time_server():
+    session = run_until(level("quorum", faults=("at: 0s, clock: n1, jump: 9s", "at: 0s, clock: n1, skew: 30s")), S)
+    assert instant_preview(session, "clock n1").sentence == quote("preview.clock-back", off="9.0 s")
+
+
+def test_clock_tag_shows_the_total_offset_and_the_preview_the_adjustment():
+    session = run_until(level("quorum", faults=("at: 0s, clock: n1, jump: -9s", "at: 0s, clock: n1, skew: 30s")), S)
+    fact = instant_preview(session, "clock n1")
+    assert fact.text == quote("preview.tag-ahead", off="21.0 s")
+    assert fact.sentence == quote("preview.clock-forward", off="9.0 s")
+
+
+@pytest.mark.parametrize(("full", "id_"), [("n1", "evidence.log-moves"), ("[n1, n5]", "evidence.log-stands")])
+def test_promotion_warning_in_fog_reports_log_progress_and_stranded_clients(full, id_):
+    source = level("primary-backup", faults=(f"at: 5s, disk-full: {full}",)).source
+    foggy = load_text(source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}\n  lag: {n5: 4s}"))
+    session = run_until(foggy, 7_500_000)
+    warning = QuotableText(instant_preview(session, "promote n5", confirming=True).sentence)
+    assert quote(id_) in warning
+    assert quote("evidence.stay-behind", groups="US", old="n1") in warning
+    session = run_until(foggy, 7_500_000, moves=["7400ms route us n5"])  # it has not taken effect yet
+    warning = QuotableText(instant_preview(session, "promote n5", confirming=True).sentence)
+    assert quote("evidence.stay-behind") not in warning
+
+
+@pytest.mark.slow
+def test_a_promotion_that_loses_nothing_explains_how_a_lagging_backup_catches_up():
+    session = run("mind-the-gap", "primary-backup", "TRAM", 25)
+    assert "behind now, but keeps copying for the 2s" in preview_without_outlook(session, "promote n3").sentence
+    assert "disk full" in screen(build_shift_view(session))
+
+
+def test_a_quorum_above_n_is_previewed_as_n():
+    sentence = instant_preview(run("opening-bell", "quorum", "BEAR", 4), "tune r 5").sentence
+    assert sentence.startswith("There are only 3 copies, so 5 acts as 3. R 3 + W 1")

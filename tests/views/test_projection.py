@@ -16,7 +16,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.moves import parse_move
 from capgame.reruns.keeper import RunKeeper, create_keeper
-from capgame.sim.stepped import run_stepped
+from capgame.sim.stepped import run_headless, run_stepped
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.builder import build_shift_view
 from tests.support.sampling import few_levels, sample_cases
@@ -170,3 +170,19 @@ def test_the_best_case_includes_a_projected_loss_only_if_it_is_certain(is_certai
     loss = ProjectedLoss(AnomalyKind.LOST_WRITE, "write", ("n1",), 7, Decimal(7), is_certain)
     status = BudgetStatus(0, tallies=(tally(8),), live=(tally(1),), losses=((loss,),))
     assert status.at_best == (tally(spent),)
+
+
+@pytest.mark.parametrize("offer", ["async", "semi-sync"])
+@pytest.mark.slow
+def test_forecast_does_not_revive_a_wiped_node_for_a_pending_promotion(offer):
+    level = find_level("keep-the-receipt")
+    session, losses = Session(configure_run(level, offer=offer)), []
+
+    async def main():
+        await session.advance(8_000_000)
+        session.submit("promote n1")
+        losses.extend((await project_run(session)).products[0].losses)
+
+    run_headless(session.timeline, main)
+    counts = run_level(level, strategy=offer, moves=["8s promote n1"]).result.counts
+    assert sum(loss.count for loss in losses) == counts.get("lost-write", 0) == {"async": 34, "semi-sync": 0}[offer]

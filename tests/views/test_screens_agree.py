@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
+from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import Move
@@ -13,8 +17,11 @@ from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from tests.account.reading import main_view
-from tests.support.every_verb import run_until
+from tests.support.every_verb import level, run_until
 from tests.support.previews import instant_preview, preview_now
+from tests.support.shift_moments import shipped_view_at, views_at
+
+S = 1_000_000
 
 
 @pytest.mark.parametrize(("verb", "target"), [("route", "home"), ("route", "n3"), ("shed", "0")])
@@ -58,3 +65,48 @@ def test_leaderless_replica_count_and_lag_add_up(name, offer, seed, second):
 def test_a_backup_of_a_dead_primary_is_not_said_to_have_no_lag():
     session = run_until(find_level("keep-the-receipt"), 8 * SECOND_US, offer="async")
     assert instant_preview(session, "promote n2").text == tr("preview.tag-freshest")
+
+
+@pytest.mark.parametrize(
+    ("fault", "moves", "is_over"),
+    [
+        ("clock: n4, jump: 20s", ["3s clock n4"], True),
+        ("clock: eu, jump: 20s", ["2s clock n5", "3s clock n4"], True),
+        ("clock: eu, jump: 20s", ["3s clock n4"], False),
+        ("clock: n4, jump: 20s, drift: 10%", ["3s clock n4"], False),
+        ("clock: leader, jump: 20s", [], False),
+    ],
+)
+def test_debrief_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over):
+    shift = level("raft", faults=(f"at: 1s, {fault}",), duration="6s", rates=("2/s", "2/s"))
+    run = run_level(shift, moves=moves)
+    (span,) = debrief_view(run.result, shift, None).faults
+    assert span.ends == (fault_spans(run.judged)[0].ends if is_over else None)
+    assert (span.ends is not None and span.ends < 6 * S) is is_over
+
+
+def test_the_map_and_the_timeline_call_the_same_side_cut_off():
+    view = shipped_view_at("43-seconds", "RISE6", 34)
+    assert [region.name for region in view.regions if region.cut_off] == ["west"]
+    assert view.faults[-1].label == tr("faults.cut-label", side="WEST and cloud", other="EAST")
+
+
+@pytest.mark.slow
+def test_the_map_marks_the_region_of_the_node_that_the_banner_names():
+    view = shipped_view_at("ten-million-likes", "BISA4", 57)
+    (region,) = (region for region in view.regions if region.cut_off)
+    assert set(re.findall(r"\bn\d", view.headline.sentence)) == set(region.nodes) == {"n1"}
+
+
+@pytest.mark.sampled
+@pytest.mark.parametrize("strategy", ["raft", "crdt", "causal"])
+def test_regions_are_capitalized_as_on_the_map(strategy):
+    faults = ("at: 1s, for: 4s, cut: us | eu", "at: 6s, for: 3s, link: us <-> eu, delay: 300ms, unseen: 2s")
+    session = Session(configure_run(level(strategy, faults=(*faults, "at: 10s, for: 3s, cut: 'c:eu | n4 n5'"))))
+    texts = {
+        text
+        for view in views_at(session, range(S, 15 * S, S))
+        for text in (view.headline.sentence, *(line.text for line in view.log), *(span.label for span in view.faults))
+    }
+    assert any("EU" in text for text in texts)
+    assert [text for text in texts if re.search(r"\b(eu|us)\b", text)] == []

@@ -20,6 +20,7 @@ from capgame.report.summary import (
 )
 from capgame.views.debrief.notes import describe_hidden_costs
 from tests.account.reading import cause_seconds, main_view, mechanism, views_of
+from tests.support.level_files import oracle_level
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 from tests.support.sampling import sample_cases
 
@@ -142,3 +143,13 @@ def test_overwritten_write_is_blamed_on_timestamps() -> None:
         CARTS.replace("siblings", "lww, r: 1, w: 1").replace("weights: {add: 2}", "prices: {stale-read: 0.001}")
     )
     assert mechanism(main_view(carts))[0] == "overwritten"
+
+
+@pytest.mark.slow
+def test_a_move_that_changed_nothing_is_not_praised():
+    level = oracle_level("lost-reference")
+    run = run_level(level, moves=["page 1 + 1s tune failover manual"], traced=False)
+    assert run.result.score == run_level(level, traced=False).result.score
+    summary = summarize_run(level, run)
+    assert "tune" not in summary.advice
+    assert not any("tune" in view.text for view in views_of(run, summary.account))

@@ -12,14 +12,17 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
-from capgame.views.debrief.ending import correctness_usage
+from capgame.views.debrief.ending import correctness_usage, describe_ending
 from capgame.views.debrief.notes import describe_hidden_costs
 from capgame.views.debrief.outcome import final_picture, region_outcomes
+from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import describe_sum, describe_usage
 from tests.account.reading import views_of
 from tests.recount.recount_runs import generated_run, make_level
+from tests.support.debriefs import debrief_text
 from tests.support.previews import outlook_of
+from tests.support.quotes import QuotableText
 
 CASES = Path(__file__).parents[1] / "recount" / "cases"
 
@@ -128,3 +131,20 @@ def test_a_late_wrong_answer_is_among_its_regions_failed_requests():
     [east] = region_outcomes(run.service)
     assert east.late + east.failed == run.result.uptime.spent
     assert east.served + east.late + east.failed + east.wrong > east.requests
+
+
+@pytest.mark.slow
+def test_the_cost_of_wrong_answers_comes_with_the_parts_that_add_up_to_it():
+    level = find_level("two-rooms")
+    run = run_level(level, seed="BIWA8", moves=["page 1 + 2s promote n2"], traced=False)
+    result = run.result
+    sentence = QuotableText(describe_ending(level, result).sentence)
+    parts = {"lost-write": (18, 8), "diverged-write": (25, 8), "stale-read": (6, 0.1)}
+    assert "= 344.6 of 55" in sentence
+    assert sum(count * price for count, price in parts.values()) == pytest.approx(344.6)
+    page = debrief_text(debrief_view(result, level, account=observed_account(run)), (120, 40), "d")
+    for kind, (count, price) in parts.items():
+        assert f"{count} {tr(f'harm.{kind}.name', count=count)} × {price}" in sentence
+    assert "counted as 144" in page
+    assert "counted as 200" in page
+    assert "6 stale reads × 0.1 = 344.6" in page  # their own item only says that they cost almost nothing

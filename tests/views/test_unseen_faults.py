@@ -2,6 +2,8 @@
 
 import re
 from dataclasses import replace
+from types import SimpleNamespace
+from typing import Any
 
 import pytest
 
@@ -9,16 +11,21 @@ from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_bytes
-from capgame.levels.paging import page_calls
+from capgame.levels.nights import draw_night, force_cause
+from capgame.levels.paging import may_hide_fault, page_calls, page_times
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.stepping import _has_visible_event
 from capgame.tui.preferences.options import default_options
+from capgame.tui.shift.headlines import _paused_headline
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.quiet import is_quiet
+from tests.support.every_verb import run_until
 from tests.support.previews import instant_preview
 from tests.support.quotes import QuotableText, quote
+from tests.support.small_shifts import WRITES, small
 
 S = 1_000_000
 LEVEL = """
@@ -354,3 +361,26 @@ def test_a_cut_is_blamed_before_a_slow_link(since):
 def test_of_two_faults_the_newer_is_blamed():
     session = at(5, "clock: n1, jump: 30s}\n  - {at: 3s, cut: n1 | *")
     assert session.explain(session.service, "n1", 4 * S) == quote("faults.cut-cause")
+
+
+@pytest.mark.parametrize("cause", ["hidden", "harmless"])
+def test_unseen_fault_warning_does_not_depend_on_the_cause(cause: str) -> None:
+    more = """
+causes: {hidden: {was: A cable., third-star: 900}, harmless: {was: Nothing.}}
+pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: Meanwhile.}, {at: 10s, say: After.}]
+"""
+    shift = force_cause(small("{at: 5100ms, cut: n2 | n3, unseen: 4s, if: hidden}", WRITES + more), cause)
+    for second, hides in ((1, False), (5, True), (7, True), (10, False)):
+        session = run_until(shift, second * S)
+        run: Any = SimpleNamespace(pause_reason=AutoPause(default_options()).check_page(session), session=session)
+        headline = _paused_headline(build_shift_view(session), run, brief=True)
+        assert (tr("game.not-on-the-map") in headline.sentence) is hides
+
+
+def test_probe_is_not_suggested_before_moves_are_allowed() -> None:
+    session = run_until(find_level("odd-one-out"), page_times(draw_night(find_level("odd-one-out")))[0] - 1)
+    assert may_hide_fault(session.level, session.now)
+    run: Any = SimpleNamespace(pause_reason=None, session=session)
+    assert "probe" not in [
+        cap.label for cap in _paused_headline(build_shift_view(session), run, brief=True).suggestions
+    ]

@@ -1,28 +1,25 @@
-"""Probes, previews and late findings give what the next decision needs."""
+"""What a probe or a late finding reports about clocks, cuts and fencing tokens."""
 
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 
 import pytest
 
-from capgame.game.scoring.refusals import ResponseStatus
-from capgame.game.scoring.windows import GroupWindow, WindowEntry
 from capgame.game.session import Session
 from capgame.i18n import capitalize, tr
-from capgame.levels.loader import load_text
-from capgame.render.shift.screen import draw_shift
 from capgame.render.shift.side_panel import draw_side_panel
 from capgame.render.state import RenderState
-from capgame.views.preview.help import describe_verbs
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.findings import current_findings
 from tests.support.every_verb import level, run_until
-from tests.support.previews import instant_preview
 from tests.support.quotes import QuotableText, quote
 
 S = 1_000_000
+REBOOT = (
+    "at: 0s, lose-sync: [n1, n2, n3, n4, n5], unseen: 1m",
+    "at: 8s, for: 200ms, crash: [n1, n2, n3, n4, n5], disk: lose",
+)
 
 
 def read_out(session: Session) -> QuotableText:
@@ -31,26 +28,6 @@ def read_out(session: Session) -> QuotableText:
 
 def probed(node: str, *faults: str, strategy: str = "quorum") -> QuotableText:
     return read_out(run_until(level(strategy, faults=faults), 3 * S, moves=[f"2s probe {node}"]))
-
-
-def test_clock_preview_and_help_mention_the_time_server_in_every_act():
-    for act in (1, 4):
-        session = run_until(replace(level("quorum", faults=("at: 0s, clock: n1, jump: 9s, unseen: 9s",)), act=act), S)
-        assert quote("preview.clock-unseen", node="n1") in QuotableText(instant_preview(session, "clock n1").sentence)
-    helps = {verb.name: text for verb, text in describe_verbs(session.config)}
-    assert tr("help.more-clock") in helps["clock"]
-
-
-def test_clock_preview_excludes_the_error_of_the_time_server():
-    session = run_until(level("quorum", faults=("at: 0s, clock: n1, jump: 9s", "at: 0s, clock: n1, skew: 30s")), S)
-    assert instant_preview(session, "clock n1").sentence == quote("preview.clock-back", off="9.0 s")
-
-
-def test_clock_tag_shows_the_total_offset_and_the_preview_the_adjustment():
-    session = run_until(level("quorum", faults=("at: 0s, clock: n1, jump: -9s", "at: 0s, clock: n1, skew: 30s")), S)
-    fact = instant_preview(session, "clock n1")
-    assert fact.text == quote("preview.tag-ahead", off="21.0 s")
-    assert fact.sentence == quote("preview.clock-forward", off="9.0 s")
 
 
 def test_late_finding_notes_that_a_drained_node_has_no_clients():
@@ -75,15 +52,6 @@ def test_late_finding_gives_its_age_and_whether_the_node_is_used():
     assert quote("console.found-unused") not in read_out(run_until(level("quorum", faults=faults), 6 * S))
 
 
-@pytest.mark.sampled
-@pytest.mark.parametrize("width", range(80, 130, 5))
-def test_undo_label_stays_on_the_row_of_its_move(width):
-    session = run_until(level("primary-backup"), 8 * S, moves=["1s drain n3", "1s fence n4", "1s freeze n2"])
-    rows = draw_shift((width, 36), build_shift_view(session), RenderState()).text().splitlines()
-    assert any("drain/undrain" in row for row in rows)
-    assert not any(row.lstrip().startswith("/") for row in rows)
-
-
 def test_probe_reports_the_extent_of_a_cut():
     eu, others = tr("faults.customers", group="eu"), "n2 and n3"
     cut_off = tr("faults.found-cut-off", peers=eu, count=1)
@@ -92,12 +60,6 @@ def test_probe_reports_the_extent_of_a_cut():
     apart = probed("n1", "at: 1s, cut: c:eu -/- n1, unseen: 20s", "at: 1s, cut: c:eu -/- n2, unseen: 20s")
     assert cut_off in apart
     assert "n2" not in apart
-
-
-REBOOT = (
-    "at: 0s, lose-sync: [n1, n2, n3, n4, n5], unseen: 1m",
-    "at: 8s, for: 200ms, crash: [n1, n2, n3, n4, n5], disk: lose",
-)
 
 
 @pytest.mark.slow
@@ -111,30 +73,9 @@ def test_probes_show_the_fencing_tokens_of_resource_and_lock_service():
     assert capitalize(issued) in read_out(session)
 
 
-def test_stale_token_refusals_are_counted_as_one_reason():
-    window = GroupWindow()
-    stale = [f"r1 has seen token 30, and refuses token {token}" for token in range(3)]
-    for why in ("n1 hears no leader", "n1 hears no leader", *stale):
-        window.count(WindowEntry(ResponseStatus.REFUSED, why=why))
-    assert window.why == stale[-1]
-
-
 def test_pager_fits_all_findings_of_a_probe():
     faults = (REBOOT[0], "at: 1s, slow: n1, factor: 3, unseen: 9s")
     session = run_until(level("raft", "lock", faults=faults), 3 * S, moves=["2s probe n1"])
     seen, canvas = build_shift_view(session), RenderState().canvas(39, 23)
     draw_side_panel(canvas, seen, RenderState())
     assert "".join(seen.log[0].text.split()) in "".join(canvas.text().split())
-
-
-@pytest.mark.parametrize(("full", "id_"), [("n1", "evidence.log-moves"), ("[n1, n5]", "evidence.log-stands")])
-def test_promotion_warning_in_fog_reports_log_progress_and_stranded_clients(full, id_):
-    source = level("primary-backup", faults=(f"at: 5s, disk-full: {full}",)).source
-    foggy = load_text(source.replace("  ops: us", "  fog: on\n  monitor: {sites: [tower]}\n  lag: {n5: 4s}"))
-    session = run_until(foggy, 7_500_000)
-    warning = QuotableText(instant_preview(session, "promote n5", confirming=True).sentence)
-    assert quote(id_) in warning
-    assert quote("evidence.stay-behind", groups="US", old="n1") in warning
-    session = run_until(foggy, 7_500_000, moves=["7400ms route us n5"])  # it has not taken effect yet
-    warning = QuotableText(instant_preview(session, "promote n5", confirming=True).sentence)
-    assert quote("evidence.stay-behind") not in warning
