@@ -1,9 +1,9 @@
-"""Measure how long a player waits for the result after a shift, here and at a commit.
+"""Measure how long a player waits for the result after a shift.
 
-    python tests/bench/result.py COMMIT [--rounds 3] [--no-fork] [LEVEL ...]
+    python tests/bench/result.py [--against COMMIT] [--rounds 3] [--no-fork] [LEVEL ...]
 
 Each shift runs on screen for five seconds, with its frames and both workers, and ends without a move. It uses the
-reference's strategy and settings. The two versions take turns, each in a new process. Memory is measured on Linux: the
+reference's strategy and settings. Each round has a new process. Memory is measured on Linux: the
 peak of the game and all its processes, with shared pages counted once.
 """
 
@@ -22,7 +22,7 @@ from pathlib import Path
 from statistics import median
 from typing import NamedTuple
 
-from against_commit import ROOT, export_commit
+from against_commit import add_against_option, trees_to_measure
 
 CHOOSING_S, SHIFT_S, POLL_S, MEMORY_POLL_S = 2, 5, 0.02, 0.25
 
@@ -118,22 +118,23 @@ def main_levels() -> list[str]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("commit")
+    add_against_option(parser)
     parser.add_argument("levels", nargs="*", metavar="LEVEL", help="default: the main line")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--no-fork", action="store_true", help="as on macOS and Windows")
     options = parser.parse_intermixed_args()
-    print(f"{'':<18}", *(f"{field:>16}" for field in Wait._fields))
-    with export_commit(options.commit) as baseline:
-        for checkout in (baseline, ROOT):  # compile the code and cache the levels
-            measure_in(checkout, "sold-out", no_fork=options.no_fork)
+    print(f"{'':<30}", *(f"{field:>10}" for field in Wait._fields))
+    with trees_to_measure(options.against) as trees:
+        for tree in trees:  # compile the code and cache the levels
+            measure_in(tree, "sold-out", no_fork=options.no_fork)
         for name in options.levels or main_levels():
-            before, now = [], []
+            rounds = []
             for _ in range(options.rounds):
-                before.append(measure_in(baseline, name, no_fork=options.no_fork))
-                now.append(measure_in(ROOT, name, no_fork=options.no_fork))
-            medians = [map(median, zip(*waits, strict=True)) for waits in (before, now)]
-            print(f"{name:<18}", *(f"{old:6.2f} -> {new:6.2f}" for old, new in zip(*medians, strict=True)), flush=True)
+                rounds.append([measure_in(tree, name, no_fork=options.no_fork) for tree in trees])
+            labels = (name, f"  at {options.against}")
+            for label, waits in zip(labels, zip(*rounds, strict=True), strict=False):
+                medians = map(median, zip(*waits, strict=True))
+                print(f"{label:<30}", *(f"{figure:10.2f}" for figure in medians), flush=True)
 
 
 if __name__ == "__main__":

@@ -1,9 +1,9 @@
-"""Compare this tree's start-up with a commit's: `python tests/bench/start_up.py COMMIT [--rounds 15] [CASE...]`.
+"""Measure start-up: `python tests/bench/start_up.py [--against COMMIT] [--rounds 15] [CASE...]`.
 
 Each case starts `python -m capgame` on a 120x40 terminal, and ends when the text that the user waits for has arrived.
-The two trees alternate, after one uncounted round that fills the bytecode and level caches. The ratios are medians over
-the rounds: 0.60 means that this tree takes 60% of the commit's time or peak memory. An empty Textual app, started in
-the same way, shows how much of a screen's time is Textual's. Needs Linux or macOS.
+One uncounted round fills the bytecode and level caches, and the figures are medians of the others. A ratio of 0.60
+means that this tree takes 60% of the commit's time or peak memory. An empty Textual app, started in the same way, shows
+how much of a screen's time is Textual's. Needs Linux or macOS.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ import fcntl
 import json
 import os
 import pty
+import select
 import signal
 import struct
 import sys
@@ -23,7 +24,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
-from against_commit import ROOT, export_commit
+from against_commit import add_against_option, trees_to_measure
 
 EMPTY_APP = """
 from textual.app import App
@@ -108,30 +109,37 @@ def read_until(terminal: int, text: bytes | None) -> bytes:
     return output
 
 
-def format_comparison(name: str, pairs: list[tuple[Cost, Cost]]) -> str:
-    def ratio(field: str) -> float:
-        return median(getattr(ours, field) / getattr(theirs, field) for ours, theirs in pairs)
+def wait_until_quiet(terminal: int, quiet_s: float) -> None:
+    while select.select([terminal], [], [], quiet_s)[0]:
+        os.read(terminal, 1 << 16)
 
-    ours_s, theirs_s = (median(cost.wall_s for cost in costs) for costs in zip(*pairs, strict=True))
-    return (
-        f"{name:13} {ours_s:.2f} s against {theirs_s:.2f} s: "
-        f"time {ratio('wall_s'):.2f}, CPU {ratio('cpu_s'):.2f}, memory {ratio('peak_memory'):.2f}"
-    )
+
+def format_rounds(name: str, rounds: list[list[Cost]]) -> str:
+    """Each round has this tree's cost, and perhaps the commit's."""
+
+    def ratio(field: str) -> float:
+        return median(getattr(ours, field) / getattr(theirs, field) for ours, theirs in rounds)
+
+    line = f"{name:13} {median(costs[0].wall_s for costs in rounds):.2f} s"
+    if len(rounds[0]) == 1:
+        return line
+    return f"{line}: time {ratio('wall_s'):.2f}, CPU {ratio('cpu_s'):.2f}, memory {ratio('peak_memory'):.2f}"
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("commit")
+    add_against_option(parser)
     parser.add_argument("cases", nargs="*", metavar="CASE", help=f"any of {', '.join(CASES)} (default: all)")
     parser.add_argument("--rounds", type=int, default=15)
     options = parser.parse_intermixed_args()
     if unknown := [case for case in options.cases if case not in CASES]:
         parser.error(f"unknown case {unknown[0]!r}; choose from {', '.join(CASES)}")
-    with export_commit(options.commit) as baseline, tempfile.TemporaryDirectory() as caches:
+    with trees_to_measure(options.against) as trees, tempfile.TemporaryDirectory() as caches:
         for name in options.cases or CASES:
-            case, ours, theirs = CASES[name], Path(caches, "ours"), Path(caches, "theirs")
-            pairs = [(measure(ROOT, case, ours), measure(baseline, case, theirs)) for _ in range(1 + options.rounds)]
-            print(format_comparison(name, pairs[1:]), flush=True)
+            rounds = []
+            for _ in range(1 + options.rounds):
+                rounds.append([measure(tree, CASES[name], Path(caches, tree.name)) for tree in trees])
+            print(format_rounds(name, rounds[1:]), flush=True)
 
 
 if __name__ == "__main__":
