@@ -16,8 +16,9 @@ from typing import Any
 
 from textual import events
 from textual.app import App
+from textual.message import Message
 
-from capgame.tui.compat.common import event_clock_s, wait_for_messages
+from capgame.tui.compat.common import wait_for_messages
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT
 
 BEHIND_S = 0.5  # when input has waited this long, ctrl+c goes first and a held key repeats only as text
@@ -92,7 +93,8 @@ class InputQueue:
         Each dropped Enter or character starts that time again, so a held key or a half-typed move is dropped whole.
         """
         self._quiet_s = duration_s
-        self._keys_ignored_until_s = event_clock_s() + duration_s
+        now_s = Message().time  # the clock that stamps events differs by platform
+        self._keys_ignored_until_s = now_s + duration_s
 
     def ignore_held_enter(self, duration_s: float) -> None:
         """Like `ignore_keys`, but count from the latest Enter. A terminal doesn't report that a key is still down."""

@@ -9,7 +9,7 @@ from typing import Any
 
 from rich.console import Console, ConsoleOptions, RenderResult
 from rich.segment import Segment
-from textual import _time, _xterm_parser, events
+from textual import _xterm_parser, events
 from textual._context import active_app
 from textual._keyboard_protocol import MODIFIER_FUNCTIONAL_KEYS
 from textual._styles_cache import StylesCache
@@ -26,8 +26,7 @@ from textual.strip import Strip
 from textual.widget import Widget
 from textual.worker import WorkerFailed
 
-KITTY_MODIFIER_KEYS = frozenset(MODIFIER_FUNCTIONAL_KEYS)
-event_clock_s = _time.get_time  # the clock of `Event.time`
+KITTY_MODIFIER_KEYS = frozenset(MODIFIER_FUNCTIONAL_KEYS)  # the public `Keys` has none of these
 
 # Under the kitty protocol an input method sends a phrase as one sequence, and Textual gives up after 32 characters. Its
 # pattern would take cubic time on longer ones; this one doesn't backtrack.
@@ -37,22 +36,23 @@ vars(_xterm_parser)["_re_extended_key"] = re.compile(r"\x1b\[((?:[\d:]*+;?){2,3}
 
 def character_to_key(character: str) -> str:
     """Return Textual's name for the key that types a character: `question_mark` for `?`."""
-    return _character_to_key(character)
+    return _character_to_key(character)  # `Binding.make_bindings` does the same, but rejects a comma and a space
 
 
 def active_driver(app: App[Any]) -> Driver | None:
     """Return the app's driver, once it is running."""
-    return app._driver
+    return app._driver  # `App` exposes only the driver's class
 
 
 def running_app() -> BaseApp | None:
-    app = active_app.get(None)
+    app = active_app.get(None)  # the public `app` property needs a widget, and callers have none
     return app if isinstance(app, BaseApp) else None
 
 
 async def wait_for_messages(pump: MessagePump) -> None:
     """Wait until a widget or app has handled the messages that it has now, or has closed."""
     handled: asyncio.Future[None] = asyncio.Future()
+    # The public `task` asserts that there is one, and `is_running` is still false for a widget that is about to start.
     if pump._task is not None and pump.call_later(lambda: handled.set_result(None)):
         await asyncio.wait((handled, pump._task), return_when=asyncio.FIRST_COMPLETED)
 
@@ -65,7 +65,7 @@ def free_closed_screens() -> None:
 
 def crash_app(app: App[Any], error: Exception) -> None:
     """Treat an error as if a message handler had raised it."""
-    app._handle_exception(error)
+    app._handle_exception(error)  # the public `panic` would bypass the crash report
 
 
 class BaseApp(App[int], inherit_bindings=False):
@@ -84,7 +84,7 @@ class BaseApp(App[int], inherit_bindings=False):
             if isinstance(error.error, NoMatches):
                 return  # a palette search started just as the palette closed
             error = error.error if isinstance(error.error, Exception) else error  # the inner error has the traceback
-        if self._exit and isinstance(error, NoMatches | SignalError):
+        if self.return_code is not None and isinstance(error, NoMatches | SignalError):
             return  # once it is exiting, Textual mounts a screen without its widgets
         self.record_crash(error)
         super()._handle_exception(error)
@@ -181,6 +181,7 @@ def begin_direct_update(widget: Widget) -> DirectUpdate | None:
     renamed the private attributes used here.
     """
     try:
+        # Nothing public tells whether a `batch_update` is open, during which Textual would discard the strips.
         is_visible = widget.is_attached and widget.screen.is_active and not widget.app._batch_count
         return DirectUpdate(widget) if is_visible else None
     except AttributeError:

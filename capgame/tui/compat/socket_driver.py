@@ -20,6 +20,8 @@ from textual.constants import ESCAPE_DELAY
 from textual.driver import Driver
 from textual.drivers.web_driver import WebDriver
 
+from capgame.tui.compat.common import active_driver
+
 READ_CHUNK_BYTES = 4_096
 DOWNLOAD_OSC = 7710  # a number that no terminal assigns
 
@@ -82,8 +84,8 @@ class _SocketReader:
 
 def send_download(app: App[Any], name: str, text: str) -> None:
     """Make the browser save a file. `name` must be printable and have no semicolon."""
-    if app._driver is not None:
-        app._driver.write(f"\x1b]{DOWNLOAD_OSC};{name};{b64encode(text.encode()).decode()}\a")
+    if (driver := active_driver(app)) is not None:
+        driver.write(f"\x1b]{DOWNLOAD_OSC};{name};{b64encode(text.encode()).decode()}\a")
 
 
 def socket_driver_factory(connection: socket, size: tuple[int, int]) -> Callable[..., Driver]:
