@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import signal
+import socket
+import warnings
 from collections.abc import Callable
 from threading import Event
 from types import SimpleNamespace
@@ -11,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from capgame.tui.engine.trio_guest import TrioGuest
 from capgame.tui.terminal import capabilities as signals
 from capgame.tui.terminal import signals as terminal_signals
 from tests.support.platforms import needs_posix
@@ -69,6 +72,20 @@ def test_signal_exits_with_128_plus_its_number() -> None:
     assert asyncio.run(main()) == [130, 129]
     with pytest.raises(KeyboardInterrupt):
         signal.raise_signal(signal.SIGINT)
+
+
+@pytest.mark.parametrize("has_wakeup_fd", [True, False], ids=["as on Windows", "as on Linux"])
+async def test_trio_guest_leaves_the_wakeup_fd_alone_and_does_not_warn(has_wakeup_fd: bool) -> None:
+    reader, writer = socket.socketpair()
+    writer.setblocking(False)
+    wakeup_fd = writer.fileno() if has_wakeup_fd else -1
+    with reader, writer, warnings.catch_warnings(record=True, action="always") as caught:
+        original_fd = signal.set_wakeup_fd(wakeup_fd)
+        guest = TrioGuest(lambda _: None)
+        fd_during_run = signal.set_wakeup_fd(original_fd)
+        await guest.stop()
+    assert fd_during_run == wakeup_fd
+    assert [warning for warning in caught if warning.category is RuntimeWarning] == []
 
 
 @needs_posix

@@ -41,6 +41,9 @@ class TrioGuest:
             run_sync_soon_threadsafe=loop.call_soon_threadsafe,
             run_sync_soon_not_threadsafe=loop.call_soon,
             done_callback=self._on_done,
+            # All this does is stop trio from calling `signal.set_wakeup_fd`. On Windows asyncio has set one, and trio
+            # would warn. Elsewhere none is set or needed: a signal interrupts the loop's wait, or is handled at the
+            # next timer. trio closes its own before unsetting it, so a signal during exit could print an error.
             host_uses_signal_set_wakeup_fd=True,
             restrict_keyboard_interrupt_to_checkpoints=True,
         )
