@@ -57,11 +57,3 @@ class RewindableRun(NamedTuple):
 
 def submitted_moves(session: Session) -> TimedMoves:
     return tuple((record.at, record.move) for record in session.operator.records)
-
-
-def can_replay_run(session: Session) -> bool:
-    """Return whether the configuration and the moves reproduce the session.
-
-    A subclass adds state that they don't describe: real servers, or the earlier nights of a week.
-    """
-    return type(session) is Session

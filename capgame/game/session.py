@@ -33,6 +33,7 @@ from collections import ChainMap, deque
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import zip_longest
+from typing import ClassVar
 
 from capgame.compat.members import aliased, follow_patches, moved
 from capgame.errors import BadInput, Problem
@@ -49,6 +50,7 @@ from capgame.game.service import Service
 from capgame.game.settling import SettlePhase
 from capgame.game.shared_state import SharedState
 from capgame.i18n import tr
+from capgame.levels.level import Level
 from capgame.levels.paging import PageCall, page_calls
 from capgame.levels.sections.requests import ManualRequest, RequestValue
 from capgame.moves import LegalMoves, Move, MoveKind
@@ -78,6 +80,9 @@ class Session:
     - `keep_trace` keeps the lines of the trace, and not only their digests.
     - `watched` keeps recent messages for the map.
     """
+
+    # Whether `config` and the submitted moves reproduce the run. A subclass with other inputs sets this to False.
+    is_replayable: ClassVar[bool] = True
 
     def __init__(
         self,
@@ -116,7 +121,7 @@ class Session:
         )
         self.message_faults = MessageFaults(self.services, self.nemesis)
         self.nemesis.await_message = self.message_faults.add
-        self.operator = Operator(config, self.services, self.nemesis, self._on_move_finished)
+        self.operator = self._create_operator()
         self.pages: tuple[PageCall, ...] = page_calls(self.level)
         self.delayed_tallies = DelayedTallies(self.services)  # the delayed budgets that are shown in fog
         self.discovery = FaultDiscovery(self.nemesis, self.operator)
@@ -135,6 +140,10 @@ class Session:
         for service in services:
             service.find_directory(services)
         return services
+
+    def _create_operator(self) -> Operator:
+        """Return the operator, once the services and the nemesis exist. A week's session overrides this."""
+        return Operator(self.config, self.services, self.nemesis, self._on_move_finished)
 
     @property
     def _workers(self) -> Mapping[str, LockWorker]:
@@ -273,15 +282,37 @@ class Session:
         for fault in config.level.faults[len(self.level.faults) :]:
             self.nemesis.add(fault)
         is_longer = config.level.duration_us > self.duration
-        self.config = config
-        self.level = config.level
-        self.duration = config.level.duration_us
-        self.pages = page_calls(config.level)
+        self._set_config(config)
         self.operator.extend(config)
         for service, part in zip(self.services, config.parts, strict=True):
             service.level = part.level
             if is_longer:
                 service.lengthen()
+
+    def _begin_shift(self, level: Level) -> None:
+        """Begin another shift now, for a subclass that plays several. `level.duration_us` is the time at which it ends.
+
+        The machines, their data and the budgets carry over. The log, the pages and the operator start afresh.
+        """
+        self._set_config(replace(self.config, level=level))
+        self.night_began_us = self.now
+        self.shown = 0
+        self.legal_moves = offered_moves(self.config)
+        self.operator.begin_shift(self.config)
+        self.log.events.clear()
+        self.delayed_tallies = DelayedTallies(self.services)  # updated only in fog, so the old one may be shifts behind
+        for service in self.services:
+            service.level = replace(service.level, cluster=level.cluster)
+
+    def _lift_fog(self) -> None:
+        """Show the player everything from now on, for a subclass whose run goes on between shifts."""
+        self.level = replace(self.level, cluster=replace(self.level.cluster, fog=False))
+
+    def _set_config(self, config: RunConfig) -> None:
+        self.config = config
+        self.level = config.level
+        self.duration = config.level.duration_us
+        self.pages = page_calls(config.level)
 
     def why_not_extendable(self, config: RunConfig) -> Problem | None:
         """Return why the additional requests in `config` need a new session, or None if `extend` can add them."""

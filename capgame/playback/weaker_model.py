@@ -6,7 +6,6 @@ from capgame.analyses.account.items import Account, Basis
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.errors import CapgameError
 from capgame.game.headless import HeadlessRun, RunChoices
-from capgame.game.past import can_replay_run
 from capgame.game.results.schema import RunResult
 from capgame.i18n import join_sentences, tr
 from capgame.levels.loader import load_text
@@ -26,7 +25,7 @@ def describe_weaker_model(run: HeadlessRun, account: Account) -> str:
     if level.shipped or level.products or WEAKER_MODEL not in run.service.workload.models:
         return ""
     stale = [item for item in account.items if item.basis is Basis.STRATEGY and item.kind in STALE_KINDS]
-    if sum(item.share for item in stale) <= 1 or not can_replay_run(run.judged):
+    if sum(item.share for item in stale) <= 1 or not run.judged.is_replayable:
         return ""
     weaker = _run_under_weaker_model(run)
     if weaker is None or weaker.truth.spent >= run.result.truth.spent:

@@ -45,6 +45,8 @@ class RealSession(Session):
     `simulated_config` is the run as the simulator would play it. `config` offers only the backend's moves.
     """
 
+    is_replayable = False
+
     def __init__(self, config: RunConfig, backend: Backend, servers: ServerCluster, *, watched: bool = False) -> None:
         self.simulated_config = config
         self.backend = backend

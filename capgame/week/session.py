@@ -7,13 +7,11 @@ from dataclasses import replace
 
 from capgame.game.config import configure_run
 from capgame.game.events import Event, NodeBooted, Notice
-from capgame.game.fog import DelayedTallies, FaultDiscovery
 from capgame.game.operator.console import TOO_SOON, MoveRecord, Operator
-from capgame.game.operator.rules import offered_moves
 from capgame.game.scoring.budgets import Tally
 from capgame.game.session import Session
 from capgame.levels.paging import PageCall
-from capgame.moves import Attention, Move, MoveKind
+from capgame.moves import Move, MoveKind
 from capgame.moves.parser import parse_immediate_move
 from capgame.moves.verbs import Verb
 from capgame.nemesis.kinds import FaultKind
@@ -52,6 +50,7 @@ class NightOperator(Operator):
 class WeekSession(Session):
     """A session that spans the week. `duration` and `level` are the current night's; both products share `tally`."""
 
+    is_replayable = False  # a night also depends on the nights before it
     operator: NightOperator
 
     def __init__(self, seed: str, *, watched: bool) -> None:
@@ -62,8 +61,6 @@ class WeekSession(Session):
         self._is_lossy = False
         level = week_level(strip_edition(seed), self.edition.budgets)
         super().__init__(configure_run(level, seed=strip_edition(seed)), traced=False, watched=watched)
-        self.operator = NightOperator(self.config, self.services, self.nemesis, self._on_move_finished)
-        self.discovery = FaultDiscovery(self.nemesis, self.operator)  # it must see this operator's probes
         self.orders = self.services[ORDERS]
         self.profiles = self.services[PROFILES]
         assert isinstance(self.orders.judge.workload, RegisterWorkload)
@@ -77,6 +74,9 @@ class WeekSession(Session):
             meter.tally = self.tally
         # Supplies the lines that are appended to a page.
         self.extra_page_lines: Callable[[PageCall], tuple[str, ...]] = lambda _: ()
+
+    def _create_operator(self) -> NightOperator:
+        return NightOperator(self.config, self.services, self.nemesis, self._on_move_finished)
 
     @property
     def primary(self) -> str:
@@ -95,20 +95,11 @@ class WeekSession(Session):
     def open_night(self, *, more: int, fog: bool) -> None:
         """Reset the session for a new night, with `more` attention than usual."""
         base = base_level(self.edition.budgets)
-        self.night_began_us = self.now
-        dawn = self.now + NIGHT_US
         moves = replace(base.moves, budget=base.moves.budget + more)
         cluster = replace(base.cluster, fog=fog, lag_us=self.lag_us)
-        self.level = replace(base, cluster=cluster, moves=moves, duration_us=dawn)
-        self.config = self.operator.config = replace(self.config, level=self.level)
-        self.duration, self.shown, self.pages, self.legal_moves = dawn, ORDERS, (), offered_moves(self.config)
-        self.operator.attention = Attention(moves.budget, 0, moves.budget, self.now)
-        self.operator.records.clear()
-        self.log.events.clear()
+        self._begin_shift(replace(base, cluster=cluster, moves=moves, duration_us=self.now + NIGHT_US))
         self.automatic_event_times.clear()
-        self.delayed_tallies = DelayedTallies(self.services)  # updated only in fog, so the old one may be nights behind
         for service in self.services:
-            service.level = replace(service.level, cluster=cluster)
             for clients in service.clients.values():
                 assert isinstance(clients, RequestClients), "a week has no lock workers"
                 clients.spread()  # clients that left a dead machine would otherwise never return
@@ -132,7 +123,7 @@ class WeekSession(Session):
 
     def close_night(self) -> None:
         """Lift the fog and remove the replication lag."""
-        self.level = replace(self.level, cluster=replace(self.level.cluster, fog=False))
+        self._lift_fog()
         self.lag_us.clear()
 
     def page_events(self, page: PageCall) -> tuple[Event, ...]:

@@ -35,7 +35,7 @@ def check_preview(truth, view, move, report):
     for claim in preview.claims if preview else ():
         report.add_claim(claim, text, contradictions(claim, truth))
     warning = preview_move(KnownState(session, view.nodes), move, confirming=True)
-    if type(session) is Session and not (warning and (warning.harmful or warning.is_noop)) and not move.row.in_fog:
+    if session.is_replayable and not (warning and (warning.harmful or warning.is_noop)) and not move.row.in_fog:
         plan = _plan(session, move)
         report.add("unwarned loss", text, _discarded(plan, move.text, replay))
 

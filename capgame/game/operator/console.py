@@ -109,6 +109,13 @@ class Operator:
         self.config = config
         self._opens_at = console_opens_at(config.level)
 
+    def begin_shift(self, config: RunConfig) -> None:
+        """Begin another shift now, with no recorded moves and with full attention that does not refill."""
+        budget = config.level.moves.budget
+        self.config = config
+        self.attention = Attention(budget, 0, budget, self._timeline.now)
+        self.records.clear()
+
     def done_at(self, verb: str, nodes: Container[str], since: int) -> int | None:
         """Return the first time from `since` on at which `verb` took effect on one of `nodes`, or None."""
         done = (

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from capgame.game.fog import PROBE_VISIBILITY_US
-from capgame.game.past import can_replay_run
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import tr
@@ -11,11 +10,11 @@ from capgame.levels.paging import hides_faults_until, may_hide_fault
 from capgame.moves import Move, MoveKind
 from capgame.values.sequential import WRITE
 from capgame.views.copy_picture import CopyPicture, Count, Mark
-from capgame.views.shift.view import NodeView
+from capgame.views.shift.view import NodeState, NodeView
 from capgame.views.shift.visibility import VisibilityFilter
 
 MoveArgs = tuple[str, ...]
-STOPPED_STATES = ("down", "paused")
+STOPPED_STATES = (NodeState.DOWN, NodeState.PAUSED)
 
 
 class KnownState:
@@ -41,7 +40,7 @@ class KnownState:
         # An outlook that vanished at the start of a hidden fault would announce it.
         if self.hides_something or self.out_of_sight or session.now < hides_faults_until(session.level):
             return False
-        return can_replay_run(session) and not session.over and session.now < session.duration
+        return session.is_replayable and not session.over and session.now < session.duration
 
     @property
     def pending_moves(self) -> list[Move]:
@@ -89,7 +88,8 @@ class KnownState:
     def side_of(self, name: str) -> tuple[str, ...]:
         """Return the node and the responsive, unfenced members that it is in touch with; for a chain, head first."""
         others = (other for other in self.session.cluster.members if self.is_responsive(other))
-        peers = {other for other in others if self.hear_each_other(name, other) and self.nodes[other].state != "fenced"}
+        unfenced = (other for other in others if self.nodes[other].state != NodeState.FENCED)
+        peers = {other for other in unfenced if self.hear_each_other(name, other)}
         side = (node for node in self.nodes.values() if node.name == name or node.name in peers)
         return tuple(node.name for node in sorted(side, key=lambda node: node.place or len(self.nodes)))
 
