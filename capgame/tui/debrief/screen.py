@@ -17,6 +17,7 @@ from capgame.analyses.plays import PlayPoint
 from capgame.game.config import configure_run
 from capgame.game.headless import plan_knob_values
 from capgame.game.past import Moment, RewindableRun
+from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
@@ -338,12 +339,12 @@ class DebriefScreen(WidgetScreen):
 
     @property
     def _returns_to_choice(self) -> bool:
-        return self.report.outcome == "lost" and not self._findings.is_plan_sound
+        return self.report.outcome == RunOutcome.LOST and not self._findings.is_plan_sound
 
     @property
     def _returns_to_move(self) -> bool:
         can_move = self._played is not None and bool(self._findings.level.moves.allow) and not self._findings.watched
-        return can_move and self.report.outcome == "lost" and self._findings.is_plan_sound
+        return can_move and self.report.outcome == RunOutcome.LOST and self._findings.is_plan_sound
 
     @property
     def _hints_left(self) -> bool:

@@ -44,6 +44,7 @@ from capgame.views.preview.recovery import is_refund_a_guess, preview_reconcile,
 from capgame.views.preview.risks import describe_risk, describe_split_risk
 from capgame.views.preview.routing import preview_drain, preview_route, preview_shed, preview_undrain
 from capgame.views.preview.view import MovePreview
+from capgame.views.shift.view import NodeState
 from capgame.views.wording.regions import capitalize_regions
 
 
@@ -127,7 +128,7 @@ def _with_target_state(known: KnownState, move: Move, preview: MovePreview) -> M
         sentence = as_sentence(tr("console.cannot-reach", far=node.name)) if is_needed else preview.sentence
         return MovePreview(tr("aftermath.out-of-sight"), False, sentence, unreachable=is_needed, unsure=True)
     is_stopped = node.state in STOPPED_STATES and not (move.row.boots or move.row.in_fog)
-    if is_stopped or (node.state == "fenced" and move.row.appoints):
+    if is_stopped or (node.state == NodeState.FENCED and move.row.appoints):
         sentence = tr("preview.is-in-state", node=node.name, state=tr_term(node.state))
         return preview._replace(text=tr_term(node.state), looks_good=False, sentence=sentence, unreachable=True)
     if not known.hides_something or not move.row.has_trait(MoveTrait.LIVENESS_MATTERS):

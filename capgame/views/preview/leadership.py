@@ -11,7 +11,7 @@ from capgame.values.units import format_duration
 from capgame.views.preview.common import count_behind, format_groups, lag_tag
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
-from capgame.views.shift.view import NodeView
+from capgame.views.shift.view import NodeState, NodeView
 
 
 def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
@@ -129,13 +129,13 @@ def _member_preview(known: KnownState, args: MoveArgs, sentence: str) -> MovePre
     """Label the last node of a list of members."""
     node = known.nodes[args[-1]]
     side = known.side_of(node.name)
-    if node.state != "ok":
+    if node.state != NodeState.OK:
         text = tr_term(node.state)
     elif known.strategy.in_line:  # entries that are on their way down the chain are not missing
         text = ""
     else:
         text = _holdings_tag(known, node)
-    in_touch = node.state == "ok" and args[0] in side
+    in_touch = node.state == NodeState.OK and args[0] in side
     return MovePreview(text, in_touch, sentence)
 
 
@@ -172,9 +172,9 @@ def _stopping_preview(known: KnownState, node: NodeView, sentence: str) -> MoveP
 
 def preview_restart(known: KnownState, args: MoveArgs) -> MovePreview:
     node = known.nodes[args[0]]
-    sentence = tr("preview.boots" if node.state == "down" else "preview.reboots", node=node.name)
-    is_stuck = node.state in STOPPED_STATES or node.state == "slow" or bool(node.seen_us_ago)
-    return MovePreview(tr_term(node.role if node.state == "ok" else node.state), is_stuck, sentence)
+    sentence = tr("preview.boots" if node.state == NodeState.DOWN else "preview.reboots", node=node.name)
+    is_stuck = node.state in STOPPED_STATES or node.state == NodeState.SLOW or bool(node.seen_us_ago)
+    return MovePreview(tr_term(node.role if node.state == NodeState.OK else node.state), is_stuck, sentence)
 
 
 def describe_lasting_split(known: KnownState) -> str:
@@ -204,7 +204,7 @@ def preview_replace(known: KnownState, args: MoveArgs) -> MovePreview:
 
 def _holdings_tag(known: KnownState, node: NodeView) -> str:
     if node.newest is None:
-        return tr("preview.tag-down") if node.state == "down" else tr("preview.tag-no-data")
+        return tr("preview.tag-down") if node.state == NodeState.DOWN else tr("preview.tag-no-data")
     return lag_tag(known, node)  # the map already shows what it has
 
 

@@ -12,6 +12,7 @@ from capgame.game.recovery import can_replay
 from capgame.i18n import join_names, tr
 from capgame.moves import Move, MoveKind
 from capgame.views.preview.known import KnownState, MoveArgs
+from capgame.views.shift.view import NodeState
 
 # Primary-backup's knobs that can let a held-back failover proceed, or make a replaced primary give up its writes.
 FAILOVER_KNOBS = ("failover", "detect", "failover-scope", "fencing", "witness-vote", "recovery-block", "old-primary")
@@ -30,7 +31,7 @@ def describe_split_risk(known: KnownState, move: Move) -> str:
     if move.verb != MoveKind.FORCE:
         return ""
     others = [name for name in known.session.cluster.members if name not in move.args]
-    alive = [name for name in others if known.nodes[name].state != "down"]
+    alive = [name for name in others if known.nodes[name].state != NodeState.DOWN]
     return tr("preview.risk-two-clusters", others=join_names(alive, "or")) if alive else ""
 
 
@@ -47,9 +48,9 @@ def _describe_rival(known: KnownState, successor: str) -> str:
     rivals = [node for node in others if node.leads or node.name == known.last_promoted()]
     if running := [node.name for node in rivals if node.leads and known.is_responsive(node.name)]:
         return tr("preview.risk-primary-running", old=running[0])
-    if paused := [node.name for node in rivals if node.state == "paused"]:
+    if paused := [node.name for node in rivals if node.state == NodeState.PAUSED]:
         return tr("preview.risk-primary-paused", old=paused[0])
-    in_doubt = any(node.seen_us_ago for node in others) or any(node.state != "down" for node in rivals)
+    in_doubt = any(node.seen_us_ago for node in others) or any(node.state != NodeState.DOWN for node in rivals)
     return tr("preview.perhaps-two") if in_doubt else ""
 
 

@@ -11,6 +11,7 @@ from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.latency import describe_detour
 from capgame.views.shift.load import describe_rate_after_shed
+from capgame.views.shift.view import NodeState
 
 
 def preview_route(known: KnownState, args: MoveArgs) -> MovePreview:
@@ -25,7 +26,7 @@ def preview_route(known: KnownState, args: MoveArgs) -> MovePreview:
         )
         return MovePreview(tr("preview.tag-home"), True, sentence)
     node = known.nodes[target]
-    is_out_of_service = node.state in (*STOPPED_STATES, "fenced")
+    is_out_of_service = node.state in (*STOPPED_STATES, NodeState.FENCED)
     if is_out_of_service or "drained" in node.flags:
         barred = node.state if is_out_of_service else "drained"
         sentence = tr("preview.is-in-state", node=target, state=tr_term(barred))
