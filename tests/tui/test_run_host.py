@@ -22,7 +22,7 @@ from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.run_host import RunHost
 from capgame.tui.preferences.options import PlayerOptions
 from tests.support.players import CONSOLE_OPEN
-from tests.tui.hosts import Host, in_textual
+from tests.tui.hosts import in_textual
 
 ZONES = find_edition("odd-one-out", "0350526e35cc1082")  # whose instants these tests know
 
@@ -230,33 +230,20 @@ def test_strategy_exception_ends_only_its_own_session() -> None:
     assert in_textual(main).deaths == []
 
 
-def test_dead_trio_guest_is_reported_and_frames_return_at_once() -> None:
-    deaths = []
+async def test_dead_trio_guest_is_reported_and_frames_return_at_once() -> None:
+    deaths: asyncio.Queue[BaseException | None] = asyncio.Queue()
+    bridge = RunHost(deaths.put_nowait)
+    live = await open_run(bridge)
+    live.set_running(True)
 
-    async def main(bridge: RunHost) -> None:
-        live = await open_run(bridge)
-        live.set_running(True)
+    def dies(_: int) -> None:
+        raise KeyError("not a handler's bug, but ours")
 
-        def dies(_: int) -> None:
-            raise KeyError("not a handler's bug, but ours")
-
-        live.session.advance = dies  # type: ignore[method-assign,assignment]
-        await asyncio.wait_for(live.frame(100_000), 5)
-        await asyncio.sleep(0.1)
-        assert not bridge.alive
-        await asyncio.wait_for(live.frame(100_000), 5)
-        assert not live.is_open
-        deaths.extend(host_deaths)
-
-    host_deaths: list[BaseException | None] = []
-    host = Host(main)
-    host.died = host_deaths.append  # type: ignore[method-assign]
-    host.bridge = RunHost(host_deaths.append)
-
-    async def run() -> None:
-        async with host.run_test():
-            await host.main(host.bridge)
-
-    asyncio.run(run())
-    assert len(deaths) == 1
-    assert deaths[0] is not None
+    live.session.advance = dies  # type: ignore[method-assign,assignment]
+    await asyncio.wait_for(live.frame(100_000), 5)
+    assert await asyncio.wait_for(deaths.get(), 5) is not None
+    assert not bridge.alive
+    await asyncio.wait_for(live.frame(100_000), 5)
+    assert not live.is_open
+    await bridge.stop()
+    assert deaths.empty()
