@@ -18,7 +18,7 @@ from pathlib import Path
 
 from capgame.analyses.measuring import measure_play
 from capgame.analyses.what_if import WhatIf
-from capgame.game.headless import RunChoices
+from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
@@ -37,6 +37,7 @@ from tests.support.players import Player, playing  # noqa: E402
 
 SIZE = (100, 26)
 FRAME_S = 0.25
+FILMED_UNTIL_US = 36_000_000  # the end of the last fault in Moving Day
 OPTIONS = PlayerOptions(ink=RenderMode.FULL, kernel="stepped", prepares_rewind=False, prepares_result=False)
 COLOURS = DARK_THEME["foreground"], DARK_THEME["background"]
 BACKGROUND = re.compile(r'<rect [^>]* fill="#\w+"/>')  # of a run of cells; must be drawn under the glyphs
@@ -62,6 +63,12 @@ class Film:
         await self.player.frames(6)  # for the headline's tag to slide in
         self.hold(seconds)
 
+    async def hold_result(self, seconds: float) -> None:
+        await self.player.until_it_is_over()
+        await self.player.until_analysed()
+        await self.player.look()
+        self.hold(seconds)
+
     async def run(self, ticks_per_frame: int, until_us: float = math.inf) -> None:
         """Film until the clock stops."""
         shift = self.player.shift
@@ -71,30 +78,38 @@ class Film:
 
 
 async def draw_play(saves: Path) -> list[str]:
-    """Film a whole level. The middle frame has the move's outlook, and the last one has the account."""
-    level = find_level("overbooked")
+    """Film a level with placement: the design, the faults that break it, and the result."""
+    level = find_level("moving-day")
     async with playing(
         saves, size=SIZE, level=level, options=OPTIONS, skip_home=True, chosen=False, projected=True
     ) as player:
         film = Film(player)
-        for number in "21":  # raft, then crdt
-            await film.press(number, seconds=2)
+        await film.press("2", seconds=2)  # raft
+        await film.press("f", seconds=3)  # the first cut leaves the east without a replica
+        await film.press("right", "right", seconds=0.5)
+        for _ in range(2):
+            await film.press("+", seconds=1.25)
+        await film.press("c", seconds=2)  # the leader starts there
         await film.press("enter")
-        if player.shift.live.paused:
-            await film.press("space")
-        await film.run(10)
-        await player.frames(45)  # a page flashes, and ignores keys at first
-        await film.hold_outlook(3)
-        await film.press("space")
-        await film.run(10, until_us=24_000_000)
-        await film.press("z", "3")
-        await film.hold_outlook(6)
-        await film.press("enter")
-        await film.run(10, until_us=32_000_000)
-        await player.until_it_is_over()
+        while player.shift.live.session.now < FILMED_UNTIL_US:
+            if player.shift.live.paused:
+                await player.frames(45)  # a page flashes, and ignores keys at first
+                await film.hold_outlook(2)
+                await film.press("space")
+            await film.run(10, until_us=FILMED_UNTIL_US)
+        await film.hold_result(6)
+    return film.frames
+
+
+async def draw_account(saves: Path) -> list[str]:
+    """Return the result of the run that the README's command repeats."""
+    level = find_level("overbooked")
+    result = run_level(level, strategy="crdt", moves=["24s freeze n3"]).result
+    async with playing(saves, size=SIZE, level=level, options=OPTIONS, skip_home=True) as player:
+        await player.end_with(result)
         await player.until_analysed()
-        await player.look()
-        film.hold(7)
+        film = Film(player)
+        film.hold(FRAME_S)
     return film.frames
 
 
@@ -168,12 +183,11 @@ def write_picture(name: str, svg: str) -> None:
 
 
 def main() -> None:
-    for name, draw in {"play": draw_play, "what-if": draw_what_if, "playground": draw_playground}.items():
+    pictures = {"play": draw_play, "account": draw_account, "what-if": draw_what_if, "playground": draw_playground}
+    for name, draw in pictures.items():
         with tempfile.TemporaryDirectory() as saves:
             frames = asyncio.run(draw(Path(saves)))
-        write_picture(name, combine_frames(frames))
-        if name == "play":
-            write_picture("account", frames[-1])
+        write_picture(name, combine_frames(frames) if len(frames) > 1 else frames[0])
 
 
 if __name__ == "__main__":
