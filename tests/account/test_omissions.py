@@ -11,7 +11,7 @@ from capgame.views.account.items import describe_theorem
 from capgame.views.debrief.lesson import lesson_view
 from tests.account.fund import FUND, play
 from tests.account.reading import cause_seconds, items_of, main_view
-from tests.bench.diagnosis import MAIN, omissions
+from tests.oracle.omissions import MAIN, omissions
 from tests.support.account_levels import BOX_OFFICE_MOVES, small_level
 from tests.support.level_files import case
 

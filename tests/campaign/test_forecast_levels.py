@@ -1,4 +1,4 @@
-"""The levels with a forecast can be solved from the screen. tests/bench/forecast.py measures their balance."""
+"""The levels with a forecast can be solved from the screen."""
 
 import pytest
 

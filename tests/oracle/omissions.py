@@ -1,6 +1,4 @@
-"""Leaves each move out of each main level's reference, and prints the account's main item where that costs a star.
-
-    python -m tests.bench.diagnosis [LEVEL...]
+"""Leaves each move out of a level's reference, and examines the account's main item where that costs a star.
 
 An item points at the harm if most of what it counts is absent from the reference's run. It is false if the oracle
 refutes its account.
@@ -8,7 +6,6 @@ refutes its account.
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -55,17 +52,3 @@ def _examine(name: str, move: str, night: Night, reference: HeadlessRun) -> Omis
     view = result_items(night.level, night.result, account)[0]
     gone = max(count_gone(view.item, night, list_harms(reference.judged)))
     return Omission(name, move, view.text, 2 * gone > view.item.count, [str(finding) for finding in report.findings])
-
-
-def main() -> None:
-    rows = []
-    for level_id in sys.argv[1:] or sorted(path.stem for path in MAIN.glob("*.yaml")):
-        for row in omissions(level_id):
-            print(*row, sep=" | ", flush=True)
-            rows.append(row)
-    right = sum(row.points_at_it for row in rows)
-    print(f"{right} of {len(rows)} point at it; {sum(bool(row.errors) for row in rows)} false")
-
-
-if __name__ == "__main__":
-    main()
