@@ -46,6 +46,9 @@ from tests.support.players import SECOND_US, Player, playing
 from tests.support.results import make_result
 from tests.support.sampling import level_names
 
+# The tours of all levels press these even where they do nothing, which `Player.do` would refuse.
+HINT_KEY, DETAILS_KEY, EXPERIMENT_KEY = "h", "d", "p"
+
 LEAST, ROOMY = (80, 24), (120, 40)
 SOAK = pytest.mark.soak
 PSEUDO_LEAST = pytest.param((PSEUDO_LANGUAGE, LEAST), id="xx-80")
@@ -123,17 +126,19 @@ def test_each_kind_of_clipping_is_detected() -> None:
 def test_home_screen_and_its_pages_are_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         progress, names = player.app.progress, level_names()
-        await player.press(*["down"] * len(names), "d", "d")
+        await player.press(*["down"] * len(names))
+        await player.do("achievements", "close")
         await look_at(player, "?")
         await look_at(player, "ctrl+o", *["down"] * 16)
-        await player.press("m")
+        await player.do("my_levels")
         for name in names:
             progress.record(
                 result := make_result(level={"id": name, "hash": find_level(name).hash, "title": ""}, stars=3)
             )
         progress.earn([deed.id for deed in ACHIEVEMENTS], result)
         await reach(player, HomeScreen, "escape")
-        await player.press(*["down"] * len(names), "d", "d")
+        await player.press(*["down"] * len(names))
+        await player.do("achievements", "close")
 
     tour(way)
 
@@ -143,11 +148,11 @@ async def briefing(player: Player, name: str) -> None:
     before = player.app.screen
     player.app.post_message(OpenLevel(level))
     await player.until(lambda: player.app.screen is not before and isinstance(player.app.screen, BriefingScreen))
-    await player.press(*"i" * (len(level.hints) + 1), "escape")
+    await player.press(*[HINT_KEY] * (len(level.hints) + 1), "escape")
     for product in player.app.screen.plan.chooser.products:
         for card in product.cards:
-            await player.press(card.key, "d", "down", "down", "d")
-        await player.press("p", *["space"] * 5, "escape", "tab")
+            await player.press(card.key, DETAILS_KEY, "down", "down", DETAILS_KEY)
+        await player.press(EXPERIMENT_KEY, *["space"] * 5, "escape", "tab")
     await player.press("tab", "tab")
 
 
@@ -175,7 +180,7 @@ async def shift(player: Player) -> None:
 async def debrief(player: Player) -> None:
     await reach(player, DebriefScreen)
     await rest(player)
-    await player.press("down", "up", "d", *"h" * (len(player.app.screen.report.hints) + 1))
+    await player.press("down", "up", DETAILS_KEY, *[HINT_KEY] * (len(player.app.screen.report.hints) + 1))
     await rest(player)
     for _ in player.app.screen.report.items:
         await player.press("down")
@@ -255,7 +260,11 @@ def test_maelstrom_screen_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
         (folder := tmp_path / "nodes").mkdir()
         report = lost_in_a_cut(folder).end()
         await player.app.switch_screen(MaelstromScreen(report.recording, report=report))
-        await player.press(*"123451", "home", "]", "]", "}")
+        await player.do(
+            "page('map')", "page('space-time')", "page('messages')", "page('stderr')", "page('why')", "page('map')"
+        )
+        await player.press("home")
+        await player.do("next_step", "next_step", "next_wrong")
         await look_at(player, "?")
 
     tour(way)
@@ -272,7 +281,7 @@ def test_playground_and_its_forms_are_not_clipped(tour: Tour) -> None:
             await look_at(player, *keys)
         for keys in ("4", *["down"] * 6), ("M", *["down"] * 4), ("A", *["down"] * 11), ("W", "minus", "a", "x"), ("V",):
             await look_at(player, *keys)
-        await player.press("C")
+        await player.do("cut")
         await player.frames(1)
 
     tour(way)
@@ -288,11 +297,13 @@ def test_puzzle_screens_are_not_clipped(tour: Tour) -> None:
         await look_at(player, "?")
         for puzzle in load_all_puzzles():
             await player.app.switch_screen(PuzzleScreen(puzzle))
-            await player.press("h")
-        await player.press(*"12345", "H")
+            await player.do("hint")
+        await player.do(
+            "add_fault(1)", "add_fault(2)", "add_fault(3)", "add_fault(4)", "add_fault(5)", "declare_unbreakable"
+        )
         await look_at(player, "?")
         await player.app.switch_screen(PuzzleScreen(find_level("one-answer")))
-        await player.press("3")
+        await player.do("add_fault(3)")
         await player.until(lambda: tr("puzzles.tag-broken") in player.text)
 
     tour(way)
@@ -309,7 +320,7 @@ def test_history_screen_is_not_clipped(tour: Tour) -> None:
         )
         history, model = read_history(io.BytesIO(text.encode()), "it.edn"), MODELS["register"]
         await player.app.switch_screen(HistoryScreen("it.edn", model, model.check(history, CheckBudget()), history))
-        await player.press("}", "o", "k")
+        await player.do("anomaly(1)", "toggle_anomaly_filter", "toggle_key_filter")
         await look_at(player, "?")
 
     tour(way)
@@ -323,8 +334,10 @@ def test_editor_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
         desk._preview.stop()
         await player.app.switch_screen(desk)
         await player.until(lambda: tr("editor.valid") in player.text)
-        await player.press("f2", "f2", *["down"] * 8, "x")
+        await player.do("show('other')", "show('other')")
+        await player.press(*["down"] * 8)
+        await player.type_text("x")
         await player.until(lambda: tr("editor.valid") not in player.text)
-        await player.press("f2")
+        await player.do("show('other')")
 
     tour(way)

@@ -89,9 +89,10 @@ async def test_a_shift_does_not_start_with_machines_in_hand_and_escape_puts_them
 @pytest.mark.parametrize("strategy", ["raft", "chain"])
 async def test_the_help_and_the_details_describe_a_design(tmp_path, strategy):
     async with designing(tmp_path, open_level(strategies={strategy: {}}), (120, 40)) as player:
-        await player.press(PREVIOUS_REGION, PUT_DOWN, LEAD_HERE, "d")
+        await player.press(PREVIOUS_REGION, PUT_DOWN, LEAD_HERE)
+        await player.do("details")
         assert [region.nodes[-1:] for region in player.app.screen.plan.briefing.regions] == [("n4",), (), ("n5",)]
-        await player.press("d", "question_mark")
+        await player.do("details", "help")
         assert "How many machines each region has" in player.page_text
 
 
@@ -157,7 +158,8 @@ async def test_a_kept_move_is_marked_when_its_node_has_changed_region(tmp_path):
             assert ("n2 is now in EAST, not WEST." in player.text) == is_marked
         player.shift.live.set_running(True)
         await player.frames(2, 1_000_000)
-        await player.press("ctrl+r", "y")
+        await player.do("again")
+        await player.confirm_leaving()
         await player.frames(1)
         assert "n2 is now in EAST, not WEST." in player.text, "a restart before the move keeps the mark"
 

@@ -169,7 +169,7 @@ def test_analysis_exception_degrades_the_debrief_and_writes_a_crash_report(
             monkeypatch.setattr(SHARED_POOL, "submit", breaks)
             player.app.post_message(ShiftOver(run_level(find_level("first-cut")).result))
             await player.until(lambda: quote("tradeoff.not-run") in player.text)
-            await player.press("e")
+            await player.do("details")
             await player.until(lambda: quote("report.cost") in player.text)
             assert "[/lost]" in (tmp_path / CRASH_REPORT_FILE).read_text()
             player.app.failure.contained.clear()

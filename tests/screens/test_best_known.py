@@ -64,10 +64,12 @@ async def test_a_better_run_is_celebrated_saved_and_shared(tmp_path, monkeypatch
     async with playing(tmp_path, size=(80, 24), level=LEVEL) as player:
         await player.end_with(result)
         await player.until(lambda: quote("tradeoff.beaten", score=result.score, known=known) in player.text)
-        await player.press("w", "tab")
+        await player.do("what_if")
+        await player.press("tab")
         own, other = (line.index("▲route eu n1") for line in player.text.splitlines() if "▲" in line)
         assert other - own == 7  # a second, on 71 columns
-        await player.press("escape", "y")
+        await player.press("escape")
+        await player.do("share")
         await player.until(lambda: sent)
         await player.press("escape", "escape")
         await player.until(lambda: "★★★♛" in player.page_text)

@@ -183,13 +183,13 @@ async def test_a_change_of_ink_keys_or_language_reaches_every_part_of_the_page(t
     async with playing(tmp_path, level=find_level("payday"), skip_home=True, offer="escrow") as player:
 
         async def change(**settings):
-            await player.press("ctrl+o")
+            await player.do("settings")
             for name, value in settings.items():
                 setattr(player.app.options, name, value)
             player.app.apply_language()
             await player.press("escape")
 
-        await player.press("i")
+        await player.do("hint")
         await change(ink=RenderMode.ASCII, keymap=Keymap({"d": "x"}))
         assert player.text.isascii()
         assert f"x {tr('keys.details')}" in player.text

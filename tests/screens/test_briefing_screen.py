@@ -20,6 +20,7 @@ from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
+from tests.support.briefings import open_briefing
 from tests.support.players import FIRST_CUT, Player, idle_result, playing
 from tests.support.quotes import quote
 from tests.support.results import make_result
@@ -44,7 +45,7 @@ async def test_enter_goes_from_home_to_briefing_to_a_running_shift_and_escape_go
         await player.press("enter")
         assert screen_of(player) is BriefingScreen
         assert quote("chooser.choose") in player.text
-        await player.press("d")
+        await player.do("details")
         for words in (
             quote("screens.may-fail", unanswered=120),
             quote("screens.good-day"),
@@ -78,15 +79,17 @@ async def test_level_named_on_the_command_line_opens_its_briefing(tmp_path: Path
 @pytest.mark.slow
 async def test_enter_after_a_loss_retries_with_the_same_plan(tmp_path: Path) -> None:
     """`p` opens the briefing instead."""
-    async with playing(tmp_path, won=True) as player:
-        await player.press("enter", "1", "enter")
+    async with playing(tmp_path, won=True, analysed=False) as player:
+        await player.press("enter")
+        await player.choose_strategy("raft")
+        await player.press("enter")
         await finish(player, outcome=RunOutcome.LOST, stars=0)
         assert screen_of(player) is DebriefScreen
         await player.press("enter")
         assert player.shift.config.offer.name == "raft"
         assert player.shift.live.session.now == 0
         await finish(player, outcome=RunOutcome.LOST, stars=0)
-        await player.press("p")
+        await player.do("choose_again")
         assert screen_of(player) is BriefingScreen
         assert "[raft]" in player.text
 
@@ -94,29 +97,31 @@ async def test_enter_after_a_loss_retries_with_the_same_plan(tmp_path: Path) -> 
 @pytest.mark.slow
 async def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> None:
     """So does `n` after any outcome; `p` reopens the briefing."""
-    async with playing(tmp_path, won=True) as player:
+    async with playing(tmp_path, won=True, analysed=False) as player:
         player.app.progress.record(make_result(level={"id": "chain-gang", "hash": "", "title": ""}, stars=0))
         await player.press("enter", "enter")
         await finish(player, outcome=RunOutcome.WON, stars=2)
         assert quote("keys.next-level") in player.text
-        await player.press("p")
+        await player.do("choose_again")
         assert "The First Cut" in player.text
         await player.press("enter")
         await finish(player, outcome=RunOutcome.WON, stars=2)
         await player.press("enter")
         assert screen_of(player) is BriefingScreen
         assert "The Last Two Seconds" in player.text
-        await player.press("2", "enter")
+        await player.choose_strategy("pb-sync")
+        await player.press("enter")
         assert player.shift.config.level.id == "the-last-two-seconds"
         await finish(player, outcome=RunOutcome.LOST, stars=0)
-        await player.press("n")  # level 3 is still locked
+        await player.do("next")  # level 3 is still locked
         assert "Chain Gang  4" in player.text
 
 
 @pytest.mark.slow
 async def test_arrow_keys_select_levels_and_a_locked_one_cannot_be_started(tmp_path: Path) -> None:
-    async with playing(tmp_path) as player:
-        await player.press("escape", "y", "down")
+    async with playing(tmp_path, analysed=False) as player:
+        await player.leave_shift()
+        await player.press("down")
         assert "THE LAST TWO SECONDS" in player.text
         assert quote("screens.locked", level="The First Cut") in player.text
         await player.press("enter")
@@ -129,8 +134,10 @@ async def test_arrow_keys_select_levels_and_a_locked_one_cannot_be_started(tmp_p
 
 @pytest.mark.slow
 async def test_home_selects_the_level_last_lost_or_newly_unlocked(tmp_path: Path) -> None:
-    async with playing(tmp_path, won=True) as player:
-        await player.press("down", "enter", "2", "enter")
+    async with playing(tmp_path, won=True, analysed=False) as player:
+        await player.press("down", "enter")
+        await player.choose_strategy("pb-sync")
+        await player.press("enter")
         assert player.shift.config.level.id == "the-last-two-seconds"
         await finish(player, outcome=RunOutcome.LOST, stars=0)
         await player.press("escape")
@@ -143,8 +150,8 @@ async def test_home_selects_the_level_last_lost_or_newly_unlocked(tmp_path: Path
 
 @pytest.mark.slow
 async def test_home_shows_the_record_and_other_levels_after_a_lost_first_shift(tmp_path: Path) -> None:
-    async with playing(tmp_path) as player:
-        await player.press("escape", "y")
+    async with playing(tmp_path, analysed=False) as player:
+        await player.leave_shift()
         await player.press("right")
         assert "TWO ROOMS" in player.text
         await player.press("left", "enter", "enter")
@@ -209,7 +216,8 @@ async def test_knob_changes_apply_to_the_shift_and_are_remembered(tmp_path: Path
     level = replace(find_level("first-cut"), plan_knobs=("reads", "election-timeout", "replication"))
 
     async with playing(tmp_path, won=True, level=level) as player:
-        await player.press("enter", "d")
+        await player.press("enter")
+        await player.do("details")
         assert "[index]" in player.text
         await player.press("right", "right", "right", "right", "down", "left", "left")
         assert "[local]" in player.text
@@ -217,11 +225,13 @@ async def test_knob_changes_apply_to_the_shift_and_are_remembered(tmp_path: Path
         await player.press("enter")
         assert player.shift.config.knobs["reads"] == "local"
         assert player.shift.config.knobs["election-timeout"] == S // 2
-        await player.press("escape", "y", "enter", "d")
+        await player.leave_shift()
+        await player.press("enter")
+        await player.do("details")
         assert "[local]" in player.text
-        await player.press("2")
+        await player.choose_strategy("pb-async")
         assert "[async]" in player.text
-        await player.press("1")
+        await player.choose_strategy("raft")
         assert "[local]" in player.text
         await player.click(" lease ")
         assert "[lease]" in player.text
@@ -230,7 +240,8 @@ async def test_knob_changes_apply_to_the_shift_and_are_remembered(tmp_path: Path
 @pytest.mark.slow
 async def test_watch_mode_runs_fast_allows_no_moves_and_records_nothing(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, level=find_level("two-rooms")) as player:
-        await player.press("enter", "w")
+        await player.press("enter")
+        await player.do("watch")
         shift = player.shift
         assert shift.live.running
         for _ in range(400):  # a machine that is busy plays slower
@@ -256,9 +267,10 @@ async def test_watch_mode_runs_fast_allows_no_moves_and_records_nothing(tmp_path
             if screen_of(player) is DebriefScreen:
                 break
         assert quote("result.you") in player.text
-        await player.press("d")
+        await player.do("details")
         assert tr("screens.best") not in player.text.replace("At best", "")
-        await player.press("p", "w", "escape")
+        await player.do("choose_again", "watch")
+        await player.press("escape")
         assert screen_of(player) is BriefingScreen
     assert not Progress(tmp_path).best("two-rooms").played
 
@@ -284,9 +296,29 @@ async def test_help_begins_with_the_moves_and_knobs_of_the_level(tmp_path: Path,
         if over is ShiftScreen:
             await player.press("enter")
             await player.until(lambda: screen_of(player) is ShiftScreen)
-        await player.press("question_mark")
+        await player.do("help")
         await player.until(lambda: quote("help.moves") in player.text)
         assert quote("help.more-fence") in player.text
         assert quote("help.not-fence") in player.text
         assert quote("help.tuned", knob="fencing", values="off|try|must") in player.text
         assert quote("help.more-drain") not in player.text
+
+
+@pytest.mark.slow
+async def test_home_points_from_a_locked_level_to_the_next_one(tmp_path):
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await open_briefing(player, "two-out-of-three")
+        await player.press("escape")
+        await player.until(lambda: "TWO OUT OF THREE" in player.text)
+        assert tr("verdict.next-elsewhere", level="Sold Out") in player.text
+
+
+@pytest.mark.slow
+async def test_briefing_shows_par_and_home_previews_the_next_level(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        assert tr("verdict.next-elsewhere", level="The Last Two Seconds") in player.text
+        await player.press("enter")
+        await player.do("details")
+        await player.until(lambda: quote("verdict.par", count=1) in player.text)
+        await player.press("escape", "escape", "down")
+        await player.until(lambda: quote("verdict.next-plain") in player.text)

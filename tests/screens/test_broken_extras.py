@@ -34,9 +34,9 @@ async def test_the_shift_goes_on(tmp_path, monkeypatch, function, extra):
     monkeypatch.setattr(f"capgame.tui.{function}", planted_bug)
     async with playing(tmp_path) as player:
         lose_keeper(player.app)
-        await player.press("space")
+        await player.resume()
         await player.until_it_stops()
-        await player.press("r", "e", "1")
+        await player.begin_move("route eu n1")
         await player.frames(2, 1_000_000)
         await player.press("enter")
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["route eu n1"]
@@ -56,4 +56,4 @@ async def test_a_contained_error_still_fails_a_test(tmp_path, monkeypatch):
     monkeypatch.setattr("capgame.tui.shift.move_input.preview_move", planted_bug)
     with pytest.raises(AssertionError, match="planted"):
         async with playing(tmp_path, level=CONSOLE_OPEN) as player:
-            await player.press("r")
+            await player.begin_move("route")

@@ -59,7 +59,7 @@ async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_p
         assert f"↵ {tr('keys.next-level')}  w {tr('whatif.key')}  v {WATCH.name}" in hints
         assert tr("keys.again") not in hints
         assert tr("tradeoff.another-night") not in hints
-        await player.press("s")
+        await player.do("retry")
         await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))
         assert player.shift is player.app.screen
 
@@ -76,7 +76,7 @@ async def test_the_first_case_waits_for_the_account_but_not_for_the_rivals(tmp_p
     monkeypatch.setattr(DebriefAnalysis, "rivals", lambda *_: asyncio.Event().wait())
     async with playing(tmp_path, level=find_level("sold-out")) as player:
         await player.end_with(idle_result("sold-out", strategy="raft"))
-        await player.press("v")
+        await player.do("case")
         assert quote("case.loading") in player.text
         may_load.set()
         await player.until(lambda: "Your run, with raft" in player.text)
@@ -88,7 +88,19 @@ async def test_the_playgrounds_debrief_plays_a_case_of_a_stopped_run(tmp_path: P
     async with playing(tmp_path, size=(80, 24), level=level) as player:
         analysis = DebriefAnalysis(level, result, best=None, unlocked=())
         await player.app.push_screen(DebriefScreen(analysis, in_playground=True))
-        await player.press("v")
+        await player.do("case")
         await player.until(lambda: "Your run, with raft" in player.text)
-        await player.press("m")
+        await player.do("messages")
         await player.until(lambda: player.app.screen.view)
+
+
+async def test_another_case_starts_at_its_first_step(tmp_path):
+    async with playing(tmp_path, level=find_level("sold-out")) as player:
+        await player.end_with(idle_result("sold-out", strategy="raft"))
+        await player.do("case")
+        screen = player.app.screen
+        await player.until(lambda: screen.steps)
+        await player.press("enter")
+        assert screen.index == 1
+        await player.do("other")
+        assert screen.index == 0

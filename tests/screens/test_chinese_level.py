@@ -40,7 +40,7 @@ async def test_chinese_level_renders_correctly_from_briefing_to_debrief(size: tu
         for key in ("i", "i", "g", "question_mark", "escape", "left", "escape"):
             await player.press(key)
             await whole(player)
-        await player.press("colon", *"route ", "欧", "洲", "space", *"n2", "enter")
+        await player.submit_command("route 欧洲 n2")
         await player.frames(3)
         assert "欧洲" in await whole(player)
         await player.until_it_is_over()

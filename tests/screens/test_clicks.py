@@ -9,8 +9,9 @@ from capgame.tui.playground.menu_screen import MenuScreen
 from capgame.tui.playground.screen import PARTITION_KEY
 from tests.random_input.events import click_events, drag_events, key_event, mouse_event
 from tests.random_input.scenes import SCENES, open_scene
-from tests.screens.test_planning import enter, send, shift
+from tests.support.planned_shift import enter, shift
 from tests.support.players import playing
+from tests.support.raw_input import send
 
 pytestmark = pytest.mark.slow
 

@@ -9,10 +9,11 @@ from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.fault_list import add_fault
 from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
-from capgame.tui.playground.comparison_screen import CandidatesScreen
+from capgame.tui.playground.comparison_screen import CandidatesScreen, StrategyComparisonScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground
 from tests.support.players import Player, playing
+from tests.support.playground_screen import built
 from tests.support.same_steps import FIVE_STEPS, NO_STEPS, with_more_requests
 
 pytestmark = pytest.mark.slow
@@ -23,7 +24,7 @@ async def compare(player: Player, text: str, *pins: StrategySetting) -> Candidat
     playground = open_playground(player.app, PlaygroundState(text, pins=pins))
     player.app.switch_screen(playground)
     await player.until(lambda: playground.is_mounted and not playground.live.busy)
-    await player.press("V")
+    await player.do("compare")
     return await filled(player)
 
 
@@ -69,11 +70,15 @@ async def test_pins_and_the_model_can_be_changed_from_the_table(tmp_path):
         screen = await compare(player, FIVE_STEPS, StrategySetting("unloaded"))
         await player.press("down", "enter")
         assert "is not loaded" in player.text
-        await player.press("delete", "up", "p", "down", "right", "enter")
+        await player.do("unpin")
+        await player.press("up")
+        await player.do("pin")
+        await player.press("down", "right", "enter")
         await filled(player)
         assert "unloaded" not in player.text
         assert "chain reads=" in player.text
-        await player.press("M", "up", "enter")
+        await player.do("model")
+        await player.press("up", "enter")
         await filled(player, screen)
         assert "✕" not in player.text
 
@@ -101,3 +106,16 @@ async def test_only_faults_after_the_last_request_are_named_below_the_table(tmp_
     async with playing(tmp_path, size=SMALL) as player:
         await compare(player, add_fault(FIVE_STEPS, {"at": "80s", "crash": "n2"}))
         assert "After the last request: n2 down  " in str(player.text).replace("\n", "  ")
+
+
+async def test_unpinning_keeps_the_other_pins_of_the_same_strategy(tmp_path):
+    first, second = (StrategySetting("quorum", (("r", reads),)) for reads in ("1", "3"))
+    async with playing(tmp_path) as player:
+        player.app.switch_screen(open_playground(player.app, PlaygroundState(level_text_from_form({"length": "10s"}))))
+        await built(player)
+        await player.do("compare")
+        await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
+        screen = player.app.screen
+        screen._set_pins((first, second), second)
+        await player.do("unpin")
+        assert screen._stage.pins == (first,)

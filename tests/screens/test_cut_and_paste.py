@@ -11,7 +11,7 @@ from textual.widgets import Input
 from capgame.tui.widgets import clipboard
 from tests.random_input.events import key_event
 from tests.random_input.scenes import SCENES, open_scene
-from tests.screens.test_editor_screen import writing
+from tests.support.level_editor import writing
 from tests.support.players import CONSOLE_OPEN, playing
 
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("place", ["editor", "form", "command line", "palette"])]
@@ -46,7 +46,8 @@ async def selecting(folder, place):
         if place == "form":
             await open_scene(player, *SCENES["form"])
         await player.press({"editor": "f7", "form": "down", "command line": "colon", "palette": "ctrl+p"}[place])
-        await player.press(*"abc", "shift+left", "shift+left")
+        await player.type_text("abc")
+        await player.press("shift+left", "shift+left")
         assert text(player) == "abc"
         yield player
 

@@ -48,13 +48,13 @@ async def test_every_item_of_a_long_list_scrolls_into_view_and_can_be_clicked(tm
     async with playing(tmp_path, size=SMALL, home=True) as player:
         screen = DebriefScreen(FixedAnalysis(report(result(refusals=tuple(causes)))))
         await player.app.push_screen(screen)
-        await player.press("d")
+        await player.do("details")
         assert tr("report.happened") in player.text.splitlines()[1]
         for index in range(15):
             assert tr("account.error", error=f"error {index}") in player.text
             await player.press("down")
         await player.click(tr("account.failed", count=28))
-        await player.press("o")
+        await player.do("case")
         await player.until(lambda: player.app.screen._examples.current)
         assert player.app.screen._examples.current.source == screen.report.items[12].item
 

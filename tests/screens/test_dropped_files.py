@@ -143,9 +143,9 @@ async def test_friends_run_in_a_new_save_plays_at_once_and_returns_to_the_tutori
     async with playing(tmp_path, size=(80, 24), tutorial=None, platform=Platform(verify_timeout_s=300)) as player:
         player.app.post_message(events.Paste(encode_run(idle_result(), FIRST_CUT)))
         await player.until(lambda: tr("rival.take-on") in player.text)
-        await player.press("v")
+        await player.do("watch")
         await player.until(lambda: f"space {tr('site.key-pause')}" in player.text)
-        await player.press("space")
+        await player.do("play")
         await player.until(lambda: f"space {tr('keys.play')}" in player.text)
         await player.press("escape", "escape")
         assert isinstance(player.app.screen, TutorialScreen)

@@ -2,47 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from pathlib import Path
 
 import pytest
 from textual import events
 
 from capgame.i18n import tr
-from capgame.levels.catalogue import find_level
-from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.template import new_level_text
-from capgame.records.progress import Progress
-from capgame.runtime.pools.base import InlinePool
-from capgame.tui.app.application import CapgameApp
 from capgame.tui.editor.screen import EditorScreen
-from capgame.tui.editor.text_area import LevelTextArea
 from capgame.tui.shift.screen import ShiftScreen
-from tests.support.players import ManualFrameClock, Player
+from tests.support.level_editor import editor, writing
 from tests.support.quotes import quote
 from tests.support.searches import LEVEL, LIBRARY
-from tests.support.workers import lose_keeper
-
-
-@asynccontextmanager
-async def writing(folder: Path, text: str = "", size: tuple[int, int] = (120, 40)) -> AsyncIterator[Player]:
-    """Open the editor on `night.yaml` with this text, or on a new file."""
-    path, clock = folder / "night.yaml", ManualFrameClock()
-    if text:
-        path.write_text(text)
-    desk = EditorScreen(OpenFile(path, folder / DRAFTS_FOLDER, new_level_text("night")))
-    desk._parser._pool = InlinePool()  # to start another takes longer than a test should
-    desk._preview.stop()  # nobody plays it beside the text
-    app = CapgameApp(find_level("first-cut"), Progress(folder), clock=clock, home_screen=desk)
-    lose_keeper(app)
-    app.projector.stop()
-    async with app.run_test(size=size) as pilot:
-        yield Player(app, pilot, clock)
-
-
-def editor(player: Player) -> LevelTextArea:
-    return player.app.screen.query_one(LevelTextArea)
 
 
 @pytest.mark.slow
@@ -52,12 +23,12 @@ async def test_editor_shows_the_preview_and_reports_errors_while_typing(tmp_path
         assert f"╱ {tr('faults.cut-tag')} " in player.text.split(tr("screens.what-happens"))[1]
         row = editor(player).document.lines.index("    cut: n3 | n1 n2")
         editor(player).go_to(row + 1, len("    cut: n3") + 1)
-        await player.press("3")
+        await player.type_text("3")
         await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
         assert quote("errors.did-you-mean", names="n3") in player.text
         await player.press("backspace")
         await player.until(lambda: quote("editor.valid") in player.text)
-        await player.press("ctrl+s")
+        await player.do("save")
         assert (tmp_path / "night.yaml").read_text() == new_level_text("night")
 
 
@@ -66,12 +37,12 @@ async def test_play_from_the_editor_starts_at_the_fault_under_the_cursor_and_ret
     async with writing(tmp_path, new_level_text("night").replace("6s..11s", "1s")) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
         editor(player).go_to(editor(player).document.lines.index("    cut: n3 | n1 n2") + 1)
-        await player.press("f5")
+        await player.do("play")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
         await player.look()
         live = player.shift.live.session
         assert live.now == live.level.faults[0].at > 0
-        await player.press("escape", "y")
+        await player.leave_shift()
         await player.frames(3)
         await player.press("escape")
         await player.until(lambda: isinstance(player.app.screen, EditorScreen))
@@ -87,7 +58,9 @@ async def test_play_key_waits_for_parsing_and_is_cancelled_by_more_typing(tmp_pa
         desk._parser.request_parse = lambda: None  # as if it took long
         await player.until(lambda: quote("editor.valid") in player.text)
         for typed in ("enter", ""):
-            await player.press("enter", "f5", *filter(None, (typed,)))
+            await player.press("enter")
+            await player.do("play")
+            await player.press(*filter(None, (typed,)))
             assert quote("editor.wait") in player.text or typed
             read()
             await player.until(lambda: desk._parser.is_current)
@@ -100,24 +73,24 @@ async def test_play_key_waits_for_parsing_and_is_cancelled_by_more_typing(tmp_pa
 @pytest.mark.slow
 async def test_unsaved_text_is_offered_on_the_next_start(tmp_path: Path) -> None:
     async with writing(tmp_path, "id: night\n") as player:
-        await player.press("h", "i")
+        await player.type_text("hi")
     async with writing(tmp_path) as player:
         assert quote("editor.old-draft") in player.text
-        await player.press("x")  # whoever types has not read it, perhaps
+        await player.type_text("x")  # whoever types has not read it, perhaps
         await player.click(quote("editor.other-text"))
-        await player.press("ctrl+s")
+        await player.do("save")
         assert "ctrl+t" not in player.text
     assert (tmp_path / "night.yaml").read_text() == "hiid: night\n"
 
 
 async def test_externally_changed_file_is_overwritten_only_after_confirmation(tmp_path: Path) -> None:
     async with writing(tmp_path, "id: night\n") as player:
-        await player.press("x")
+        await player.type_text("x")
         (tmp_path / "night.yaml").write_text("theirs\n")
-        await player.press("ctrl+s")
+        await player.do("save")
         assert quote("editor.theirs") in player.text
         assert (tmp_path / "night.yaml").read_text() == "theirs\n"
-        await player.press("ctrl+s")
+        await player.do("save")
         assert (tmp_path / "night.yaml").read_text() == "xid: night\n"
         assert (tmp_path / "night.yaml.theirs").read_text() == "theirs\n"
 
@@ -171,7 +144,8 @@ async def test_editor_works_by_mouse(tmp_path: Path) -> None:
         editor(player).go_to(1)
         await player.click(quote("values.more-duration-examples"))
         assert editor(player).cursor_location[0] == duration_row
-        await player.press("6", "0", "end", "enter")
+        await player.type_text("60")
+        await player.press("end", "enter")
         await player.click("causes:")
         await player.click("ctrl+s " + tr("keys.save"))
         await player.until((tmp_path / "night.yaml").exists)
@@ -184,7 +158,8 @@ async def test_the_keys_stay_aligned_when_the_gutter_grows(tmp_path: Path) -> No
         area = editor(player)
         area.go_to(9, 8)
         await player.look()
-        await player.press("enter", "k", "e", "y")
+        await player.press("enter")
+        await player.type_text("key")
         await player.look()
         assert len({area.render_line(row).text.index("key") for row in range(10)}) == 1
 
@@ -203,7 +178,7 @@ async def test_the_search_inserts_its_plays_in_one_edit(tmp_path, monkeypatch, r
     monkeypatch.setattr("capgame.tui.editor.search.DEFAULT_RUNS", runs)
     text = LEVEL.replace("id: seats", "id: night").replace("90%", "50%")
     async with writing(tmp_path, text) as player:
-        await player.press("f12")
+        await player.do("search")
         if play != "reference":
             await player.until(lambda: quote("search.best-so-far") in player.text)
             await player.press("f12")
@@ -216,9 +191,10 @@ async def test_the_search_inserts_its_plays_in_one_edit(tmp_path, monkeypatch, r
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 async def test_the_searchs_advice_is_shown_whole_and_stays_until_escape(tmp_path, size):
     async with writing(tmp_path, LIBRARY.replace("id: mine", "id: night"), size) as player:
-        await player.press("f12")
+        await player.do("search")
         await player.until(lambda: quote("editor.advice-head") in player.text)
-        await player.press("down", "#")
+        await player.press("down")
+        await player.type_text("#")
         for message in ("obstacle-promise-unmet", "harm-of", "name-leader", "not-enough", "loosen"):
             assert quote(f"search.{message}") in player.text
         assert "#capgame: 1" in player.text

@@ -11,18 +11,13 @@ from capgame.lint.variations import reference_play
 from capgame.records.progress import Progress
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.ending_screen import EndingScreen
-from capgame.tui.messages import OpenBriefing
 from capgame.tui.puzzles.screens import PuzzleListScreen
 from tests.released.unlock_rules import FIRST_ORDER, SECOND_ORDER
+from tests.support.briefings import open_briefing
 from tests.support.players import playing
 from tests.support.results import make_result
 
 pytestmark = pytest.mark.slow
-
-
-async def open_briefing(player, name):
-    player.app.post_message(OpenBriefing(name))
-    await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
 
 
 @pytest.mark.parametrize(
@@ -43,7 +38,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_solved_level_and_leads_on(tm
         )
     reference = next(play for play in level.plays if play.name == "reference")
     result = run_level(level, strategy=reference.strategy, knobs=dict(reference.knobs), moves=reference.moves).result
-    async with playing(tmp_path, size=(120, 48), home=True) as player:
+    async with playing(tmp_path, size=(120, 48), home=True, analysed=False) as player:
         await open_briefing(player, last)
         await player.end_with(result)
         await player.press("enter")
@@ -64,7 +59,7 @@ async def test_the_finale_sums_up_the_main_line_and_leads_to_on_call_and_the_puz
     for each in earlier:
         progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=3))
     result = RunChoices.of_play(reference_play(finale)).run(finale).result
-    async with playing(tmp_path, size=(80, 24), home=True) as player:
+    async with playing(tmp_path, size=(80, 24), home=True, analysed=False) as player:
         await open_briefing(player, finale.id)
         await player.end_with(result)
         await player.press("enter")
@@ -98,7 +93,7 @@ async def test_an_act_that_was_finished_before_its_last_level_was_added_keeps_it
         await open_briefing(player, "read-the-room")
         await player.press("escape")
         assert player.app.campaign.level.id == "read-the-room"
-        await player.press("e")
+        await player.do("ending")
         assert isinstance(player.app.screen, EndingScreen)
         assert player.text.count("★★✧") == 1
 
@@ -110,6 +105,7 @@ async def test_a_save_that_finished_the_former_first_act_keeps_its_ending(tmp_pa
         progress.record(make_result(level={"id": name, "hash": "", "title": ""}, offer=offer, stars=2))
     async with playing(tmp_path, home=True) as player:
         await open_briefing(player, "sold-out")
-        await player.press("escape", "e")
+        await player.press("escape")
+        await player.do("ending")
         await player.until(lambda: isinstance(player.app.screen, EndingScreen))
         assert find_level("sold-out").teaches.strip() in player.page_text

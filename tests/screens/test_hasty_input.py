@@ -17,21 +17,11 @@ from capgame.tui.widgets.game_screen import GameScreen
 from capgame.views.shift.decisions import timing_matters
 from tests.random_input.events import click_events, key_event
 from tests.random_input.scenes import open_scene
-from tests.screens.test_editor_screen import editor, writing
+from tests.support.level_editor import editor, writing
 from tests.support.players import CONSOLE_OPEN, idle_result, playing
+from tests.support.raw_input import stack, write
 
 pytestmark = pytest.mark.slow
-
-
-def stack(player):
-    return [type(screen).__name__.removesuffix("Screen") for screen in player.app.screen_stack[1:]]
-
-
-async def write(player, *inputs):
-    """Send keys and events as one write to the terminal would."""
-    for event in inputs:
-        player.app.post_message(key_event(event) if isinstance(event, str) else event)
-    await player.look()
 
 
 @pytest.mark.parametrize(
@@ -89,7 +79,7 @@ async def test_a_busy_game_drops_only_the_repeats_of_a_held_key(tmp_path, count,
 
 
 async def test_keys_are_ignored_for_a_moment_as_the_debrief_opens(tmp_path):
-    async with playing(tmp_path) as player:
+    async with playing(tmp_path, analysed=False) as player:
         player.clock.reaction_time_s = 1_000
         await player.end_with(idle_result())
         await write(player, *"sapj1", "enter")
@@ -219,3 +209,19 @@ async def test_an_open_list_survives_a_terminal_that_shrinks(tmp_path):
         await write(player, "b", "X", "space")
         await player.resize(12, 3)
         assert stack(player) == ["Playground", "Form"]
+
+
+async def test_a_clicked_hints_key_goes_before_the_keys_typed_since(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        player.app.simulate_key("escape")  # does nothing, but the next key has to wait for it
+        await player.app.input.put(key_event("escape"))
+        player.app.simulate_key("d")
+        await player.look()
+        assert stack(player) == ["Home"]
+
+
+async def test_keys_with_ctrl_are_not_dropped_as_late(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        player.app.input.ignore_keys(1_000)
+        await write(player, "d", "ctrl+o")
+        assert stack(player) == ["Home", "Settings"]

@@ -118,10 +118,11 @@ async def test_the_weeks_progress_own_levels_and_stars_won_by_rewinding_are_show
 
 async def test_achievements_hide_their_text_until_they_are_earned(tmp_path, size):
     async with playing(tmp_path, size=size, won=True) as player:
-        await player.press("d")
+        await player.do("achievements")
         assert "You " not in player.page_text
         player.app.progress.earn([achievement.id for achievement in ACHIEVEMENTS], won(SOLD_OUT))
-        await player.press("escape", "d")
+        await player.press("escape")
+        await player.do("achievements")
         for achievement in ACHIEVEMENTS:
             assert (
                 f"{achievement.name}  {tr('home.deed-done', description=achievement.description)}" in player.page_text

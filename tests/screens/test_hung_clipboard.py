@@ -38,7 +38,11 @@ def has_notice(player, message_id):
 
 async def test_keys_work_while_the_tool_hangs_and_its_end_is_reported(tmp_path, answer):
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
-        await player.press("colon", "ctrl+v", "a", "ctrl+v", "b")
+        await player.open_command_line()
+        await player.press("ctrl+v")
+        await player.type_text("a")
+        await player.press("ctrl+v")
+        await player.type_text("b")
         assert player.app.focused.value == "ab"
         assert has_notice(player, "terminal.clipboard-waiting")
         answer.put_nowait(TimeoutError())
@@ -48,10 +52,12 @@ async def test_keys_work_while_the_tool_hangs_and_its_end_is_reported(tmp_path, 
 
 async def test_a_late_answer_is_pasted_only_where_it_was_asked_for(tmp_path, answer):
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
-        await player.press("colon", "ctrl+v")
+        await player.open_command_line()
+        await player.press("ctrl+v")
         answer.put_nowait("first")
         await player.until(lambda: player.app.focused.value == "first")
-        await player.press("ctrl+v", "ctrl+p")
+        await player.press("ctrl+v")
+        await player.do("command_palette")
         answer.put_nowait("second")
         await player.until(lambda: has_notice(player, "terminal.clipboard-late"))
         assert player.app.focused.value == ""

@@ -18,8 +18,8 @@ from capgame.tui.messages import OpenBriefing, StartShift
 from capgame.tui.playground import form_screen
 from capgame.tui.progress import nights
 from tests.random_input.scenes import SCENES, open_scene
-from tests.screens.test_viewers import judged
 from tests.support.golden import check_golden_with_messages
+from tests.support.history_viewer import judged
 from tests.support.players import playing
 
 GOLDENS = Path(__file__).parents[1] / "golden" / "keys"

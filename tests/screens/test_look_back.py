@@ -92,7 +92,7 @@ async def play_until(player: Player, at: int) -> None:
 @pytest.mark.slow
 async def test_lost_shift_can_be_won_by_resuming_from_the_debrief(tmp_path: Path) -> None:
     """The look-back opens at the first page, where the missing move is made."""
-    async with playing(tmp_path, level=SHORT) as player:
+    async with playing(tmp_path, level=SHORT, analysed=False) as player:
         await player.until_it_is_over()
         lost = player.app.screen
         assert isinstance(lost, DebriefScreen)
@@ -103,14 +103,17 @@ async def test_lost_shift_can_be_won_by_resuming_from_the_debrief(tmp_path: Path
         await player.until(lambda: quote("keys.play-on-from-here") not in player.text)
         await player.until(lambda: quote("game.lost-from-here") in player.text)
         assert quote("headline.tag-lost") not in player.text
-        await player.press("enter", "left_parenthesis")  # nothing is left to go on with at the end
+        await player.press("enter")
+        await player.do("jump_to_mark('PAGE', -1)")  # nothing is left to go on with at the end
         await player.until(lambda: quote("headline.tag-refused", group="EU") in player.text)
-        await player.press("r", "escape")
+        await player.begin_move("route")
+        await player.press("escape")
         await player.until(lambda: isinstance(player.app.screen, LookBackScreen))
         assert player.app.screen.moment.at == 4 * S  # no move was given there after all
-        await player.press("r")
+        await player.begin_move("route")
         await player.until(lambda: quote("moves.whose-customers") in player.text)
-        await player.press("e", "1", "enter")
+        await player.pick("eu", "n1")
+        await player.press("enter")
         await player.frames(2)
         await play_until(player, 6 * S)
         assert (
@@ -135,7 +138,7 @@ async def test_look_back_steps_by_seconds_and_events_without_changing_the_shift(
     async with playing(tmp_path, level=SHORT) as player:
         await play_until(player, 5 * S)
         shift = player.shift
-        await player.press("r", "e", "1", "enter")
+        await player.make_move("route eu n1")
         await play_until(player, 7 * S)
         await player.press("left")
         screen = player.app.screen
@@ -151,9 +154,9 @@ async def test_look_back_steps_by_seconds_and_events_without_changing_the_shift(
         before = player.text.split("\n")
         await player.press("up")  # by a quarter of the screen's 40 rows
         assert player.text.split("\n")[12:30] == before[2:20]
-        await player.press("k")
+        await player.do("toggle_key_filter")
         assert quote("game.only") in player.text
-        await player.press("k")
+        await player.do("toggle_key_filter")
         assert quote("game.only", shown="k7") not in player.text
         await player.press("escape")
         await player.click("0:00")
@@ -172,11 +175,13 @@ async def test_cancelled_move_in_the_look_back_keeps_the_later_run(tmp_path: Pat
     async with playing(tmp_path, level=SHORT) as player:
         await play_until(player, 5 * S)
         shift = player.shift
-        await player.press("r", "e", "1", "enter")
+        await player.make_move("route eu n1")
         await play_until(player, 7 * S)
         played = shift.live.session
         for typed in (("r", "e", "escape"), ("colon", "escape", "escape")):
-            await player.press("left", "less_than_sign", typed[0])
+            await player.press("left")
+            await player.do("jump_to_mark('MOVE', -1)")
+            await player.press(typed[0])
             await player.until(lambda: player.app.screen is shift and shift.move_input.state.mode is not InputMode.IDLE)
             assert shift.live.session.now == 5 * S
             await player.press(*typed[1:])
@@ -185,7 +190,7 @@ async def test_cancelled_move_in_the_look_back_keeps_the_later_run(tmp_path: Pat
             await player.press("escape")
             assert player.shift.live.session is played
         await play_until(player, 8 * S)
-        await player.press("backspace", "backspace")
+        await player.do("take_back", "take_back")
         assert (shift.live.session.now, len(shift.live.session.operator.records)) == (5 * S, 0)
 
 

@@ -70,7 +70,7 @@ async def test_a_win_offers_its_side_levels_without_scrolling(tmp_path, parent):
 async def test_a_side_level_offers_its_sibling_and_leads_back_to_the_main_line(tmp_path):
     async with playing(tmp_path, size=(80, 24), level=find_level("sold-out")) as player:
         await win(player)
-        await player.press("x")
+        await player.do("side_level(0)")
         assert await arrive(player, BriefingScreen) == "the-like-button"
         await win(player)
         assert "x Nothing Is Broken" in player.text
@@ -90,7 +90,7 @@ async def beat_a_friend(player):
 
 async def test_the_tutorial_goes_on_where_a_friends_code_interrupted_it(tmp_path):
     async with playing(tmp_path, tutorial=None) as player:
-        await player.press("w", "r")
+        await player.do("write", "read")
         await beat_a_friend(player)
         await arrive(player, TutorialScreen)
         assert player.app.screen.tutorial.index == 2

@@ -46,10 +46,22 @@ async def test_failed_move_pauses_the_clock_like_a_page(tmp_path):
         await paged(player)
         await player.burst(":clock n1\r")  # it is n2's that is wrong
         await player.frames(1, MIN_READING_US)
-        await player.press("space")
+        await player.resume()
         while not player.shift.live.paused:
             await player.frames(1)
         await player.press("space")
         await player.frames(2)
         assert player.shift.live.paused
         assert tr("game.move-failed") + "  " + quote("game.came-to-nothing", move="clock n1") in player.text
+
+
+@pytest.mark.slow
+async def test_failed_move_pauses_the_clock(tmp_path):
+    async with playing(tmp_path, won=True, level=find_level("tomorrows-writes"), skip_home=True, seed="OWL") as player:
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        paged = await player.until_it_stops()
+        await player.burst(":clock n1\r")  # it is n2's that is wrong
+        await player.resume()
+        assert await player.until_it_stops() <= paged + S
+        assert quote("game.came-to-nothing", move="clock n1") in player.text

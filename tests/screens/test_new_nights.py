@@ -77,17 +77,17 @@ def test_with_two_causes_the_same_one_may_repeat(tmp_path: Path) -> None:
 @pytest.mark.slow
 async def test_requested_seed_is_used_for_the_first_attempt(tmp_path: Path) -> None:
     """Watching doesn't use it up. Afterwards the briefing offers it again."""
-    async with playing(tmp_path, won=True, skip_home=True, seed="MANGO") as player:
+    async with playing(tmp_path, won=True, skip_home=True, seed="MANGO", analysed=False) as player:
         assert quote("screens.night", night="MANGO") in player.text
-        await player.press("w")
+        await player.do("watch")
         assert night(player) == "MANGO"
         await player.press("escape", "enter")
         assert (night(player), player.shift.live.running) == ("MANGO", True)
         await player.end_with(idle_result(seed="MANGO"))
-        await player.press("p")
+        await player.do("choose_again")
         assert quote("screens.night", night="MANGO") in player.text
         assert "ctrl+r retry" in player.text
-        await player.press("s")
+        await player.do("same_night")
         assert (night(player), player.shift.live.running) == ("MANGO", True)
         await ask(player, StartShift())
         assert night(player) != "MANGO"
@@ -102,7 +102,8 @@ async def test_theme_and_plan_persist_across_games(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, skip_home=True) as player:
         assert player.app.progress.chosen("theme") is None
         player.app.theme = "gruvbox"
-        await player.press("2", "enter")
+        await player.choose_strategy("pb-async")
+        await player.press("enter")
     async with playing(tmp_path, skip_home=True) as player:
         assert player.app.theme == "gruvbox"
         assert "[pb-async]" in player.text

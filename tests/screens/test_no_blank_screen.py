@@ -29,8 +29,9 @@ def test_a_screen_is_painted_when_it_is_first_shown(tmp_path: Path, monkeypatch:
             monkeypatch.setattr(CapgameApp, "_display", look)
             player.app.switch_screen(open_new_playground(player.app))
             await player.look()
-            await player.press("C")
-            await player.press("escape", "question_mark")
+            await player.do("cut")
+            await player.press("escape")
+            await player.do("help")
             await player.look()
 
     asyncio.run(main())

@@ -39,7 +39,7 @@ async def test_own_level_can_be_played_edited_or_opened_in_the_playground(
         await player.look()
         await player.press("tab")
         assert tr("screens.yours", titles="Night") in player.text
-        await player.press("m")
+        await player.do("my_levels")
         assert tr("screens.never-played") in player.text
         await player.press(key)
         await player.until(lambda: isinstance(player.app.screen, opened))

@@ -15,9 +15,11 @@ from capgame.moves import parse_move
 from capgame.sim.stepped import run_stepped
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.shift.screen import ShiftScreen
+from capgame.values.units import SECOND_US
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.decisions import next_decision_time, no_decision_left, timing_matters
 from capgame.views.shift.quiet import is_quiet
+from tests.support.briefings import open_briefing
 from tests.support.players import playing
 
 S = 1_000_000
@@ -122,7 +124,8 @@ async def test_only_a_skip_stops_when_a_repair_finishes(tmp_path, key, stops):
         await player.app.switch_screen(ShiftScreen(calm, "sloppy"))
         await player.look()
         live = player.shift.live
-        await player.press("colon", *"repair n4", "enter", key)
+        await player.submit_command("repair n4")
+        await player.press(key)
         await run_until_paused(player)
         (report,) = (event for event in live.session.log.events if isinstance(event, ConsoleReport))
         assert (live.session.now - report.at < S // 10) == stops
@@ -135,7 +138,7 @@ async def test_only_a_skip_stops_when_a_repair_finishes(tmp_path, key, stops):
 async def test_a_level_without_moves_speeds_up_after_its_page(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "sold-out", "raft")
-        await player.press("space")
+        await player.resume()
         real_us = await run_until_paused(player)
         assert shift.live.paused_for("page")
         assert tr("display.skip-to-result") in player.text
@@ -149,23 +152,23 @@ async def test_a_level_without_moves_speeds_up_after_its_page(tmp_path):
 async def test_the_slower_key_returns_to_normal_speed(tmp_path):
     async with playing(tmp_path) as player:
         shift = await begin(player, "sold-out", "raft")
-        await player.press("space")
+        await player.resume()
         await player.frames(3)
         assert (shift.live.speed, "skip" in player.text) == (1, False)
         await player.until_it_stops()
-        await player.press("space")
+        await player.resume()
         await player.frames(8, 250_000)
         assert shift.live.speed == 4
-        await player.press("minus")
+        await player.do("slower")
         await player.frames(4)
         assert shift.live.speed == 1
 
 
 @pytest.mark.slow
 async def test_one_key_skips_a_page_and_a_loss_to_the_same_result(tmp_path):
-    async with playing(tmp_path, level=find_level("sold-out")) as player:
+    async with playing(tmp_path, level=find_level("sold-out"), analysed=False) as player:
         shift = await begin(player, "sold-out", "crdt")
-        await player.press("j")
+        await player.do("skip")
         await run_until_paused(player)
         assert shift.live.session.now == 30 * S
         await player.until_it_is_over()
@@ -177,11 +180,11 @@ async def test_one_key_skips_a_page_and_a_loss_to_the_same_result(tmp_path):
 async def test_skipping_stops_when_the_cut_heals(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "overbooked", "crdt")
-        await player.press("j")
+        await player.do("skip")
         await run_until_paused(player)
         assert "j skip" in player.text  # the page has said how long the cut lasts
         await shift.move_input.submit(parse_move("freeze n3"))
-        await player.press("j")
+        await player.do("skip")
         await run_until_paused(player)  # and not at the refusals that freezing is meant to cause
         assert shift.live.session.now == 35 * S + CATCH_UP_US
         assert tr("display.skip-to-result") not in player.text
@@ -191,7 +194,7 @@ async def test_skipping_stops_when_the_cut_heals(tmp_path):
 async def test_the_clock_does_not_stop_for_the_failures_of_the_winning_move(tmp_path):
     async with playing(tmp_path) as player:
         shift = await begin(player, "scan-now-ask-later", "loose")
-        await player.press("j")
+        await player.do("skip")
         await run_until_paused(player)
         await shift.move_input.submit(parse_move("tune r 2"))
         shift.live.set_running(True)
@@ -203,15 +206,16 @@ async def test_the_clock_does_not_stop_for_the_failures_of_the_winning_move(tmp_
 async def test_pages_can_be_read_again_while_a_move_is_entered(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "payday", "crdt")
-        await player.press("full_stop", "exclamation_mark")
+        await player.do("step", "recall_page")
         assert tr("display.no-page-yet") in player.text
         shift = await begin(player, "payday", "escrow")
         while shift.live.session.now < 25 * S:
-            await player.press("j")
+            await player.do("skip")
             await run_until_paused(player)
-        await player.press("t", "exclamation_mark")
+        await player.begin_move("tune")
+        await player.do("recall_page")
         assert "Salaries are in" in player.text
-        await player.press("exclamation_mark")
+        await player.do("recall_page")
         assert "Europe is cut off until 0:37" in player.text
         await player.press("tab")
         assert "Europe is cut off" not in player.text
@@ -220,14 +224,14 @@ async def test_pages_can_be_read_again_while_a_move_is_entered(tmp_path):
 
 @pytest.mark.slow
 async def test_enter_leads_to_the_debrief_only_once_the_shift_cannot_be_won(tmp_path):
-    async with playing(tmp_path, size=(80, 24), level=find_level("opening-bell"), home=True) as player:
+    async with playing(tmp_path, size=(80, 24), level=find_level("opening-bell"), home=True, analysed=False) as player:
         shift = await begin(player, "opening-bell", "crdt")
         while tr("whatif.to-debrief") not in player.text:
             await player.frames(4, FRAME_US)  # long enough to read the page
             if shift.live.session.now:
                 await player.press("enter")
                 assert shift.live.paused
-            await player.press("space")
+            await player.resume()
             await run_until_paused(player)
         assert shift.live.session.now < shift.live.session.duration
         await player.frames(4, FRAME_US)
@@ -239,3 +243,24 @@ async def test_enter_leads_to_the_debrief_only_once_the_shift_cannot_be_won(tmp_
         assert isinstance(player.app.screen, DebriefScreen)
         await player.press("enter")
         assert not isinstance(player.app.screen, DebriefScreen)
+
+
+@pytest.mark.slow
+async def test_each_press_of_the_right_arrow_runs_one_second_unless_an_alert_comes_first(tmp_path):
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await open_briefing(player, "overbooked")
+        await player.choose_strategy("crdt")
+        await player.press("enter", "right", "right")
+        assert await player.until_it_stops() == 2 * SECOND_US
+        await player.press(*["right"] * 5)
+        while player.shift.live.running:
+            await player.frames(1, SECOND_US // 4)
+        assert player.shift.live.session.now == 4 * SECOND_US
+        for _ in range(4):  # the rest of a series of presses does not dismiss the page
+            await player.press("right")
+            await player.frames(1, SECOND_US // 2)
+        assert player.shift.live.paused_for("page")
+        assert tr("balance.stopped-early") in player.text
+        await player.frames(1, SECOND_US)
+        await player.press("right", "right", "right")
+        assert await player.until_it_stops() == 7 * SECOND_US

@@ -96,10 +96,10 @@ async def test_many_packs_and_many_levels_fit(tmp_path, size):
 async def test_a_pack_is_played_from_the_home_screen(tmp_path):
     pack = write_pack(tmp_path / "outages", "first-cut", "second", sequential=True)
     (pack / "notes.yaml").write_text("todo: more levels")
-    async with playing(tmp_path, size=(80, 24), home=True, folders=[pack]) as player:
+    async with playing(tmp_path, size=(80, 24), home=True, folders=[pack], analysed=False) as player:
         app = player.app
         assert any("notes.yaml" in notice.message for notice in app._notifications)
-        await player.press("c")
+        await player.do("other_campaign")
         await player.click("Outages")
         assert "OUTAGES" in player.text
         await player.press("enter", "enter")
@@ -128,7 +128,7 @@ async def test_a_player_without_the_pack_takes_over_a_shared_run_and_returns_hom
         app = player.app
         app.post_message(events.Paste(code))
         await player.until(lambda: f"v {tr('keys.watch')}" in player.text)
-        await player.press("v")
+        await player.do("watch")
         await player.until(lambda: hasattr(app.screen, "takeover"))
         await player.press("home", "enter")
         await player.until(lambda: isinstance(app.screen, ShiftScreen))

@@ -19,7 +19,7 @@ def _highlighted(player):
 async def test_palette_runs_a_screen_action_and_respects_ascii_mode(tmp_path):
     name = tr("keys.deeds")
     async with playing(tmp_path, won=True, options=PlayerOptions(ink=RenderMode.ASCII)) as player:
-        await player.press("ctrl+p")
+        await player.do("command_palette")
         await player.until(lambda: quote("game.theme-help") in player.text)
         assert player.text.isascii()
         await player.press(*name)
@@ -32,7 +32,7 @@ async def test_palette_runs_a_screen_action_and_respects_ascii_mode(tmp_path):
 @pytest.mark.slow
 async def test_the_palette_reopens_while_the_dismissed_one_is_still_mounted(tmp_path):
     async with playing(tmp_path, won=True) as player:
-        await player.press("ctrl+p")
+        await player.do("command_palette")
         await player.until(lambda: quote("game.theme-help") in player.text)
         dismissed = player.app.screen
         dismissed.dismiss()

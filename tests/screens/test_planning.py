@@ -1,7 +1,5 @@
 """Moves for later, entered at 80x24. Each run must equal the headless run of the same script."""
 
-from contextlib import asynccontextmanager
-
 import pytest
 
 from capgame.game.headless import run_level
@@ -10,63 +8,14 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
 from capgame.render.timeline.axis import timeline_column
-from capgame.tui.messages import StartShift
 from capgame.tui.playground.screen import PARTITION_KEY
 from tests.random_input.events import click_events, drag_events
 from tests.random_input.scenes import open_scene
+from tests.support.planned_shift import LEVEL, TEXT, S, enter, finish, planned, run_plan, shift
 from tests.support.players import playing
+from tests.support.raw_input import send
 
 pytestmark = pytest.mark.slow
-
-S = 1_000_000
-TEXT = """
-capgame: 1
-id: planned
-cluster: {regions: {a: {nodes: n1 n2, clients: 2/s}, b: {nodes: n3, clients: 5/s}}}
-strategies: {raft: {leader: n1}, crdt: {}}
-workload: {kind: counter, add: 100%}
-duration: 20s
-faults: [{at: 4s, for: 4s, cut: n3 | n1 n2}, {at: 12s, for: 3s, crash: n2}]
-forecast: [{faults: exact, until: 10s}]
-moves: {budget: 2, refill: 10s, allow: [route, freeze, transfer]}
-score: {model: eventual, uptime: 20%}
-"""
-LEVEL = load_text(TEXT)
-
-
-@asynccontextmanager
-async def shift(folder, level=LEVEL, offer="raft", seed=""):
-    async with playing(folder, size=(80, 24), level=level, skip_home=True) as player:
-        await open_scene(player, "ShiftScreen", StartShift(offer, seed=seed or level.seed))
-        yield player
-
-
-async def enter(player, *lines):
-    for line in lines:
-        await player.press("colon")
-        await player.burst(f"{line}\r")
-
-
-async def send(player, events):
-    for event in events:
-        player.app.post_message(event)
-    await player.look()
-    await player.look()
-
-
-async def run_plan(player):
-    await player.press("k")
-    return await player.until_it_stops() / S
-
-
-async def finish(player):
-    await player.press("k")
-    await player.until_it_is_over()
-    return player.app.screen._result
-
-
-def planned(player):
-    return [(at / S, move.text) for at, move in player.shift.attempt.plan.waiting.values()]
 
 
 @pytest.mark.parametrize(
@@ -76,7 +25,7 @@ def planned(player):
 async def test_a_reference_entered_in_one_pause_gives_the_headless_digest(tmp_path, name, seed):
     level = find_level(name)
     play = resolve_play(level, level.plays[0], seed)
-    async with shift(tmp_path, level, play.strategy, seed) as player:
+    async with shift(tmp_path, level, play.strategy, seed, analysed=False) as player:
         await enter(player, *play.moves)
         assert (player.shift.view.now, player.text.count("▲")) == (0, len(play.moves))
         result = await finish(player)
@@ -85,9 +34,14 @@ async def test_a_reference_entered_in_one_pause_gives_the_headless_digest(tmp_pa
 
 
 async def test_the_best_play_of_overbooked_takes_ten_inputs(tmp_path):
-    async with shift(tmp_path, find_level("overbooked"), "crdt") as player:
+    async with shift(tmp_path, find_level("overbooked"), "crdt", analysed=False) as player:
         assert await run_plan(player) == 4
-        await player.press("z", "3", "enter", "z", "right", "1", "8", "enter", "k")
+        await player.make_move("freeze n3")
+        await player.begin_move("freeze")
+        await player.press("right")
+        await player.type_text("18")
+        await player.press("enter")
+        await player.do("run_plan")
         assert await player.until_it_stops() == 36 * S
         await player.until_it_is_over()
         assert list(player.app.screen._result.script) == ["4s freeze n3", "18s thaw n3"]
@@ -109,18 +63,24 @@ async def test_a_refused_move_stops_the_clock_and_later_moves_stay(tmp_path):
 
 async def test_markers_are_placed_dragged_nudged_changed_and_removed(tmp_path):
     async with shift(tmp_path) as player:
-        await player.press("x", "2")
+        await player.begin_move("transfer n2")
         await send(player, click_events(timeline_column(20 * S, 80, 6 * S), player.where("▼")[1]))
         assert not player.shift.move_input.state.selected_move
         await player.press("enter")
         x, y = player.where("▲")
         await send(player, drag_events((x, y), (timeline_column(20 * S, 80, 11 * S), y - 1)))
         assert planned(player) == [(11, "transfer n2")]
-        await player.press("less_than_sign", "enter", "3", "escape")
+        await player.do("marker_earlier")
+        await player.press("enter")
+        await player.pick("n3")
+        await player.press("escape")
         assert planned(player) == [(10, "transfer n2")]
-        await player.press("down", "enter", "3", "enter")
+        await player.press("down", "enter")
+        await player.pick("n3")
+        await player.press("enter")
         assert planned(player) == [(10, "transfer n3")]
-        await player.press("up", "delete")
+        await player.press("up")
+        await player.do("marker_drop")
         assert "▲" not in player.text
 
 
@@ -132,7 +92,7 @@ async def test_a_playgrounds_fault_is_dragged_and_one_undo_puts_it_back(tmp_path
         await send(player, drag_events((x + 1, y), (x + 40, y)))
         moved_us = player.shift.workshop.stage.level.faults[0].at - level.faults[0].at
         assert moved_us == level.duration_us // 3
-        await player.press("ctrl+z")
+        await player.do("undo")
         assert player.shift.workshop.stage.level.faults == level.faults
 
 
@@ -152,7 +112,7 @@ async def test_a_plan_shows_what_it_cannot_pay_for(tmp_path):
         await enter(player, "1s route b n1", "1s route a n2", "10s freeze n3")
         assert "✕ freeze n3" in player.text
         assert "needs 3 of 2" in player.text
-        await player.press("greater_than_sign")
+        await player.do("marker_later")
         assert "✕ freeze n3" not in player.text
         assert "needs 3 of 3" in player.text
 
@@ -171,7 +131,9 @@ async def test_a_move_that_cannot_be_planned_stays_on_the_line(tmp_path, line, w
 async def test_typing_replaces_a_planned_amount_and_backspace_undoes_that(tmp_path):
     async with shift(tmp_path, find_level("any-port"), "escrow") as player:
         await enter(player, "0:08 rebalance n2 n1 640")
-        await player.press("up", "enter", "7", "5", "enter")
+        await player.press("up", "enter")
+        await player.type_text("75")
+        await player.press("enter")
         assert planned(player) == [(8, "rebalance n2 n1 75")]
         await player.press("backspace")
         assert planned(player) == [(8, "rebalance n2 n1 640")]
@@ -185,12 +147,12 @@ async def test_planning_opens_with_the_console(tmp_path):
 
 async def test_a_rewind_and_single_steps_make_each_move_once(tmp_path):
     moves = "500ms route b n1", "9s route b home"
-    async with shift(tmp_path) as player:
+    async with shift(tmp_path, analysed=False) as player:
         await enter(player, *moves)
         while player.shift.view.now <= S // 2:
-            await player.press("full_stop")
+            await player.do("step")
         await run_plan(player)
-        await player.press("backspace")
+        await player.do("take_back")
         assert planned(player) == [(9, "route b home")]
         assert (await finish(player)).digest == run_level(LEVEL, moves=moves).result.digest
 
@@ -211,7 +173,7 @@ async def test_a_move_inside_an_announced_cut_is_marked_and_the_result_has_its_r
         assert "? transfer n3" not in player.text
         await finish(player)
         assert "transfer n1 at 0:36: n1 is already the leader" in player.text
-        await player.press("s")
+        await player.do("retry")
         assert await run_plan(player) == 62
 
 
@@ -239,7 +201,7 @@ async def test_the_what_if_shows_the_decisive_move_and_the_debrief_then_rewinds_
     async with shift(tmp_path, level, "primary-backup") as player:
         await enter(player, *moves)
         await finish(player)
-        await player.press("w")
+        await player.do("what_if")
         await player.until(lambda: "Most to gain" in player.text)
         assert "▲promote n2" in player.text or "promote n2▲" in player.text
         await player.press("escape", "left")
@@ -252,14 +214,14 @@ async def test_a_finished_plan_stops_for_the_repair_and_the_freeze_key_then_thaw
         await enter(player, "5s promote n2", "20s freeze n2")
         assert await run_plan(player) == 12
         assert 38 < await run_plan(player) < 41
-        await player.press("z")
+        await player.begin_move("freeze")
         assert "THAW N2" in player.text
 
 
 async def test_allowing_stale_reads_does_not_ask_which_reads(tmp_path):
     async with shift(tmp_path, find_level("just-looking")) as player:
         await run_plan(player)
-        await player.press("o", "3")
+        await player.begin_move("reads n3")
         assert "READS N3 STALE" in player.text
 
 

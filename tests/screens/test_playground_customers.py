@@ -75,9 +75,11 @@ async def test_saving_shows_the_budgets_of_the_saved_file(tmp_path, monkeypatch)
     text = SHORT + "faults: [{at: 2s, for: 15s, cut: us | eu}]\n"
     async with playing(tmp_path / "saves", first_screen=opening(text)) as player:
         await play_until(player, 6)
-        await player.press(PAUSE, ":", *"reads n3 stale", "enter")
+        await player.press(PAUSE)
+        await player.submit_command("reads n3 stale")
         assert not player.shift.view.has_budgets
-        await player.press("ctrl+s", "enter")
+        await player.do("save")
+        await player.press("enter")
         await player.until(lambda: getattr(player.app.screen, "is_mounted", False) and player.shift.view.has_budgets)
         saved = load_file(tmp_path / "my-shift.yaml")
         assert saved.score != PlaygroundState(text).level.score
@@ -97,9 +99,13 @@ async def test_a_saved_level_gets_its_budgets_although_the_player_has_moved_on(t
     text = SHORT + "faults: [{at: 2s, for: 15s, cut: us | eu}]\n"
     async with playing(tmp_path / "saves", first_screen=opening(text)) as player:
         await play_until(player, 6)
-        await player.press(PAUSE, ":", *"reads n3 stale", "enter", "ctrl+s", "enter")
+        await player.press(PAUSE)
+        await player.submit_command("reads n3 stale")
+        await player.do("save")
+        await player.press("enter")
         workshop = player.shift.workshop
-        await player.press(WRITE, "question_mark")
+        await player.press(WRITE)
+        await player.do("help")
         may_calibrate.set()
         await player.until(lambda: workshop.has_pending_edits)
         await player.press("escape", HEAL)
@@ -149,7 +155,8 @@ async def test_digits_follow_the_names_of_the_nodes_that_are_left(tmp_path):
     async with playing(tmp_path, first_screen=opening(text)) as player:
         await player.frames(1)
         assert "2–3 node" in player.text
-        await player.press("1")
+        await player.open_node_menu("n1")
         assert "no node has the key 1" in player.text
-        await player.press("3", WRITE)
+        await player.open_node_menu("n3")
+        await player.press(WRITE)
         assert [request.node for request in player.shift.config.level.requests] == ["n3"]

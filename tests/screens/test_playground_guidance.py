@@ -10,9 +10,9 @@ from capgame.playground.state import PlaygroundState
 from capgame.render.copies.merge import MergeAnimation
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.tui.playground.start import open_playground
-from tests.screens.test_experiment_screen import act, labels
 from tests.support.experiments import Experiment
 from tests.support.players import playing
+from tests.support.playground_screen import act, labels, perform
 
 MANUAL = Path(__file__).parents[2] / "docs" / "strategies.md"
 
@@ -32,14 +32,14 @@ def test_the_manual_has_the_same_simplifications_as_the_help(strategy):
 @pytest.mark.parametrize("strategy", ["quorum", "escrow"])
 async def test_the_help_opens_on_the_running_strategys_simplifications(tmp_path, strategy):
     async with playground(tmp_path, strategy=strategy, workload=supported_workloads(strategy)[0]) as player:
-        await player.press("question_mark")
+        await player.do("help")
         assert tr(f"help.simplified-{strategy}") in " ".join(player.text.split())
 
 
 @pytest.mark.slow
 async def test_the_request_form_always_opens_on_a_read(tmp_path):
     async with playground(tmp_path) as player:
-        await act(player, "R", "enter", "3", "R", "enter")
+        await perform(player, "request", "enter", "n3", "send it a request…", "enter")
         assert labels(player) == ["n1: read", "n3: read"]
 
 

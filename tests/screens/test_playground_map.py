@@ -56,15 +56,23 @@ def active_faults(screen: PlaygroundScreen) -> list[str]:
 async def test_eleven_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)
-        await player.press("N", "q", "down", "5", "down", "1", "down", "1", "enter")
+        await player.do("strategy")
+        await player.type_text("q")  # selects quorum
+        await player.press("down")
+        await player.type_text("5")
+        await player.press("down")
+        await player.type_text("1")
+        await player.press("down")
+        await player.type_text("1")
+        await player.press("enter")
         screen = await next_screen(player, screen)
-        await player.press("H", "V")
+        await player.do("partition", "compare")
         nights = await compared(player)
         quorum, raft = nights["quorum n=5 r=1 w=1"], nights["raft"]
         assert quorum.correctness_ppm < quorum.uptime_ppm == WHOLE_PPM == raft.correctness_ppm > raft.uptime_ppm
         await player.until(lambda: quote("compare.cost-none") in player.text)
 
-        await player.press("1", "enter")
+        await player.press("1", "enter")  # opens the first row
         screen = await next_screen(player, screen)
         assert (screen.view.strategy, screen.view.model, active_faults(screen)) == (
             "raft",
@@ -72,7 +80,8 @@ async def test_eleven_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_pat
             ["cut eu | us"],
         )
         assert [pin.name for pin in screen.workshop.stage.pins] == ["quorum n=5 r=1 w=1"]
-        await player.press("N", "q")
+        await player.do("strategy")
+        await player.type_text("q")  # selects quorum
         assert player.app.screen.form_state.answers["n"] == "5"
 
 
@@ -101,16 +110,20 @@ async def test_clicks_cut_and_heal_the_border_and_a_link_and_crash_a_node(tmp_pa
 async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)
-        await player.press("space", "asterisk", "4")
+        await player.pause()
+        await player.do("details")
+        await player.open_node_menu("n4")
         choices = [entry.label for entry in player.app.screen.entries if entry.run]
         await player.press(*["down"] * choices.index(tr("playground.link-to", node="n5")), "enter")
         screen = await next_screen(player)
         assert (active_faults(screen), screen.live.running) == (["cut n4 | n5"], False)
         assert not screen.view.is_simple
-        await player.press("5", "H")
+        await player.open_node_menu("n5")
+        await player.press("H")  # heals the node
         screen = await next_screen(player)
         assert (active_faults(screen), screen.live.running) == ([], False)
-        await player.press("2", "z")
+        await player.open_node_menu("n2")
+        await player.choose("freeze")
         await player.until(lambda: quote("game.confirm", move="freeze n2") in player.text)
         await player.press("enter")
         await player.until(lambda: screen.live.session.operator.records)
@@ -127,7 +140,11 @@ async def test_the_model_changes_at_its_reading_and_a_pin_joins_the_comparison(t
         await player.click(tr("playground.compare"))
         await compared(player)
         assert quote("compare.no-faults") in player.text
-        await player.press("p", "q", "down", "down", "1", "enter")
+        await player.do("pin")
+        await player.type_text("q")  # selects quorum
+        await player.press("down", "down")
+        await player.type_text("1")
+        await player.press("enter")
         assert (await compared(player))["quorum r=1"].wrong == 0
         await player.click(tr("compare.key-unpin"))
         assert "quorum r=1" not in await compared(player)
@@ -150,7 +167,7 @@ async def test_forms_and_menus_leave_every_node_visible(tmp_path, size):
 async def test_only_a_plain_digit_selects_a_compared_run(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await begin(player)
-        await player.press("V")
+        await player.do("compare")
         await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
         await player.press("2", "²")  # a key of its own on French keyboards
         assert player.app.screen.rows.cursor_row == 2

@@ -70,18 +70,18 @@ async def test_a_request_runs_a_paused_clock_until_its_answer(tmp_path, size):
     async with playing(tmp_path, size=size) as player:
         await open_playground(player, level_text_from_form({"customers": "1/s", "length": "6s"}))
         await player.frames(1, real_us=SECOND_US)
-        await player.press("space")
+        await player.pause()
         screen = await form(player, "R", "left", "down", "w")
         await player.frames(8)
         assert not screen.live.running
         assert screen.live.session.request_report(0).operation.completion is OK
         assert "n3: write 1 → ok" in player.text
-        await player.press("right_square_bracket")
+        await player.do("next_request")
         for words in ("write 1 (x)", "✓ ok, after", "n1=1", "─ forward ─"):
             assert words in player.text
         await player.click(quote("keys.close"))
         assert "write 1 (x)" not in player.text
-        await player.press("right_square_bracket")
+        await player.do("next_request")
         assert "write 1 (x)" in player.text
 
 
@@ -90,12 +90,13 @@ async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, m
     monkeypatch.chdir(tmp_path)
     async with playing(tmp_path) as player:
         await open_playground(player, with_request(with_request(CUT, WRITE), READ))
-        await player.press("enter", "enter", "enter", "enter", "right_square_bracket")
+        await player.press("enter", "enter", "enter", "enter")
+        await player.do("next_request")
         assert "Refused after" in player.text
         await form(player, "N", "c", "r")
         for words in ("✕ n3", "─ 0 ─", "n1=7  n2=7  n3=0"):
             assert words in player.text
-        await player.press("ctrl+r")
+        await player.do("again")
         await settled(player)
         assert "It is sent when" in player.text
         await player.press("enter", "enter", "enter", "enter")
@@ -112,11 +113,12 @@ async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, m
 async def test_a_request_is_removed_and_restored(tmp_path):
     async with playing(tmp_path) as player:
         await open_playground(player, with_request(with_request(QUIET, WRITE), READ))
-        await player.press("enter", "enter", "left_square_bracket", "left_square_bracket", "delete")
+        await player.press("enter", "enter")
+        await player.do("previous_request", "previous_request", "marker_drop")
         screen = await settled(player)
         assert [request.operation for request in screen.live.session.level.requests] == ["read"]
         assert "1 request was removed" in player.text
-        await player.press("ctrl+z")
+        await player.do("undo")
         assert len((await settled(player)).live.session.level.requests) == 2
 
 
@@ -129,9 +131,9 @@ async def test_manual_write_value_is_unique_and_traffic_can_be_toggled(tmp_path)
         await player.frames(1, real_us=SECOND_US)
         operations = screen.live.session.judge.history.operations
         assert [op.key for op in operations if op.f == "write" and op.value == 2] == ["x"]
-        await player.press("G")
+        await player.do("traffic")
         assert [op.key for op in (await settled(player)).live.session.judge.history.operations] == ["x"]
-        await player.press("G")
+        await player.do("traffic")
         assert len((await settled(player)).live.session.judge.history.operations) > 50
 
 
@@ -140,7 +142,7 @@ async def test_manual_write_value_is_unique_and_traffic_can_be_toggled(tmp_path)
 async def test_a_shift_without_traffic_grows_instead_of_ending(tmp_path, text):
     async with playing(tmp_path) as player:
         await open_playground(player, text)
-        await player.press("space")
+        await player.resume()
         await player.frames(20, real_us=SECOND_US)
         session = (await settled(player)).live.session
         assert session.duration > session.now > 6 * SECOND_US

@@ -26,19 +26,10 @@ from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground
 from tests.support.experiments import own_level_text
 from tests.support.players import Player, playing
+from tests.support.playground_screen import built
 from tests.support.quotes import quote
 
 S = 1_000_000
-
-
-async def built(player: Player) -> PlaygroundScreen:
-    """Return the playground screen once it has replayed up to its clock."""
-    for _ in range(2_000):
-        screen = player.app.screen
-        if isinstance(screen, PlaygroundScreen) and screen.is_mounted and not screen.live.busy:
-            return screen
-        await asyncio.sleep(0.005)
-    raise AssertionError(player.app.screen)
 
 
 async def begin(player: Player) -> PlaygroundScreen:
@@ -52,7 +43,8 @@ async def test_new_fault_starts_at_the_current_time_and_can_be_undone_and_redone
         screen = await begin(player)
         await player.frames(2, real_us=S)
         at = screen.live.session.now
-        await player.press("C", "enter")
+        await player.do("cut")
+        await player.press("enter")
         await player.look()
         broken = await built(player)
         assert broken is screen
@@ -60,9 +52,9 @@ async def test_new_fault_starts_at_the_current_time_and_can_be_undone_and_redone
         assert [fault.word for fault in broken.live.session.level.faults] == ["cut"]
         await player.frames(2, real_us=S)
         assert [active.target for active in broken.live.session.nemesis.active] == ["n1 | *"]
-        await player.press("ctrl+z")
+        await player.do("undo")
         assert (await built(player)).live.session.level.faults == ()
-        await player.press("ctrl+y")
+        await player.do("redo")
         await player.look()
         assert len((await built(player)).live.session.level.faults) == 1
 
@@ -93,7 +85,7 @@ async def test_notice_about_dropped_plays_stays_until_dismissed(tmp_path: Path) 
             await player.press("space")
             assert not screen.live.running
         await player.frames(8)
-        await player.press("space")
+        await player.resume()
         assert screen.live.running
 
 
@@ -101,13 +93,20 @@ async def test_notice_about_dropped_plays_stays_until_dismissed(tmp_path: Path) 
 async def test_future_fault_can_be_moved_and_removed(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await begin(player)
-        await player.press("X", "down", "down", "4", "0", "s", "enter")
+        await player.do("crash")
+        await player.press("down", "down")
+        await player.type_text("40s")
+        await player.press("enter")
         await player.look()
         await built(player)
-        await player.press("down", "greater_than_sign", "greater_than_sign", "space")
+        await player.press("down")
+        await player.do("marker_later", "marker_later")
+        await player.press("space")
         await player.look()
         assert [fault.at for fault in (await built(player)).live.session.level.faults] == [42 * S]
-        await player.press("down", "delete", "space")
+        await player.press("down")
+        await player.do("marker_drop")
+        await player.press("space")
         await player.look()
         assert (await built(player)).live.session.level.faults == ()
 
@@ -116,7 +115,9 @@ async def test_future_fault_can_be_moved_and_removed(tmp_path: Path) -> None:
 async def test_invalid_fault_target_is_rejected_in_the_form(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await begin(player)
-        await player.press("C", "down", *"n9")
+        await player.do("cut")
+        await player.press("down")
+        await player.type_text("n9")
         await player.press("enter")
         assert isinstance(player.app.screen, FormScreen)
         assert "'n9'" in player.text
@@ -134,26 +135,31 @@ def test_playground_is_saved_as_a_level_and_resumed_from_its_draft(
         async with playing(tmp_path) as player:
             await begin(player)
             await player.frames(2, real_us=S)
-            await player.press("X", "enter")
+            await player.do("crash")
+            await player.press("enter")
             await player.look()
             await built(player)
-            await player.press("ctrl+s", *"Dead", "enter")
+            await player.do("save")
+            await player.type_text("Dead")
+            await player.press("enter")
             # The promises reopen the banner when they arrive, which would use up an Escape.
             await player.until(lambda: player.shift.workshop._saver.status != tr("sandbox.proving"))
-            await player.press("plus", "escape", "escape")
+            await player.do("faster")
+            await player.press("escape", "escape")
             await player.look()
             assert isinstance(player.app.screen, HomeScreen)
-            await player.press("b")
+            await player.do("playground")
             await built(player)
             assert quote("playground.earlier") in player.text
-            await player.press("E")
+            await player.do("drafts")
             assert "raft, " + tr("sandbox.faults", count=1) in player.text
             file.write_text(file.read_text().replace("title: Dead", "title: Edited"))
             await player.press("enter")
             await player.until(lambda: quote("sandbox.as-it-stood") in player.text)
             live = (await built(player)).live
             assert (live.session.now > 0, live.speed) == (True, 1.0)  # nobody saw it a moment ago
-            await player.press("ctrl+s", "enter")
+            await player.do("save")
+            await player.press("enter")
             await player.until(lambda: tr("sandbox.saved") in player.text)
 
     asyncio.run(main())
@@ -170,7 +176,9 @@ async def test_saved_path_is_shown_in_full_and_the_level_opens_by_a_key(
 
     async with playing(tmp_path) as player:
         await begin(player)
-        await player.press("ctrl+s", *"Mine", "question_mark", "enter")  # a letter like others
+        await player.do("save")
+        await player.type_text("Mine?")  # the help key is a letter like others
+        await player.press("enter")
         await player.look()
         await player.frames(2, real_us=5 * S)
         assert quote("sandbox.saved") in player.text
@@ -187,9 +195,9 @@ async def test_finished_run_offers_the_comparison_and_can_be_rewound(tmp_path: P
         await built(player)
         await player.frames(15, real_us=S)
         assert quote("sandbox.over") in player.text
-        await player.press("V")
+        await player.do("compare")
         await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
-        await player.press("e")
+        await player.do("explain")
         assert isinstance(player.app.screen, DebriefScreen)
         await player.press("a", "enter", "escape")  # there is no level to be tried again
         await built(player)
@@ -203,7 +211,7 @@ async def test_finished_run_offers_the_comparison_and_can_be_rewound(tmp_path: P
         player.app.screen.attempt.set_running(True)
         await player.frames(5, real_us=S)
         assert quote("sandbox.over") in player.text
-        await player.press("H")
+        await player.do("partition")
         session = (await built(player)).live.session
         assert (session.now, session.level.faults[0].at) == (10 * S, 10.1 * S)
 

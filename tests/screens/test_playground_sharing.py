@@ -33,7 +33,7 @@ async def test_pasted_playground_keeps_earlier_ones_and_can_be_shared_again(tmp_
     DraftStore(tmp_path).save(own)
     async with playing(tmp_path, home=True, platform=PLATFORM) as player:
         screen = await open_pasted(player, f"look: {SAMPLE_CODE}")
-        await player.press("y")
+        await player.do("share")
         await player.until(lambda: player.app.clipboard.startswith("capgame try cap3:"))
         assert decode_playground(player.app.clipboard) == WITH_MOVES
         screen = await open_pasted(player, encode_playground(other._replace(at=5_000_000)))
@@ -58,7 +58,7 @@ async def test_code_that_cannot_be_opened_says_why(tmp_path, code, reason):
 async def test_pasted_playground_does_not_end_a_shift(tmp_path):
     async with playing(tmp_path, notifications=True) as player:
         shift = player.shift
-        await player.press("space")
+        await player.resume()
         await player.frames(3)
         player.app.post_message(events.Paste(SAMPLE_CODE))
         await player.until(lambda: any(note.message == tr("game.still-on") for note in player.app._notifications))

@@ -45,7 +45,7 @@ def sit(folder: Path, then: Callable[[Player], Awaitable[None]], *, place: int =
 
     async def play() -> None:
         async with playing(folder, won=True, **how) as player:
-            await player.press("o")
+            await player.do("puzzles")
             await player.until(lambda: "It holds." in player.text)
             await player.press(*["down"] * place, "enter")
             await player.until(lambda: quote("puzzles.quiet") in player.text)
@@ -73,7 +73,9 @@ def test_breaking_a_claim_at_par_by_keys_earns_three_stars_and_is_remembered(tmp
     """The script is a slow clock on the leader, then a cut."""
 
     async def play(player: Player) -> None:
-        await player.press("3", "2", "tab", "tab", "greater_than_sign")
+        await player.do("add_fault(3)", "add_fault(2)")
+        await player.press("tab", "tab")
+        await player.do("marker_later")
         await player.until(
             lambda: quote("puzzles.tag-true") in player.text and quote("puzzles.took-over") in player.text
         )
@@ -84,9 +86,9 @@ def test_breaking_a_claim_at_par_by_keys_earns_three_stars_and_is_remembered(tmp
         assert "≠" in player.text
         assert "By its own watch." in player.text
         assert puzzle_stars(player.app.progress) == {"small": 3}
-        await player.press("v")
+        await player.do("show")
         await player.until(lambda: isinstance(player.app.screen, CaseScreen) and player.app.screen.steps)
-        await player.press("m")
+        await player.do("messages")
         await player.until(lambda: isinstance(player.app.screen, SequenceScreen) and player.app.screen.view)
         await player.press("escape", "escape", "escape", "escape")
         await player.until(lambda: isinstance(player.app.screen, PuzzleListScreen) and "★★★" in player.text)
@@ -110,7 +112,7 @@ def test_fault_can_be_dragged_and_retargeted_by_mouse(tmp_path: Path) -> None:
         assert begun > 5_000_000
         await player.click("n3")
         assert screen.attempt.script[0].target == "n3 | *"
-        await player.press("less_than_sign", "ctrl+z", "ctrl+z", "ctrl+z")
+        await player.do("marker_earlier", "undo", "undo", "undo")
         assert screen.attempt.script[0].at == 3_000_000
 
     sit(tmp_path, play)
@@ -120,7 +122,8 @@ def test_fault_can_be_dragged_and_retargeted_by_mouse(tmp_path: Path) -> None:
 def test_the_map_follows_the_cursor_and_a_fault_is_added_there(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
         screen = player.app.screen
-        await player.press("shift+right", "left", "2")
+        await player.press("shift+right", "left")
+        await player.do("add_fault(2)")
         assert screen.attempt.script[0].at == 7_000_000
         await player.until(lambda: screen.map.view and screen.map.view.cuts)
         await player.press("escape", "left")
@@ -141,9 +144,10 @@ async def test_an_oversold_seat_is_explained_by_a_sale_behind_the_cut(tmp_path: 
     async with playing(tmp_path, won=True, size=(80, 24)) as player:
         player.app.post_message(OpenLevel(next(level for level in load_all_puzzles() if level.id == "sold-twice")))
         await player.until(lambda: "seats left 20" in player.text)
-        await player.press("2", "shift+right", "full_stop", "full_stop")
+        await player.do("add_fault(2)")
+        await player.press("shift+right", "full_stop", "full_stop")
         await player.until(lambda: "A customer holds seat 21" in player.text and quote("puzzles.nights") in player.text)
-        await player.press("v")
+        await player.do("show")
         await player.until(lambda: isinstance(player.app.screen, CaseScreen) and player.app.screen.steps)
         assert "n2 for a seat" in player.app.screen.steps[1].sentence
 
@@ -151,16 +155,20 @@ async def test_an_oversold_seat_is_explained_by_a_sale_behind_the_cut(tmp_path: 
 @pytest.mark.slow
 def test_declaring_that_a_claim_holds_needs_confirmation_and_costs_a_star_if_wrong(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
-        await player.press("H")
+        await player.do("declare_unbreakable")
         await player.until(lambda: quote("puzzles.tag-sure") in player.text)
-        await player.press("H")
+        await player.do("declare_unbreakable")
         await player.until(lambda: quote("puzzles.it-breaks") in player.text)
-        await player.press("3", "tab", "tab", "2", "tab", "tab", "greater_than_sign")
+        await player.do("add_fault(3)")
+        await player.press("tab", "tab")
+        await player.do("add_fault(2)")
+        await player.press("tab", "tab")
+        await player.do("marker_later")
         await player.until(lambda: quote("puzzles.nights", broken=5, nights=5) in player.text)
         assert puzzle_stars(player.app.progress) == {"small": 2}
-        await player.press("n")
+        await player.do("pass")
         await player.until(lambda: quote("puzzles.quiet") in player.text)
-        await player.press("H", "H")
+        await player.do("declare_unbreakable", "declare_unbreakable")
         await player.until(lambda: quote("puzzles.tried-up-to", price=3) in player.text)
         assert puzzle_stars(player.app.progress) == {"small": 2, "sound": 3}
 
@@ -170,9 +178,9 @@ def test_declaring_that_a_claim_holds_needs_confirmation_and_costs_a_star_if_wro
 @pytest.mark.slow
 def test_one_script_is_tried_on_every_strategy(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
-        await player.press("w")  # there is nothing to try yet
+        await player.do("survivors")  # there is nothing to try yet
         assert isinstance(player.app.screen, PuzzleScreen)
-        await player.press("2", "w")
+        await player.do("add_fault(2)", "survivors")
         await player.until(lambda: "Quorum" in player.text and quote("puzzles.table-more") not in player.text)
         assert all(
             name in player.text
@@ -185,7 +193,7 @@ def test_one_script_is_tried_on_every_strategy(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_script_opens_in_the_playground(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
-        await player.press("2", "b")
+        await player.do("add_fault(2)", "open_playground")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
         assert player.shift.config.level.faults[0].word == "cut"
 
@@ -234,12 +242,16 @@ def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: p
     monkeypatch.setattr(sharing_screens, "copy", send)
 
     async def play(player: Player) -> None:
-        await player.press("y")  # nothing is broken yet
-        await player.press("3", "tab", "tab", "2", "tab", "tab", "greater_than_sign")
+        await player.do("share")  # nothing is broken yet
+        await player.do("add_fault(3)")
+        await player.press("tab", "tab")
+        await player.do("add_fault(2)")
+        await player.press("tab", "tab")
+        await player.do("marker_later")
         await player.until(lambda: quote("puzzles.nights", broken=5, nights=5) in player.text)
-        await player.press("delete", "ctrl+r")  # the best script was kept
+        await player.do("marker_drop", "load_best")  # the best script was kept
         await player.until(lambda: quote("puzzles.nights", broken=5, nights=5) in player.text)
-        await player.press("y")
+        await player.do("share")
         await player.until(lambda: sent)
         assert sent[0].startswith(
             "#capgame " + tr("puzzles.chat-dare", puzzle="Small", price=5) + "\ncapgame try cap1:"
@@ -249,7 +261,7 @@ def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: p
             lambda: quote("puzzles.defend-it") in player.text and tr("shared.tag-verified") in player.text
         )
         assert "clock n1" not in player.text
-        await player.press("v")
+        await player.do("watch")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
@@ -280,9 +292,9 @@ def test_puzzles_unlock_by_solved_puzzles_and_acts_reached() -> None:
 @pytest.mark.slow
 def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
-        await player.press("2", "b")
+        await player.do("add_fault(2)", "open_playground")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
-        await player.press("f3")
+        await player.do("survivors")
         await player.until(lambda: "Quorum" in player.text and quote("puzzles.table-more") not in player.text)
         assert all(name in player.text for name in ("Raft", "CRDT", quote("puzzles.survives"), quote("puzzles.broke")))
 
@@ -314,5 +326,5 @@ async def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
         await player.until(lambda: quote("puzzles.quiet") in player.text)
         for fault in level.chair.script:
             await put(player, fault)
-        await player.press(*"HH" * bool(level.chair.holds))
+        await player.do(*["declare_unbreakable"] * 2 * bool(level.chair.holds))
         await player.until(lambda: puzzle_stars(player.app.progress) == {level.id: 3})

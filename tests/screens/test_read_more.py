@@ -33,7 +33,7 @@ async def test_the_whole_alert_comes_before_the_pages_and_escape_only_closes_it(
         assert "already taken" not in player.text
         await player.click(MORE)
         assert "already taken" in player.text
-        await player.press("exclamation_mark")
+        await player.do("recall_page")
         assert "Your pager beeps" in player.text
         await player.press("escape")
         assert MORE in player.text
@@ -81,7 +81,7 @@ async def test_a_night_of_the_week_shows_the_rest(tmp_path, monkeypatch):
 async def test_the_look_back_screen_shows_the_rest(tmp_path, monkeypatch):
     monkeypatch.setattr("capgame.tui.lookback.screen._headline", lambda _: LONG)
     async with playing(tmp_path, size=SMALL) as player:
-        await player.press("space")
+        await player.resume()
         await player.frames(6)
         await player.press("left")
         await read_and_close(player)

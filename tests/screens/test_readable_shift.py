@@ -4,8 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from capgame.game.headless import run_level
 from capgame.i18n import tr
-from capgame.levels.catalogue import find_level, load_catalogue
+from capgame.levels.catalogue import find_edition, find_level, load_catalogue
 from capgame.levels.features import introduced_features, unseen_details
 from capgame.records.progress import Progress
 from capgame.render.shift.screen import draw_shift
@@ -36,7 +37,7 @@ def first_page(level, offer, index=0):
 async def until_paged(player, level, offer):
     await player.app.switch_screen(ShiftScreen(find_level(level), offer))
     await player.look()
-    await player.press("j")
+    await player.do("skip")
     await player.until_it_stops()
 
 
@@ -54,7 +55,7 @@ async def test_a_prompt_keeps_the_data_and_the_map_in_place(tmp_path):
 async def test_a_warning_does_not_cover_the_failed_primary(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await until_paged(player, "keep-the-receipt", "semi-sync")
-        await player.press("p", "2")
+        await player.begin_move("promote n2")
         assert quote("preview.risk-missing", nodes="n2") in player.text
         assert "SHOP" in player.text
         assert "1 n1" in player.text
@@ -121,7 +122,16 @@ async def test_the_full_screen_introduces_the_score_and_counts_budgets_as_the_ma
     async with playing(tmp_path, size=SMALL, home=True) as player:
         await player.app.switch_screen(ShiftScreen(FULL_SCREEN))
         await player.look()
-        await player.press("exclamation_mark")
+        await player.do("recall_page")
         assert quote("display.about-score") in player.text
         assert quote("display.about-log") not in player.text  # log indexes appear only on request
         assert quote("chooser.max", limit="116") in player.text
+
+
+@pytest.mark.slow
+def test_clients_avoid_a_drained_node_while_another_is_available():
+    used = []
+    moves = ["30s drain n1", *(f"50s drain n{number}" for number in (2, 3))]
+    hooks = [(at * S, lambda session: used.append(build_shift_view(session).groups[0].asks)) for at in (29, 31, 51)]
+    run_level(find_edition("r-plus-w", "a304b38461375976"), moves=moves, until_us=52 * S, hooks=hooks)
+    assert used == ["n1 n2 n3", "n2 n3", "n1 n2 n3"]

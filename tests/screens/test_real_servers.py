@@ -123,14 +123,14 @@ async def test_a_lost_shift_shows_the_general_lesson_on_request(tmp_path, server
     level = load_text(LEVEL_TEXT.replace("uptime: 50%", "uptime: 99%").replace("cut: n3 | *", "crash: n3"))
     async with opened(tmp_path, start_shift(configure_run(level, offer="raft"), "etcd")) as player:
         await wait(player, clock, 5)
-        await player.press("space")
+        await player.resume()
         await wait(player, clock, 8.1)
         await debriefed(player, clock)
         assert tr("report.lost").upper() in player.text
         assert level.debrief.aha not in player.text
-        await player.press("d")
+        await player.do("details")
         assert level.debrief.aha not in player.text
-        await player.press("h")
+        await player.do("show_lesson")
         assert tr("lesson.general", text=level.debrief.aha) in player.text
 
 
@@ -142,10 +142,10 @@ async def test_a_shift_is_compared_with_the_simulation_of_its_moves(tmp_path, mo
         assert session.now == 0
         assert servers.running == 3
         assert "fakedb 1.2" in str(player.text).splitlines()[0]
-        await player.press("space")
+        await player.resume()
         await wait(player, clock, 3.1)
         assert "East is calling." in str(player.text).splitlines()[5]
-        await player.press("r", "e", "1", "enter")
+        await player.make_move("route east n1")
         (move,) = session.operator.records
         await wait(player, clock, 5)
         await debriefed(player, clock)
@@ -157,7 +157,7 @@ async def test_a_shift_is_compared_with_the_simulation_of_its_moves(tmp_path, mo
         assert (own, same, idle) == (session.result().score, simulated.score, run_level(LEVEL).result.score)
         assert tr("servers.in-simulator") in player.text
         assert tr("common.points", count=same - idle) in player.text
-        await player.press("d")
+        await player.do("details")
         scores = [word for word in row(player, "servers.row-score").split() if word.isdigit()]
         assert scores == [str(session.result().score), str(simulated.score)]
         assert not player.app.progress.best("small").played
@@ -166,9 +166,9 @@ async def test_a_shift_is_compared_with_the_simulation_of_its_moves(tmp_path, mo
         assert tr("servers.in-simulator") in player.text
 
         (tmp_path / "small-etcd.edn").write_text("mine")
-        await player.press("s")
+        await player.do("save_history")
         assert "capgame check small-etcd-2.edn" in player.text
-        await player.press("l")
+        await player.do("log")
         assert "ready" in player.text  # the logs outlive the servers
     assert (tmp_path / "small-etcd.edn").read_text() == "mine"
     assert command("check", "small-etcd-2.edn").stdout.startswith("valid")
@@ -177,7 +177,7 @@ async def test_a_shift_is_compared_with_the_simulation_of_its_moves(tmp_path, mo
 async def test_nothing_stops_or_changes_the_clock(tmp_path, clock):
     async with opened(tmp_path, shift()) as player:
         screen = player.shift
-        await player.press("space")
+        await player.resume()
         for key in ("space", "plus", "minus", "full_stop", "backspace", "left"):
             screen.move_input.set_note("")
             await player.press(key)
@@ -195,7 +195,7 @@ async def test_nothing_stops_or_changes_the_clock(tmp_path, clock):
 
 async def test_the_help_explains_each_key_and_offers_no_clock_controls(tmp_path, clock):
     async with opened(tmp_path, shift(), size=(120, 60)) as player:
-        await player.press("question_mark")
+        await player.do("help")
         for line in ("keyhelp.shift", "keyhelp.inspect", "keyhelp.pager", "servers.help-log", "keyhelp.anywhere"):
             assert quote(line) in player.text
         assert quote("keyhelp.speed") not in player.text
@@ -203,7 +203,8 @@ async def test_the_help_explains_each_key_and_offers_no_clock_controls(tmp_path,
 
 async def test_roles_follow_the_servers(tmp_path, clock):
     async with opened(tmp_path, shift()) as player:
-        await player.press("space", "colon")
+        await player.resume()
+        await player.open_command_line()
         await player.burst("transfer n2\r")
         await wait(player, clock, 4)
         assert [node.name for node in player.shift.view.nodes if node.leads] == ["n2"]
@@ -211,7 +212,8 @@ async def test_roles_follow_the_servers(tmp_path, clock):
 
 async def test_a_log_is_shown_as_plain_text(tmp_path, clock):
     async with opened(tmp_path, shift(), size=(80, 24)) as player:
-        await player.press("tab", "tab", "l")
+        await player.press("tab", "tab")
+        await player.do("log")
         assert isinstance(player.app.screen, LogScreen)
         await player.until(lambda: "?]0;title??[31m[bold]ready[/bold] \ufffd on n2" in player.text)
         with player.app.screen_stack[-2].session.logs["n3"].open("a") as log:
@@ -227,7 +229,7 @@ async def test_a_log_is_shown_as_plain_text(tmp_path, clock):
 
 async def test_a_starved_run_has_no_score(tmp_path, clock):
     async with opened(tmp_path, shift(), size=(80, 24)) as player:
-        await player.press("space")
+        await player.resume()
         await clock.sleep(1)
         await clock.stall(1)
         await wait(player, clock, 0.1)
@@ -241,13 +243,13 @@ async def test_a_starved_run_has_no_score(tmp_path, clock):
 
 async def test_leaving_early_compares_both_runs_up_to_there(tmp_path, servers, clock):
     async with opened(tmp_path, shift()) as player:
-        await player.press("space")
+        await player.resume()
         await wait(player, clock, 0.5)
-        await player.press("escape", "y")
+        await player.leave_shift()
         await debriefed(player, clock)
         assert quote("servers.compared-until", at="0:00") in player.text
         assert row(player, "servers.same-play").rstrip().endswith(tr("result.so-far"))
-        await player.press("d")
+        await player.do("details")
         assert "★" not in player.text
         assert LEVEL.debrief.aha not in player.text
         assert row(player, "servers.row-uptime").split()[1:] == ["100%", "100%"]  # the cut never began
@@ -269,7 +271,8 @@ async def test_no_server_outlives_the_screen(tmp_path, servers, clock, keys):
 async def test_a_retry_replaces_the_servers(tmp_path, servers, clock):
     async with opened(tmp_path, shift()) as player:
         first = player.shift
-        await player.press("space", "ctrl+r")
+        await player.resume()
+        await player.do("again")
         await player.until(lambda: isinstance(player.app.screen, RealShiftScreen) and player.app.screen is not first)
         await player.until(lambda: (len(servers.processes), servers.running) == (6, 3))
 
@@ -296,7 +299,7 @@ async def test_a_server_that_fails_to_start_is_reported(tmp_path, monkeypatch, s
 
 async def test_a_server_that_dies_ends_the_shift(tmp_path, servers, clock):
     async with opened(tmp_path, shift()) as player:
-        await player.press("space")
+        await player.resume()
         await wait(player, clock, 1)
         servers.processes[1].kill()
         servers.processes[1].wait()
@@ -309,7 +312,8 @@ async def test_a_server_that_dies_ends_the_shift(tmp_path, servers, clock):
 @pytest.mark.parametrize("backend", BACKENDS)
 async def test_every_offered_move_has_a_preview(tmp_path, clock, backend):
     async with opened(tmp_path, playground(backend)) as player:
-        await player.press("C", "enter")
+        await player.do("cut")
+        await player.press("enter")
         await wait(player, clock, 2)
         state = player.shift.move_input.state
         moves = list(enumerate_moves(state.legal_moves))
@@ -321,24 +325,29 @@ async def test_every_offered_move_has_a_preview(tmp_path, clock, backend):
 async def test_the_playground_adds_requests_and_faults_while_it_runs(tmp_path, servers, clock):
     async with opened(tmp_path, playground()) as player:
         session = player.shift.session
-        await player.press("R", "down", "w")
+        await player.do("request")
+        await player.press("down")
+        await player.type_text("w")  # selects write
         await clock.sleep(2)  # the traffic and the clock go on behind the form
         await player.press("enter")
         await wait(player, clock, 1)
-        await player.press("R", "enter")
+        await player.do("request")
+        await player.press("enter")
         await wait(player, clock, 1)
         write, read = (session.request_report(index).operation for index in (0, 1))
         assert (write.f, read.f, read.value) == ("write", "read", write.value)
         assert f"read → {write.value}" in player.text
-        await player.press("right_square_bracket")
+        await player.do("next_request")
         await wait(player, clock, 1)
         assert "read (x)" in player.text
         assert quote("requests.key-remove") not in player.text
 
-        await player.press("X", "enter")
+        await player.do("crash")
+        await player.press("enter")
         await wait(player, clock, 1)
         assert servers.running == 2
-        await player.press("escape", "escape", "y")
+        await player.press("escape")
+        await player.leave_shift()
         await debriefed(player, clock)
         assert quote("servers.unavailable") not in player.text
         assert servers.is_clean
@@ -356,7 +365,7 @@ async def test_the_buttons_send_requests_to_real_servers(tmp_path, clock):
 async def test_the_playground_offers_only_what_the_backend_supports(tmp_path, clock):
     async with opened(tmp_path, playground("redis")) as player:
         await wait(player, clock, 3)
-        await player.press("A")
+        await player.do("all_actions")
         listed = {(entry.key, entry.label) for entry in player.app.screen.entries}
         assert {kind for kind, spec in FAULTS.items() if (spec.key, kind) in listed} == {*BACKENDS["redis"].faults}
         await player.press("escape", "K")
@@ -365,7 +374,7 @@ async def test_the_playground_offers_only_what_the_backend_supports(tmp_path, cl
             await player.press(FAULTS[kind].key)
             assert player.app.screen.form_state.answers["fault"] == kind
             await player.press("escape")
-        await player.press("L")
+        await player.do("link")
         form = player.app.screen.form_state
         rows = {row.name: row for row in form.rows}
         assert rows["fault"].choices == tuple(BACKENDS["redis"].faults)
@@ -378,7 +387,7 @@ async def test_the_playground_offers_only_what_the_backend_supports(tmp_path, cl
 async def test_tune_refuses_a_value_that_the_backend_lacks(tmp_path, clock):
     async with opened(tmp_path, playground("redis")) as player:
         for value in ("nearest", "confirmed"):
-            await player.press("colon")
+            await player.open_command_line()
             await player.burst(f"tune reads {value}\r")
             await wait(player, clock, 2)
         assert player.shift.session.cluster.knobs["reads"] == "nearest"
@@ -388,7 +397,7 @@ async def test_one_key_cuts_and_heals_real_servers_and_the_level_records_it(tmp_
     async with opened(tmp_path, playground()) as player:
         session = player.shift.session
         await wait(player, clock, 1)
-        await player.press("H")
+        await player.do("partition")
         await wait(player, clock, 2)
         (active,) = session.nemesis.active
         await player.click(tr("experiment.heal"))
@@ -399,28 +408,32 @@ async def test_one_key_cuts_and_heals_real_servers_and_the_level_records_it(tmp_
 
 async def test_cluster_form_rejects_unsupported_values_and_starts_the_chosen_cluster(tmp_path, servers, clock):
     async with opened(tmp_path, playground("redis")) as player:
-        await player.press("N")
+        await player.do("strategy")
         form = player.app.screen.form_state
         assert not {"strategy", "workload", "failover"} & form.answers.keys()
         assert "reads=confirmed" in form.form.validate(form.answers | {"reads": "confirmed"})
-        await player.press("escape", "W", "minus", "enter")
+        await player.press("escape")
+        await player.do("setup", "remove")
+        await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, RealPlaygroundScreen) and servers.running == 2)
         assert len(player.shift.view.nodes) == 2
 
 
 async def test_a_debrief_offers_the_same_night_on_an_installed_server(tmp_path, clock):
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=True)
-    async with playing(tmp_path, size=(80, 24), options=options, platform=Platform(offers_servers=True)) as player:
+    async with playing(
+        tmp_path, size=(80, 24), options=options, platform=Platform(offers_servers=True), analysed=False
+    ) as player:
         await player.end_with(idle_result(strategy="pb-async", seed="MANGO"))
         assert quote("servers.offer", backend="redis") in player.text
-        await player.press("r")
+        await player.do("play_on_servers")
         await shown(player, BriefingScreen)
         assert [offer.name for offer in player.app.campaign.level.offers] == ["pb-async"]
 
         await player.press("enter")
         await shown(player, RealShiftScreen)
         assert (player.shift.session.backend.name, player.shift.view.seed) == ("redis", "MANGO")
-        await player.press("escape", "y")
+        await player.leave_shift()
         await shown(player, HomeScreen)
         assert not player.app.campaign.backend
         assert len(player.app.campaign.level.offers) == len(FIRST_CUT.offers)
@@ -442,10 +455,10 @@ async def test_no_server_is_offered_in_a_browser_or_if_none_is_installed(tmp_pat
     use_driver(monkeypatch, MemoryDriver)
     for name, backend in BACKENDS.items() if platform.offers_servers else ():
         monkeypatch.setitem(BACKENDS, name, replace(backend, programs=("no-such-server",)))
-    async with playing(tmp_path, platform=platform) as player:
+    async with playing(tmp_path, platform=platform, analysed=False) as player:
         await player.end_with(idle_result())
         screen = player.app.screen
-        await player.press("r")
+        await player.press("r")  # would play on servers
         assert player.app.screen is screen
         assert quote("servers.offer", backend="etcd") not in player.text
 
@@ -478,11 +491,14 @@ async def test_a_request_by_hand_reaches_a_real_server(tmp_path, servers, backen
         pytest.skip(str(error))
     async with opened(tmp_path, playground(backend, customers="0/s", apart="10ms", length="5m")) as player:
         screen = player.shift
-        await player.press("R", "down", "w", "enter")
+        await player.do("request")
+        await player.press("down")
+        await player.type_text("w")  # selects write
+        await player.press("enter")
         await player.until(lambda: (report := screen.session.request_report(0)) and report.operation.completion)
         await player.frames(3)
         assert screen.session.server in player.text
         assert ": write " in player.text
-        await player.press("l")
+        await player.do("log")
         await player.until(lambda: any(name in str(player.text).lower() for name in ("etcdserver", "raft", "sync")))
     assert servers.is_clean

@@ -103,18 +103,19 @@ async def test_two_stars_show_the_best_score_but_its_move_and_the_lesson_only_on
         await player.app.workers.wait_for_complete()
         await player.look()
         assert str(player.text) == result, "the rest of the analysis must not change the result"
-        await player.press("d")
+        await player.do("details")
         for spoiler in ("freeze", "0:22", LESSON, "not all or nothing"):
             assert spoiler not in result + str(player.page_text)
-        await player.press(*["h"] * len(analysis.report.hints))
+        await player.do(*["hint"] * len(analysis.report.hints))
         assert LESSON not in player.page_text
-        await player.press("h")
+        await player.do("hint")
         assert LESSON in player.text
 
 
 async def test_the_what_if_reveals_the_moves_of_the_selected_row(tmp_path):
     async with result_on_screen(tmp_path, OVERBOOKED, play("escrow")) as (player, _):
-        await player.press("down", "w")
+        await player.press("down")
+        await player.do("what_if")
         assert "Move: freeze n3" in player.text
         assert "freeze n3 at 0:22" in player.text
 
@@ -130,7 +131,9 @@ async def test_a_selected_row_plays_its_strategy_on_the_same_night(tmp_path, by_
 
 async def test_choosing_again_stays_on_the_night(tmp_path):
     async with result_on_screen(tmp_path, find_level("sold-out"), play("crdt")) as (player, _):
-        await player.press("enter", "2", "enter")
+        await player.press("enter")
+        await player.choose_strategy("raft")
+        await player.press("enter")
         assert (player.shift.config.offer.name, player.shift.config.seed) == ("raft", "WOSO7")
 
 

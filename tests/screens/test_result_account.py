@@ -191,7 +191,7 @@ async def test_a_run_that_cannot_be_reproduced_has_counts_and_no_cause(tmp_path,
         await player.until(lambda: not player.app.screen.report.is_account_pending)
         assert text_of(player, "#account").strip() == expected
         assert not timeline_letters(player)
-        await player.press("d")
+        await player.do("details")
         assert expected in player.text
 
 
@@ -200,9 +200,9 @@ async def test_an_account_prepared_during_the_shift_needs_no_turn_at_the_result(
     pool = TurnRecordingPool()
     async with playing(tmp_path, options=options) as player:
         player.app.scheduler.adopt(Worker.ANALYSIS, pool)
-        await player.press("space")
+        await player.resume()
         await player.until_it_stops()
-        await player.press("r", "e", "1", "enter")
+        await player.make_move("route eu n1")
         expected = player.shift.attempt.past.choices.run(FIRST_CUT).result
         await player.until(lambda: pool.has_completed(expected.history_digest))
         pool.turns.clear()

@@ -5,8 +5,8 @@ import pytest
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from tests.random_input.events import key_event
-from tests.screens.test_hasty_input import stack, write
 from tests.support.players import idle_result, playing
+from tests.support.raw_input import stack, write
 
 pytestmark = pytest.mark.slow
 
@@ -31,7 +31,7 @@ async def test_a_late_skip_key_selects_no_strategy(tmp_path, key):
 
 @pytest.mark.parametrize("ran_plan", [False, True])
 async def test_a_held_enter_does_nothing_until_it_is_released(tmp_path, ran_plan):
-    async with playing(tmp_path) as player:
+    async with playing(tmp_path, analysed=False) as player:
         player.clock.reaction_time_s = 1_000
         await write(player, "enter")
         await player.end_with(idle_result(), ran_plan=ran_plan)
@@ -55,7 +55,7 @@ async def test_the_result_shows_the_shifts_retry_key(tmp_path, key):
 @pytest.mark.parametrize(("key", "keeps_night"), [("ctrl+r", False), ("s", True)])
 async def test_a_retry_draws_another_night_where_the_cause_is_hidden(tmp_path, key, keeps_night):
     result = idle_result("odd-one-out", seed="KIWI7")
-    async with playing(tmp_path, level=find_level("odd-one-out")) as player:
+    async with playing(tmp_path, level=find_level("odd-one-out"), analysed=False) as player:
         await player.end_with(result)
         await write(player, key)
         assert (player.shift.config.seed == result.seed) == keeps_night

@@ -41,7 +41,8 @@ async def test_s_and_w_give_files_that_verify(
         player.app.platform = replace(player.app.platform, worker=InlinePool, download=download)
         await player.app.push_screen(screens.share_screen(shot().level, shot().result, went_back=True))
         await player.until(lambda: quote("saving.page-key") in player.text)
-        await player.press("s", "w")
+        await player.do("save_replay")
+        await player.press("w")  # the older key that saves the page
         await player.until(lambda: ".html" in player.text.replace("\n", "").replace(" ", ""))
         assert quote("saving.downloaded" if in_browser else "saving.saved") in player.text
     written = {path.name: path.read_text("utf-8") for path in work.iterdir()}

@@ -33,7 +33,7 @@ async def test_the_result_gives_way_to_its_what_if_and_goes_first_again_afterwar
         await player.end_with(idle_result())
         result_screen = player.app.screen
         assert result_screen.jobs.priority() is Priority.IN_SIGHT
-        await player.press("i")
+        await player.do("what_if")
         assert type(player.app.screen).__name__ == "WhatIfScreen"
         assert result_screen.jobs.priority() is Priority.COVERED
         assert player.app.screen.jobs.priority() is Priority.IN_SIGHT

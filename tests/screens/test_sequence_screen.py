@@ -21,7 +21,9 @@ async def test_m_in_the_details_shows_the_selected_item_and_keeps_the_last_one_s
         player,
         analysis,
     ):
-        await player.press("d", "down", "m")
+        await player.do("details")
+        await player.press("down")
+        await player.do("messages")
         screen = player.app.screen
         assert isinstance(screen, SequenceScreen)
         _, second, third = analysis.report.items
@@ -32,7 +34,7 @@ async def test_m_in_the_details_shows_the_selected_item_and_keeps_the_last_one_s
         await player.press("escape")
         assert isinstance(player.app.screen, DebriefScreen)
         assert third.harm in next(line for line in player.text.splitlines() if "▸" in line)
-        await player.press("v")
+        await player.do("case")
         await player.until(lambda: player.app.screen.steps)
         assert "0:35" in player.app.screen.steps[0].heading
 
@@ -41,10 +43,10 @@ async def test_m_in_the_details_shows_the_selected_item_and_keeps_the_last_one_s
 async def test_m_in_a_case_shows_the_same_example(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(idle_result(strategy="pb-async"))
-        await player.press("v")
+        await player.do("case")
         case = player.app.screen
         await player.until(lambda: case.steps)
-        await player.press("m")
+        await player.do("messages")
         await player.until(lambda: player.app.screen.view)
         assert player.app.screen.view.steps[-1].sentence == case.steps[-2].sentence
         await player.press("escape")
@@ -55,9 +57,10 @@ async def test_m_in_a_case_shows_the_same_example(tmp_path: Path) -> None:
 async def test_a_win_without_items_has_no_diagram_and_its_case_is_a_rivals(tmp_path: Path) -> None:
     async with result_on_screen(tmp_path, find_level("one-cart-two-phones"), RunChoices("crdt")) as (player, analysis):
         assert not analysis.account.items
-        await player.press("d", "m")
+        await player.do("details")
+        await player.press("m")  # would show the messages
         assert isinstance(player.app.screen, DebriefScreen)
-        await player.press("v")
+        await player.do("case")
         await player.until(lambda: quote("case.title-rival") in player.text)
-        await player.press("m")
+        await player.do("messages")
         await player.until(lambda: player.app.screen.view and quote("case.title-rival") in player.text)

@@ -21,7 +21,7 @@ async def test_rebound_key_works_and_is_shown_on_every_screen(tmp_path):
         tmp_path, options=PlayerOptions(ink=RenderMode.FULL, reduced_motion=True, stop_at_pages=False)
     ) as player:
         assert " r  route" in player.text
-        await player.press("ctrl+o")
+        await player.do("settings")
         assert isinstance(player.app.screen, SettingsScreen)
         await player.click("route")
         await player.press("enter", "z")
@@ -33,7 +33,7 @@ async def test_rebound_key_works_and_is_shown_on_every_screen(tmp_path):
         player.shift.move_input.set_note("")
         await player.press("r")
         assert not player.shift.move_input.state.note
-        await player.press("question_mark")
+        await player.do("help")
         assert re.search(rf"\nJ[ a-z]* {tr('keyhelp.move')}", player.page_text)
 
 
@@ -58,7 +58,9 @@ async def test_setting_changes_apply_at_once_by_keys_and_clicks(tmp_path):
 @pytest.mark.slow
 async def test_palette_does_not_open_twice_under_another_screen(tmp_path):
     async with playing(tmp_path, won=True) as player:
-        await player.press("ctrl+p", "ctrl+o", "ctrl+p")
+        await player.do("command_palette")
+        await player.press("ctrl+o")
+        await player.do("command_palette")
         assert isinstance(player.app.screen, SettingsScreen)
 
 
@@ -66,7 +68,7 @@ async def test_palette_does_not_open_twice_under_another_screen(tmp_path):
 async def test_click_on_a_stale_palette_entry_is_ignored(tmp_path):
     """The list may have changed before the click arrives."""
     async with playing(tmp_path, won=True) as player:
-        await player.press("ctrl+p")
+        await player.do("command_palette")
         await player.until(lambda: quote("game.theme-help") in player.text)
         commands, gone = player.app.screen.query_one(CommandList), Style(meta={"option": 99})
         commands.post_message(events.Click(commands, 5, 2, 0, 0, 1, False, False, False, 5, 9, gone))

@@ -34,13 +34,17 @@ async def begin(player, text):
 async def test_a_shape_is_one_edit_that_reports_its_lost_step_and_can_be_undone(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await begin(player, READ_AT_N3)
-        await player.press("3", "escape", "W", "plus", "plus", "right", "minus")
+        await player.open_node_menu("n3")
+        await player.press("escape")
+        await player.do("setup", "add", "add")
+        await player.press("right")
+        await player.do("remove")
         assert "1 step is removed: n3: read." in player.text
         await player.press("enter")
         screen = await settled(player)
         assert screen.config.topology.regions == {"us": ("n1", "n2", "n4", "n5"), "eu": ()}
         assert "n3 is gone. 1 step is removed: n3: read." in player.text
-        await player.press("ctrl+z")
+        await player.do("undo")
         assert (await settled(player)).workshop.stage.text == READ_AT_N3
 
 
@@ -48,7 +52,9 @@ async def test_a_shape_is_one_edit_that_reports_its_lost_step_and_can_be_undone(
 async def test_escape_or_an_unchanged_shape_leaves_nothing_to_undo(tmp_path, keys):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player, READ_AT_N3)
-        await player.press("W", *keys, "ctrl+z")
+        await player.do("setup")
+        await player.press(*keys)
+        await player.do("undo")
         assert (player.app.screen, screen.workshop.stage.text) == (screen, READ_AT_N3)
         assert quote("sandbox.nothing-to-undo") in player.text
 
@@ -56,7 +62,7 @@ async def test_escape_or_an_unchanged_shape_leaves_nothing_to_undo(tmp_path, key
 async def test_clicks_move_a_machine_add_a_region_and_place_the_leader(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await begin(player, NEW)
-        await player.press("W")
+        await player.do("setup")
         for words in ("♛ n1", "EU", quote("shape.key-add-region"), "[put ♛ here]", quote("playground.apply")):
             await player.click(words)
         config = (await settled(player)).config
@@ -67,7 +73,10 @@ async def test_clicks_move_a_machine_add_a_region_and_place_the_leader(tmp_path)
 async def test_the_arrows_choose_which_machine_is_removed(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await begin(player, NEW)
-        await player.press("W", "up", "minus", "enter")
+        await player.do("setup")
+        await player.press("up")
+        await player.do("remove")
+        await player.press("enter")
         config = (await settled(player)).config
         assert (config.topology.nodes, config.first_leader) == (("n2", "n3"), "n2")
         assert "leader of raft is now n2, not n1" in player.text
@@ -76,10 +85,12 @@ async def test_the_arrows_choose_which_machine_is_removed(tmp_path):
 async def test_a_cluster_without_machines_is_refused_until_one_is_put_down(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await begin(player, NEW)
-        await player.press("W", "x", "minus", "enter")
+        await player.do("setup", "remove_region", "remove")
+        await player.press("enter")
         assert isinstance(player.app.screen, ShapeScreen)
         assert quote("shape.needs-replica") in player.text
-        await player.press("plus", "enter")
+        await player.do("add")
+        await player.press("enter")
         assert (await settled(player)).config.topology.regions == {"eu": ("n3",)}
 
 
@@ -87,7 +98,7 @@ async def test_a_cluster_without_machines_is_refused_until_one_is_put_down(tmp_p
 async def test_the_form_shows_all_its_rows_on_a_small_screen(tmp_path, strategy):
     async with playing(tmp_path, size=SMALL) as player:
         await begin(player, level_text_from_form({"strategy": strategy, "customers": "0/s"}))
-        await player.press("N")
+        await player.do("strategy")
         knobs = [name for name, knob in STRATEGIES[strategy].knobs.items() if not knob.needs]
         for label in (*knobs, "workload", "judged by", "requests per region", "RTT", "random seed", "shift length"):
             assert f"│ {label} " in player.text

@@ -44,7 +44,7 @@ async def test_y_shares_the_best_run_and_says_if_it_has_another_score_today(
     async with playing(tmp_path, size=(80, 24), skip_home=True) as player:
         assert isinstance(player.app.screen, BriefingScreen)
         assert "y " + tr("keys.share") in player.text
-        await player.press("y")
+        await player.do("share")
         await player.until(lambda: quote("game.sent") in player.text)
         assert decode_run(sent.pop()).claims["digest"] == result.digest
         await player.press("escape")
@@ -53,7 +53,7 @@ async def test_y_shares_the_best_run_and_says_if_it_has_another_score_today(
         kept = save.chosen(COURSES_SAVE_KEY)[LEVEL.id]
         save.choose(**{COURSES_SAVE_KEY: {LEVEL.id: kept | {"moves": [[16_000_000, "route eu n1"]]}}})
         sent.clear()
-        await player.press("y")
+        await player.do("share")
         await player.until(lambda: quote("game.rules-changed") in player.text)
         assert quote("game.other-score", score2=result.score) in player.text
         await player.until(lambda: sent)

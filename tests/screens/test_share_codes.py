@@ -101,9 +101,9 @@ async def test_y_copies_the_code_by_osc_52_and_shows_it(
     def sent() -> list[str]:
         return [sequence for sequence in written if "]52;" in sequence]
 
-    async with playing(tmp_path, size=(80, 24)) as player:
+    async with playing(tmp_path, size=(80, 24), analysed=False) as player:
         await finish(player, result)
-        await player.press("y")
+        await player.do("share")
         await until(player, lambda: quote("game.sent") in player.text)
         line = kept(*sent())
         assert line.startswith(f"#capgame first-cut, night KIWI: won ★★★ {result.score} of 1000\n#uptime ")
@@ -115,7 +115,7 @@ async def test_y_copies_the_code_by_osc_52_and_shows_it(
 
         monkeypatch.setenv("TMUX", "/tmp/tmux-1000/default,1,0")
         written.clear()
-        await player.press("y")
+        await player.do("share")
         await until(player, lambda: quote("game.sent") in player.text)
         bare, wrapped = sent()
         assert wrapped == "\x1bPtmux;\x1b" + bare + "\x1b\\"
@@ -123,7 +123,7 @@ async def test_y_copies_the_code_by_osc_52_and_shows_it(
 
         monkeypatch.setattr(clipboard, "OSC52_MAX_CHARS", 10)
         written.clear()
-        await player.press("y")
+        await player.do("share")
         await until(player, lambda: quote("game.not-sent") in player.text)
         assert not sent()
         assert f"night {result.seed}" in line_on(player.text)
@@ -217,7 +217,8 @@ async def test_shift_resumes_after_verifying_a_pasted_code(
         shift = player.shift
         await player.press("ctrl+v")
         await until(player, lambda: settled(player))
-        await player.press("escape", "colon")
+        await player.press("escape")
+        await player.open_command_line()
         assert player.app.focused is shift.move_input.line
         for way in ("paste", "key", "typed"):
             if way == "paste":

@@ -38,17 +38,19 @@ async def until(player: Player, at: int) -> None:
 async def test_backspace_undoes_the_last_move(tmp_path: Path) -> None:
     """The open drawer and focused node stay, and the pager drops the move."""
     async with playing(tmp_path, size=(80, 24)) as player:
-        await player.press("space")
+        await player.resume()
         await until(player, 14 * S)
-        await player.press("tab", "i")
-        await player.press("r", "e", "1", "enter")
+        await player.press("tab")
+        await player.do("inspect")
+        await player.make_move("route eu n1")
         assert moves(player) == ["route eu n1"]
         await player.press("backspace")
         assert moves(player) == []
         assert quote("game.back-before", at="0:14", undone="route eu n1") in player.text
         assert quote("screens.hears") in player.text  # the inspected node
         assert player.shift.live.session.now == 14 * S
-        await player.press("r", "e", "2", "enter", "space")
+        await player.make_move("route eu n2")
+        await player.resume()
         await player.frames(20)
         assert tr("console.move-done", text="route eu n2") in [line.text for line in player.shift.view.log]
         await player.press("backspace")
@@ -61,7 +63,8 @@ async def test_backspace_undoes_the_last_move(tmp_path: Path) -> None:
 async def test_backspace_while_picking_undoes_only_the_pick(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
-        await player.press("r", "e", "backspace", "backspace")
+        await player.begin_move("route eu")
+        await player.press("backspace", "backspace")
         assert player.shift.live.session.now == 14 * S
         assert player.shift.move_input.state.draft.args == ()
 
@@ -88,7 +91,7 @@ async def test_command_line_closes_on_submit_and_reopens_on_refusal(tmp_path: Pa
 @pytest.mark.slow
 async def test_lost_shift_pauses_once_and_offers_undo_retry_and_hints(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
-        await player.press("h")
+        await player.do("hint")
         assert quote("screens.hint-of", number=1) in player.text  # before anything is lost
         await player.press("escape")
         shift, stops = player.shift, []
@@ -99,9 +102,9 @@ async def test_lost_shift_pauses_once_and_offers_undo_retry_and_hints(tmp_path: 
                 footer = player.text.splitlines()[-1]
                 keys = {"←": "keys.go-back", "ctrl+r": "keys.again"}
                 assert all(f"{key} {tr(does)}" in footer for key, does in keys.items())
-                await player.press("h")
+                await player.do("hint")
                 assert quote("screens.hint-of", number=2) in player.text
-                await player.press("h")
+                await player.do("hint")
                 assert quote("screens.hint-of", number=3) in player.text
                 await player.press("escape")
                 assert "HINT" not in player.text
@@ -126,7 +129,7 @@ async def test_page_text_is_shown_in_full(tmp_path: Path) -> None:
 async def test_leave_prompt_is_cancelled_by_other_keys_without_their_usual_action(tmp_path: Path) -> None:
     """Only a key that starts a move keeps its action."""
     async with playing(tmp_path) as player:
-        await player.press("space")
+        await player.resume()
         await player.frames(5)
         await player.press("escape")
         assert quote("game.leave-question") in player.text
@@ -142,9 +145,9 @@ async def test_leave_prompt_is_cancelled_by_other_keys_without_their_usual_actio
 
 @pytest.mark.slow
 async def test_leaving_shows_the_debrief_of_the_run_so_far(tmp_path: Path) -> None:
-    async with playing(tmp_path) as player:
+    async with playing(tmp_path, analysed=False) as player:
         await until(player, 20 * S)
-        await player.press("escape", "y")
+        await player.leave_shift()
         for _ in range(3):
             await player.frames(1)
             await player.look()
@@ -165,7 +168,7 @@ async def test_strategy_error_while_leaving_is_shown_and_the_game_continues(
     async with playing(tmp_path) as player:
         await until(player, 5 * S)
         monkeypatch.setattr(Session, "settle", breaks)
-        await player.press("escape", "y")
+        await player.leave_shift()
         await player.frames(2)
         assert tr("game.broke") + "  " + tr("game.broke-why", error="n1: KeyError: 'lost'") in player.text
         await player.press("escape")
@@ -176,7 +179,7 @@ async def test_strategy_error_while_leaving_is_shown_and_the_game_continues(
 @pytest.mark.slow
 async def test_too_small_window_pauses_the_shift_until_it_grows(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
-        await player.press("space")
+        await player.resume()
         await player.frames(5)
         await player.resize(79, 24)
         before = player.shift.live.session.now
@@ -192,7 +195,8 @@ async def test_restart_key_starts_the_same_night_again(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         before = player.shift
         await until(player, 5 * S)
-        await player.press("ctrl+r", "y")
+        await player.do("again")
+        await player.confirm_leaving()
         assert player.shift is not before
         assert player.shift.config.seed == before.config.seed
         player.shift.attempt.set_running(True)
@@ -204,11 +208,14 @@ async def test_restart_key_starts_the_same_night_again(tmp_path: Path) -> None:
 async def test_slow_speed_is_remembered_but_fast_speed_is_not(tmp_path: Path) -> None:
     """Watching is always fast, and doesn't change the preference."""
     async with playing(tmp_path, won=True, skip_home=True) as player:
-        await player.press("enter", "plus", "plus", "ctrl+r")
+        await player.press("enter")
+        await player.do("faster", "faster", "again")
         assert player.shift.live.speed == 1.0
-        await player.press("minus", "ctrl+r")
+        await player.do("slower", "again")
         assert player.shift.live.speed == 0.5
-        await player.press("escape", "y", "enter", "w")
+        await player.leave_shift()
+        await player.press("enter")
+        await player.do("watch")
         assert player.shift.live.speed == 4.0
     async with playing(tmp_path, skip_home=True) as player:
         await player.press("enter")
@@ -220,7 +227,7 @@ async def test_slow_speed_is_remembered_but_fast_speed_is_not(tmp_path: Path) ->
 async def test_hovering_over_a_target_previews_it(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
-        await player.press("r", "e")
+        await player.begin_move("route eu")
         for node, chip in (("n2", " 2 n2"), ("n1", " 1 n1")):
             x, y = player.where(chip)
             await player.pilot.hover(offset=(x + 2, y))
@@ -234,7 +241,8 @@ async def test_hovering_over_a_target_previews_it(tmp_path: Path) -> None:
 async def test_escape_cancels_the_whole_move(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
-        await player.press("r", "e", "escape")
+        await player.begin_move("route eu")
+        await player.press("escape")
         await player.until(lambda: player.shift.move_input.state.mode is InputMode.IDLE)
 
 
@@ -242,7 +250,7 @@ async def test_escape_cancels_the_whole_move(tmp_path: Path) -> None:
 async def test_colon_starts_a_typed_move_while_another_is_being_picked(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
-        await player.press("r")
+        await player.begin_move("route")
         await player.burst(":route eu n2\r")
         await player.until(lambda: moves(player))
         assert moves(player) == ["route eu n2"]
@@ -295,3 +303,17 @@ async def test_extra_argument_is_flagged_while_typing(tmp_path: Path) -> None:
         await player.until(lambda: advice in player.text)
         await player.press("backspace")
         await player.until(lambda: advice not in player.text)
+
+
+@pytest.mark.slow
+async def test_step_key_pauses_and_advances_by_one_event(tmp_path: Path) -> None:
+    async with playing(tmp_path) as player:
+        await player.resume()
+        await player.frames(10)
+        seen = []
+        for _ in range(5):
+            await player.do("step")
+            seen.append(player.shift.live.session.now)
+        assert not player.shift.live.running
+        assert seen == sorted(set(seen))
+        assert seen[-1] - seen[0] < 1_000_000

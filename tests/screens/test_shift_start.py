@@ -5,9 +5,12 @@ import pytest
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.tui.messages import StartShift
+from capgame.tui.shift.screen import ShiftScreen
 from tests.random_input.scenes import open_scene
 from tests.support.players import CONSOLE_OPEN, FIRST_CUT, SECOND_US, playing
 from tests.support.quotes import quote
+
+S = 1_000_000
 
 
 @pytest.mark.slow
@@ -58,3 +61,12 @@ async def test_the_footer_offers_to_clear_a_plan_only_while_it_has_moves(tmp_pat
         await player.press("escape")
         assert player.shift.move_input.planner.selected is None
         assert "clear plan" in player.text
+
+
+@pytest.mark.slow
+async def test_opening_headline_is_replaced_when_traffic_starts(tmp_path):
+    async with playing(tmp_path, level=find_level("first-cut"), won=True, skip_home=True, size=(80, 24)) as player:
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        await player.frames(10, S // 10)
+        assert player.shift.view.headline.tag == tr("headline.tag-well")

@@ -28,9 +28,9 @@ async def test_a_listed_detail_is_explained_and_one_key_shows_the_rest(tmp_path)
         assert tr("display.about-attention") not in player.text
         hidden = ("ATTENTION", "PAGER", "committed", "KIWI", "#0 -1")
         assert not any(word in player.text for word in hidden)
-        await player.press("asterisk")
+        await player.do("details")
         assert all(word in player.text for word in (*hidden, "$100"))
-        await player.press("asterisk")
+        await player.do("details")
         assert not any(word in player.text for word in hidden)
 
 
@@ -38,10 +38,10 @@ async def test_a_listed_detail_is_explained_and_one_key_shows_the_rest(tmp_path)
 async def test_the_move_bar_alone_offers_the_moves_at_an_alert(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await begin(player)
-        await player.press("space")
+        await player.resume()
         await player.until_it_stops()
         assert player.text.count("allow stale reads") == 1
-        await player.press("o", "3", "s", "enter")
+        await player.make_move("reads n3 stale")
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["reads n3 stale"]
         assert "space  run your move" in player.text
 
@@ -50,10 +50,10 @@ async def test_the_move_bar_alone_offers_the_moves_at_an_alert(tmp_path):
 async def test_a_hint_stops_a_running_shift_in_which_nothing_is_lost(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await begin(player)
-        await player.press("space")
+        await player.resume()
         await player.frames(3)
         assert "h hint" in player.text.splitlines()[-1]
-        await player.press("h")
+        await player.do("hint")
         assert "Europe can still read." in player.text
         assert player.shift.live.paused
 
@@ -72,14 +72,14 @@ async def test_a_level_without_moves_does_not_ask_for_one(tmp_path, show):
 async def test_the_pager_is_a_drawer_where_the_level_has_no_side_panel(tmp_path):
     async with playing(tmp_path) as player:
         await begin(player)
-        await player.press("g")
+        await player.do("pager")
         assert "PAGER" in player.text
 
 
 async def until_the_alert(player, name, offer, seed=""):
     await player.app.switch_screen(ShiftScreen(find_level(name), offer, seed=seed))
     await player.look()
-    await player.press("space")
+    await player.resume()
     while not player.shift.live.paused:
         await player.frames(1, 1_000_000)
 
@@ -92,7 +92,7 @@ async def test_alert_banner_explains_an_ignored_pause_key(tmp_path):
         banner = "\n".join(player.text.splitlines()[:7])
         assert all(words in banner for words in map(tr, ("game.page", "game.already-paused")))
         await player.frames(1, 1_000_000)
-        await player.press("space")
+        await player.resume()
         assert not player.shift.live.paused
         assert tr("game.already-paused") not in player.text
 
@@ -101,7 +101,7 @@ async def test_alert_banner_explains_an_ignored_pause_key(tmp_path):
 async def test_the_hint_key_gives_a_hint_while_a_target_is_picked(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await until_the_alert(player, "two-out-of-three", "majority")
-        await player.press("r", "a")
+        await player.begin_move("route asia")
         assert "0  go home" in player.text
         await player.press("h")
         assert "HINT 1 OF" in player.text
@@ -112,8 +112,10 @@ async def test_the_hint_key_gives_a_hint_while_a_target_is_picked(tmp_path):
 async def test_suggested_amounts_are_quarters_of_what_the_giver_holds(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await until_the_alert(player, "home-crowd", "escrow", "TEVO4")
-        await player.press("n", "1", "3", "tab", "tab", "tab")
+        await player.begin_move("rebalance n1 n3")
+        await player.press("tab", "tab", "tab")
         assert "n1 will send 159 to n3 and keep 54" in player.text
         assert player.shift.move_input.state.draft.candidates == ("53", "106", "159", "213")
-        await player.press("escape", "colon", *"rebalance", "space", *"n3", "space", *"n1", "space")
+        await player.press("escape")
+        await player.type_command("rebalance n3 n1 ")
         assert "6 · 13 · 20 · 27" in player.text

@@ -21,29 +21,30 @@ def test_daily_shift_is_played_from_home_without_affecting_the_campaign(tmp_path
     monkeypatch.setattr(of, "ROTATIONS", (of.DailyRotation(of.FIRST_DATE, of.ROTATIONS[0].levels[:1]),))
 
     async def play():
-        async with playing(tmp_path, won=True) as player:
+        async with playing(tmp_path, won=True, analysed=False) as player:
             app = player.app
             levels, chosen = app.progress._levels, app.campaign.level
             await player.press("tab")
             await player.until(lambda: quote("home.week-name") in player.text)
-            await player.press("t", "o")
+            await player.do("weeks", "daily_shifts")
             assert isinstance(app.screen, TonightScreen)
-            await player.press("y")
+            await player.do("share")
             await player.press("enter")
             assert isinstance(app.screen, BriefingScreen)
             drawn = shift_for_date(today())
             assert (app.campaign.level.id, drawn.seed in player.text) == (drawn.level, True)
             assert tr("week.daily-tag") in player.text.splitlines()[0]
-            await player.press("1", "enter")
+            await player.choose_strategy("raft")
+            await player.press("enter")
             assert isinstance(app.screen, ShiftScreen)
             assert player.shift.config.seed == drawn.seed
             await player.end_with(idle_result())
             assert tr("week.daily-tag") in player.text.splitlines()[0]
             assert daily_best(app.progress, today()).tries == 1
             assert app.progress._levels == levels
-            await player.press("s")
+            await player.do("retry")
             assert player.shift.config.seed == drawn.seed
-            await player.press("escape", "y")
+            await player.leave_shift()
             await player.until(lambda: isinstance(app.screen, HomeScreen))
             assert (app.campaign.level, app.campaign.level_tag) == (chosen, "")
 
@@ -59,7 +60,8 @@ def test_any_day_since_the_first_can_be_played(tmp_path, monkeypatch):
         async with playing(tmp_path, won=True) as player:
             await player.press("tab")
             await player.until(lambda: quote("home.week-name") in player.text)
-            await player.press("t", "o", "end")
+            await player.do("weeks", "daily_shifts")
+            await player.press("end")
             await player.until(lambda: str(of.FIRST_DATE) in player.text)
             await player.click(str(of.FIRST_DATE + timedelta(days=1)))
             await player.press("enter")

@@ -103,15 +103,24 @@ def test_every_step_fits(size, language, ink):
 @pytest.mark.slow
 async def test_the_first_launch_leads_through_the_tutorial_to_the_first_level(tmp_path):
     async with playing(tmp_path, size=(80, 24), tutorial=None) as player:
-        await player.press("w")
+        await player.do("write")
         assert "sent a copy" not in player.text
         await player.frames(4, real_us=1_000_000)
         assert "sent a copy" in player.text
-        await player.press("r", "c", "w", "r", "enter", "enter", "enter")
+        await player.do("read")
+        await player.press("c")  # the playground's key for a cut
+        await player.do("write", "read")
+        await player.press("enter", "enter", "enter")
         assert "6/13" in player.text  # enter does not choose
-        await player.press("2", "left", "1", "enter")
+        await player.do("answer")
+        await player.press("left")
+        await player.do("refuse")
+        await player.press("enter")
         assert "refused" in player.text
-        await player.press("2", "w", "h", "enter", "enter", "2", "1", "2", "enter", "enter")
+        await player.do("answer", "write")
+        await player.press("h", "enter", "enter")  # its key for a heal
+        await player.do("answer", "refuse", "answer")
+        await player.press("enter", "enter")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         assert player.app.campaign.level.id == next(
             level.id for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN
@@ -123,7 +132,8 @@ async def test_the_first_launch_leads_through_the_tutorial_to_the_first_level(tm
 @pytest.mark.parametrize(("keys", "option"), [("right", 0), ("tab down", 1), ("up", 1), ("right right left", 0)])
 async def test_arrows_and_tab_mark_an_option_and_enter_takes_it(tmp_path, keys, option):
     async with playing(tmp_path, size=(80, 24), tutorial=None) as player:
-        await player.press(*"wrcwr", *keys.split())
+        await player.do("write", "read", "cut", "write", "read")
+        await player.press(*keys.split())
         tutorial = player.app.screen.tutorial
         assert f"[{tutorial.step.actions[option].label}]" in player.text
         await player.press("enter")
@@ -134,7 +144,7 @@ async def test_arrows_and_tab_mark_an_option_and_enter_takes_it(tmp_path, keys, 
 @pytest.mark.parametrize("key", ["x", "w", "enter"])
 async def test_the_notice_for_a_wrong_key_covers_nothing(tmp_path, key):
     async with playing(tmp_path, size=(80, 24), tutorial=None, notifications=True) as player:
-        await player.press(*"wrcwr")
+        await player.do("write", "read", "cut", "write", "read")
         await player.frames(4, real_us=1_000_000)
         rows = player.text.splitlines()
         await player.press(key)

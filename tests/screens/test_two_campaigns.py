@@ -84,10 +84,10 @@ def test_home_opens_on_the_main_campaign_until_it_is_tried_and_then_on_the_last_
 async def test_one_key_switches_campaigns_and_keeps_the_stars(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         assert str(winning_result().score) in player.text
-        await player.press(*"c" * (len(load_catalogue().packs) - 1))
+        await player.do(*["other_campaign"] * (len(load_catalogue().packs) - 1))
         assert "SOLD OUT" in player.text
         assert "★ 0" in player.text
-        await player.press("c")
+        await player.do("other_campaign")
         assert "★ 2" in player.text
 
 

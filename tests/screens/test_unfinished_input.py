@@ -31,7 +31,7 @@ async def open_paused(player, strategy="raft"):
     await player.app.switch_screen(open_playground(player.app, state))
     await player.look()
     await player.frames(4, 1_000_000)
-    await player.press("space")
+    await player.pause()
     await wait_for_outlooks(player)
     return player.shift.move_input
 
@@ -115,7 +115,8 @@ async def test_every_prefix_in_a_forms_fields(tmp_path, monkeypatch, key):
         await open_paused(player)
         await player.press(key)
         if key == "R":
-            await player.press("down", "w")  # only a write has a value
+            await player.press("down")
+            await player.type_text("w")  # only a write has a value
         form, refusals = player.app.screen, 0
         for row in [row for row in form.form_state.rows if not row.choices_only]:
             before = form.form_state.text(row)

@@ -8,9 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.history_cursor import HistoryCursor
-from capgame.checkers.models import MODELS
 from capgame.cli.app import run
 from capgame.history.read import read_history
 from capgame.levels.catalogue import find_level
@@ -23,29 +21,10 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.viewers.history_screen import HistoryScreen
 from capgame.tui.viewers.recorded import replay_screen
 from capgame.views.share_code import CodeState
+from tests.support.history_viewer import history, judged
 from tests.support.players import Player, idle_result
 from tests.support.quotes import QuotableText, quote
 from tests.support.workers import lose_keeper
-
-# Two sessions on one key, with so many reads of another one between an old answer and what proves it.
-BETWEEN = 40
-
-
-def event(process: int, kind: str, f: str, key: str, value: int | None) -> str:
-    literal = "null" if value is None else value
-    return f'{{"process": {process}, "type": "{kind}", "f": "{f}", "key": "{key}", "value": {literal}}}'
-
-
-def history() -> str:
-    lines = [event(1, "invoke", "write", "x", 5), event(1, "ok", "write", "x", 5)]
-    for _ in range(BETWEEN):
-        lines += [event(3, "invoke", "read", "y", None), event(3, "ok", "read", "y", 0)]
-    return "\n".join([*lines, event(2, "invoke", "read", "x", None), event(2, "ok", "read", "x", 0)])
-
-
-def judged() -> HistoryScreen:
-    recorded, model = read_history(io.BytesIO(history().encode()), "it.jsonl"), MODELS["cas-register"]
-    return HistoryScreen("it.jsonl", model, model.check(recorded, CheckBudget(1_000)), recorded)
 
 
 async def shown(screen: HistoryScreen, tmp_path: Path, *keys: str) -> list[str]:

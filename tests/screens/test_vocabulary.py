@@ -45,3 +45,17 @@ async def test_an_old_key_works_as_it_was_rebound_but_is_not_listed(tmp_path):
         rows = dict(re.findall(r"^(\S+)  (.+)$", player.page_text, re.MULTILINE))
         assert (rows["w"], rows["Y"], rows["1–9"]) == (tr("whatif.help"), tr("keyhelp.share"), tr("keyhelp.retry-with"))
         assert not rows.keys() & {"K", "i", "o", "y", "space"}
+
+
+def actions_of(player, keys):
+    bindings = player.app.screen.active_bindings
+    return [bindings[key].binding.action for key in keys]
+
+
+@pytest.mark.slow
+async def test_the_old_keys_of_the_briefing_and_the_result_keep_their_actions(tmp_path):
+    async with playing(tmp_path, won=True, analysed=False) as player:
+        await player.press("enter")
+        assert actions_of(player, "iw") == ["hint", "watch"]
+        await player.end_with(idle_result())
+        assert actions_of(player, "seio") == ["retry", "details", "what_if", "case"]

@@ -150,7 +150,7 @@ async def test_a_small_terminal_gets_a_notice_until_it_is_enlarged(tmp_path):
 
 async def test_a_question_leaves_the_shift_visible_behind_it(tmp_path):
     async with playing(tmp_path) as player:
-        await player.press("space")
+        await player.resume()
         await player.frames(2)
         await player.press("ctrl+c")
         assert quote("game.quit-text") in player.text

@@ -64,7 +64,8 @@ async def test_arrows_step_through_suggestions_until_the_text_is_edited(tmp_path
         state, _ = await open_fault_form(player)
         await player.press("down", "right")
         assert state.answers["where"] == "n1 | *"
-        await player.press("end", "left", "left", "left", "n", "2", "space")
+        await player.press("end", "left", "left", "left")
+        await player.type_text("n2 ")
         assert state.answers["where"] == "n1 n2 | *"
         assert "cuts n1 and n2 off" in player.text
 
@@ -114,7 +115,8 @@ async def test_without_colour_the_current_field_and_row_stand_out(tmp_path, ink)
         assert "n1 | *" in reversed_text(player)
         assert "cut" not in reversed_text(player)
         assert player.text.isascii() == (ink is RenderMode.ASCII)
-        await player.press("ctrl+o", "down")
+        await player.do("settings")
+        await player.press("down")
         assert any(tr("settings.language") in text for text in reversed_text(player))
         assert player.text.isascii() == (ink is RenderMode.ASCII)
 
@@ -125,7 +127,7 @@ async def test_a_long_list_follows_its_highlight_and_a_second_click_chooses(tmp_
             file = tmp_path / f"level-{number}.yaml"
             file.write_text(new_level_text(file.stem))
             register_own_level(player.app.progress, file, file.stem)
-        await player.press("m")
+        await player.do("my_levels")
         screen = player.app.screen
         await player.press("end", "k")
         assert screen.rows.index == 28
@@ -140,14 +142,16 @@ async def test_a_long_list_follows_its_highlight_and_a_second_click_chooses(tmp_
 @pytest.mark.parametrize("desktop", [True, False])
 async def test_an_empty_list_offers_a_command_only_where_there_is_a_shell(tmp_path, desktop):
     async with playing(tmp_path, size=SMALL, won=True, platform=Platform(desktop=desktop)) as player:
-        await player.press("m", "down", "pagedown", "enter", "delete")
+        await player.do("my_levels")
+        await player.press("down", "pagedown", "enter")
+        await player.do("unlist")
         assert isinstance(player.app.screen, MyLevelsScreen)
         assert ("capgame new" in player.text) == desktop
 
 
 async def test_a_page_scrolls_to_its_end_and_needs_the_minimum_size(tmp_path):
     async with playing(tmp_path, size=SMALL, won=True) as player:
-        await player.press("question_mark")
+        await player.do("help")
         await player.until(lambda: tr("keys.scroll") in player.text.splitlines()[-1])
         assert quote("help.settle-word") not in player.text
         await player.press("end")
@@ -185,7 +189,8 @@ async def test_a_briefing_that_does_not_fit_scrolls_to_its_contract(tmp_path, si
         await player.press("tab")
         assert tr("keys.scroll") in player.text.splitlines()[-1]
         assert quote("screens.pay-with") not in player.text
-        await player.press("i", *["pagedown"] * 5)
+        await player.do("hint")
+        await player.press(*["pagedown"] * 5)
         assert quote("screens.pay-with") in player.text
         assert tr("screens.hint-of", number=1, most=len(screen.plan.chooser.hints)) in player.text
         await player.press("escape", "escape")
@@ -198,14 +203,15 @@ async def test_a_long_verdict_scrolls_and_starts_at_the_top_again(tmp_path):
     async with playing(tmp_path, size=SMALL, won=True) as player:
         await player.app.switch_screen(screen := MaelstromScreen(report.recording, report=report))
         screen.scene.verdict = [VerdictLine("", f"row {number}.") for number in range(50)]
-        await player.press("6", "down")
+        await player.do("page('verdict')")
+        await player.press("down")
         assert "row 0." not in player.text
         assert "row 1." in player.text
         await player.press(*["pagedown"] * 3)
         assert "row 49." in player.text
-        await player.press("1")
+        await player.do("page('map')")
         assert "row 49." not in player.text
-        await player.press("6")
+        await player.do("page('verdict')")
         assert "row 0." in player.text
 
 

@@ -22,6 +22,7 @@ from capgame.game.results.schema import RunResult
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_offers
+from capgame.moves import VERBS
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.reruns.jobs import Worker
@@ -35,7 +36,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.text import Text
 from tests.support.quotes import QuotableText, Quote
 from tests.support.results import make_result
-from tests.support.workers import SHARED_POOL
+from tests.support.workers import SHARED_POOL, HeldPool
 
 FRAME_US = 66_667
 SECOND_US = 1_000_000  # the frame length while waiting
@@ -143,6 +144,95 @@ class Player:
         for key in keys:
             await self.app._press_keys([key])
             await self.look()
+
+    async def do(self, *actions: str) -> None:
+        """Press the key of each action in turn.
+
+        Name an action by the end of its binding's id ("skip" for "shift.skip"), or else as the binding runs it
+        ("choose_again", "add_fault(2)").
+        """
+        for action in actions:
+            await self.press(self._key_for(action))
+
+    async def type_text(self, text: str) -> None:
+        await self.press(*text)
+
+    async def open_command_line(self) -> None:
+        await self.press("colon")
+
+    async def type_command(self, text: str) -> None:
+        """Open the command line and type the text, without submitting it."""
+        await self.open_command_line()
+        await self.type_text(text)
+
+    async def submit_command(self, text: str) -> None:
+        await self.type_command(text)
+        await self.press("enter")
+
+    async def begin_move(self, move: str) -> None:
+        """Press the keys of a verb and of any arguments, such as "route eu", without confirming the move."""
+        verb, *arguments = move.split()
+        await self.press(VERBS[verb].key)
+        await self.pick(*arguments)
+
+    async def pick(self, *arguments: str) -> None:
+        """Press the keys of the next arguments of the move that has been begun."""
+        for argument in arguments:
+            draft = self.shift.move_input.state.draft
+            assert draft is not None, f"no move is waiting for {argument!r}:\n{self.text}"
+            assert argument in draft.shortcuts, f"no key picks {argument!r}; the choices are {list(draft.shortcuts)}"
+            await self.press(draft.shortcuts[argument])
+
+    async def make_move(self, move: str) -> None:
+        """Press the keys of a move, such as "route eu n1", and confirm it."""
+        await self.begin_move(move)
+        await self.press("enter")
+
+    async def choose_strategy(self, name: str) -> None:
+        """Press the key of a strategy's card in the briefing of a level with one product."""
+        (product,) = self.app.screen.plan.chooser.products
+        keys = {card.name: card.key for card in product.cards}
+        assert name in keys, f"the briefing has no card for {name!r}; it has {list(keys)}"
+        await self.press(keys[name])
+
+    async def open_node_menu(self, node: str) -> None:
+        """Press the number of a node, such as "n2", in the playground."""
+        await self.press(node.removeprefix("n"))
+
+    async def choose(self, label: str) -> None:
+        """Press the key of an entry of the open menu."""
+        keys = {entry.label: entry.key for entry in self.app.screen.entries if entry.key}
+        assert label in keys, f"the menu has no key for {label!r}; it has {list(keys)}"
+        await self.press(keys[label])
+
+    async def pause(self) -> None:
+        assert self.shift.live.running, "the clock is paused already"
+        await self.press("space")
+
+    async def resume(self) -> None:
+        assert not self.shift.live.running, "the clock is running already"
+        await self.press("space")
+
+    async def leave_shift(self) -> None:
+        """Ask to leave the shift, and confirm it."""
+        await self.press("escape")
+        await self.confirm_leaving()
+
+    async def confirm_leaving(self) -> None:
+        await self.press("y")
+
+    def _key_for(self, action: str) -> str:
+        """Return the first default key of the action on the current screen. Fail if the action has none now."""
+        screen = self.app.screen
+        bindings = {key: active.binding for key, active in screen.active_bindings.items() if active.enabled}
+        by_action = [key for key, binding in bindings.items() if binding.action == action]
+        by_id = [key for key, binding in bindings.items() if (binding.id or "").endswith(f".{action}")]
+        if keys := by_id or by_action:
+            matches = {bindings[key].action for key in keys}
+            assert len(matches) == 1, f"{action!r} is ambiguous; name one of {sorted(matches)}"
+            return keys[0]
+        available = sorted({f"{binding.id}: {binding.action}" for binding in bindings.values()})
+        raise AssertionError(f"{type(screen).__name__} has no key for {action!r} now; it has {available}")
 
     async def burst(self, text: str) -> None:
         """Send all keys at once, as a terminal does with what was typed while the game was busy."""
@@ -255,7 +345,7 @@ CONSOLE_OPEN = replace(FIRST_CUT, moves=replace(FIRST_CUT.moves, from_page=False
 async def playing(
     folder: Path, *, size: tuple[int, int] = (120, 40), won: bool = False, options: PlayerOptions | None = None,
     level: Level | None = None, projected: bool = False, home: bool = False, chosen: bool = True,
-    notifications: bool = False, **more: Any,
+    notifications: bool = False, analysed: bool = True, **more: Any,
 ) -> AsyncIterator[Player]:  # fmt: skip
     """Open the game on a shift of `level` (The First Cut by default), or on the home screen with `won` or `home`.
 
@@ -264,6 +354,9 @@ async def playing(
     `won` records an earlier win. `chosen` preselects the first offer that can win. `projected` starts the background
     process that projects the score. Without `options`, the game uses the stepped kernel and doesn't prepare rewinds;
     with them, it runs as it does for a player.
+
+    With `analysed=False` the analysis worker never answers, so a result stays as it opens, without its account, rows
+    and advice. That saves many runs in a test that only passes through the result.
     """
     progress = Progress(folder)
     if won:
@@ -280,7 +373,7 @@ async def playing(
         app.campaign.set_plan(
             next((name for name in offers if name in winning_offers(app.campaign.level)), offers[0]), {}
         )
-    app.scheduler.adopt(Worker.ANALYSIS, SHARED_POOL)
+    app.scheduler.adopt(Worker.ANALYSIS, SHARED_POOL if analysed else HeldPool())
     if not projected:
         app.projector.stop()
     async with app.run_test(size=size, notifications=notifications) as pilot:

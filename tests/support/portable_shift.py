@@ -17,11 +17,12 @@ from tests.support import players
 
 async def play(saves):
     async with players.playing(saves, options=PlayerOptions(ink=RenderMode.FULL), projected=True) as player:
-        await player.press("space")
+        await player.resume()
         await player.until_it_stops()
         await player.press("left")
         await player.until(lambda: isinstance(player.app.screen, LookBackScreen) and player.app.screen.view is not None)
-        await player.press("escape", "r", "e", "1", "enter")
+        await player.press("escape")
+        await player.make_move("route eu n1")
         await player.until_it_is_over()
         result = player.app.screen._result
         await player.until(lambda: str(result.score) in player.text)
