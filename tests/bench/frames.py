@@ -29,7 +29,7 @@ from yardstick import with_slowdown
 ROOT = Path(__file__).parents[2]
 FPS = 15
 LIMITS = {"first_frame": ("best_s", 0.6), "at_120x40": ("cpu_ms_a_frame", 6.0)}  # on the reference machine
-SHIFT_MARKER = b"CALL"  # part of the headline at 0:00
+SHIFT_MARKER = b"so far"  # the label of the meters in a shift
 TUTORIAL_MARKER = b"TUTORIAL"  # a first launch opens on the tutorial
 # The same game with every frame going through Textual's compositor.
 WITHOUT_DIRECT_UPDATES = """
