@@ -166,7 +166,10 @@ def test_the_lint_passes_the_main_campaign():
         reports = list(lint_levels(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN), pool, OutcomeCache(None)))
     findings = [(report.level.id, finding.tried, finding.is_note) for report in reports for finding in report.findings]
     # That plan wins each of the level's nights, but not with three stars.
-    assert findings == [("skeleton-crew", "the fix for long-detour", True)]
+    other_plan = ("skeleton-crew", "the fix for long-detour", True)
+    # These harms can't happen there, but the prices are part of the released level's hash.
+    idle_prices = [("anybody-home", f"score.prices.{kind}", True) for kind in ("diverged-write", "lost-write")]
+    assert sorted(findings) == [*idle_prices, other_plan]
     assert build_pack_report(reports).warnings == ()
 
 
