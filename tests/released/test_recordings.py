@@ -380,6 +380,7 @@ def test_released_rival_of_a_week_still_loads():
         ("b57e081e", [("n3", "write", True), ("n1", "write", True), ("n3", "read", False)]),
         ("854b686b", [("n1", "write", False), ("n1", "read", True), ("n3", "write", True), ("n3", "read", False)]),
         ("52aa69a7", [("n3", "write", False), ("n1", "read", True), ("n3", "read", True)]),
+        ("80af6014", [("n3", "write", True), ("n1", "write", True), ("n3", "read", False)]),
     ],
 )
 def test_released_experiment_gives_the_same_answers_as_a_draft_a_file_and_a_code(commit, expected):
@@ -420,3 +421,9 @@ def test_released_save_keeps_a_planned_run(commit, level, score, moves):
     campaign = Campaign(find_level(level), Progress(Path(__file__).parent / commit / "save"))
     _, result = replay_best_run(campaign.best_run, campaign.level)
     assert (result.score, list(result.script)) == (score, moves)
+
+
+def test_released_save_keeps_the_placement_of_its_best_run():
+    campaign = Campaign(find_level("moving-day"), Progress(Path(__file__).parent / "80af6014" / "save"))
+    _, result = replay_best_run(campaign.best_run, campaign.level)
+    assert (result.score, result.knobs["place"]) == (720, "west:1 mid:0 east:2")

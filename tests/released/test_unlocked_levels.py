@@ -31,6 +31,15 @@ OPENED = {
         "man-overboard",
     },
     "52aa69a7": {"sold-out", "the-like-button", "nothing-is-broken"},
+    "80af6014": {
+        "sold-out",
+        "the-like-button",
+        "nothing-is-broken",
+        "moving-day",
+        "keep-the-receipt",
+        "mind-the-gap",
+        "rolling-blackouts",
+    },
 }
 OPENED_ON_CALL = {"52aa69a7": {"first-cut", "two-rooms", "the-last-two-seconds"}}
 load_once = cache(load_catalogue)
