@@ -41,7 +41,10 @@ OPENED = {
         "rolling-blackouts",
     },
 }
-OPENED_ON_CALL = {"52aa69a7": {"first-cut", "two-rooms", "the-last-two-seconds"}}
+OPENED_ON_CALL = {
+    "52aa69a7": {"first-cut", "two-rooms", "the-last-two-seconds"},
+    "80af6014": {"first-cut", "two-rooms"},
+}
 load_once = cache(load_catalogue)
 
 
