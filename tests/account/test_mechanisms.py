@@ -40,7 +40,7 @@ def test_a_read_quorum_that_no_side_has_is_named_although_the_write_quorum_is_sm
     text = small_level(strategies="{quorum: {r: 3, w: 2}}", workload=workload)
     views = views_of(run_level(load_text(text), traced=False))
     failed = next(view for view in views if not view.is_wrong_answer)
-    assert failed.item.reason.needed == 3
+    assert tr("account.needs-read", needed=3) in failed.why
 
 
 def test_quorums_that_do_not_overlap_are_named_with_their_sizes():

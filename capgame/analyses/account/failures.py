@@ -234,12 +234,15 @@ def _too_few_running(service: Service, state: ClusterState) -> Iterator[Reason]:
 def _small_quorum(service: Service, state: ClusterState, op: Operation, node: str) -> Iterator[Reason]:
     """Yield a reason if every node has every key, and the coordinator reaches fewer than R or W of them."""
     knobs = service.cluster.knobs
-    is_read = op.f in READ_OPERATIONS
-    needed = knobs.get("r" if is_read else "w")
-    if not service.inspector.reads_from_quorum or not isinstance(needed, int) or knobs.get("n") != len(state.members):
+    read_quorum = knobs.get("r")
+    write_quorum = knobs.get("w")
+    if not (isinstance(read_quorum, int) and isinstance(write_quorum, int)):
         return
-    if op.f not in BLIND_UPDATES or knobs.get("conflict") == "siblings":  # such an update reads first
-        needed = max(needed, knobs.get("r", needed))
+    if not service.inspector.reads_from_quorum or knobs.get("n") != len(state.members):
+        return
+    reads_first = op.f not in BLIND_UPDATES or knobs.get("conflict") == "siblings"
+    is_read = op.f in READ_OPERATIONS or (reads_first and read_quorum > write_quorum)
+    needed = read_quorum if is_read else write_quorum
     running = [name for name in state.members if state.nodes[name].outage not in STOPPED]
     reached = sum(not state.is_cut(node, name) for name in running)
     if node in running and reached < needed and service.is_connected(op.group, node):
