@@ -23,7 +23,7 @@ _LINE_END = re.compile(r"\r\n|\r|\n")
 # Before a time and a verb: `MOVE_SEPARATOR`, its ASCII form, or the comma of `capgame diff`.
 _BETWEEN_MOVES = re.compile(r"(?:\s[·.]|,)\s+(?=[0-9][0-9a-z.:]*\s+[a-z]|page\s+[0-9])")
 # A move as a sentence tells it: "freeze n3 at 0:24; thaw n3 at 0:35".
-_TIME_LAST = re.compile(r"(?:^|;)\s*([a-z][^;]*?) at ([0-9]+:[0-9]{2}(?:\.[0-9]+)?)")
+_TIME_LAST = re.compile(r"([a-z][^:]*) at ([0-9]+:[0-9]{2}(?:\.[0-9]+)?)\.?")
 
 
 def parse_move(text: str, thing: str = "move") -> Move:
@@ -31,9 +31,6 @@ def parse_move(text: str, thing: str = "move") -> Move:
     words = text.split()
     if not words:
         raise BadInput(Problem(thing, text, tr("moves.empty"), tr("moves.for-example", example=EXAMPLE_MOVE)))
-    if _TIME_LAST.search(text):
-        usage = ", ".join(f"{at} {move}" for move, at in _TIME_LAST.findall(text))
-        raise BadInput(Problem(thing, text, tr("moves.time-first"), tr("moves.write-usage", usage=usage)))
     at = None
     if split_time(text)[0]:
         at = parse_shown_instant(words.pop(0), tr("moves.time-of", thing=thing))
@@ -56,6 +53,7 @@ def parse_immediate_move(text: str) -> Move:
 
 def parse_timed_move(text: str, thing: str = "move") -> Move:
     """Parse a move that must have a time. Raises BadInput."""
+    _reject_time_at_end(text, thing)
     move = parse_move(text, thing)
     if move.at is None:
         advice = tr("moves.for-example", example=f"16s {move.text}")
@@ -100,6 +98,14 @@ def parse_move_script(text: str, name: str, rings: Sequence[int] = ()) -> tuple[
     if problems:
         raise BadInput(*problems)
     return tuple(moves)
+
+
+def _reject_time_at_end(text: str, thing: str) -> None:
+    """Raise BadInput with the right spelling if the whole text is moves that were copied from a sentence."""
+    matches = [_TIME_LAST.fullmatch(part.strip()) for part in re.split("[;,]", text)]
+    moves = [f"{match[2]} {match[1]}" for match in matches if match]
+    if len(moves) == len(matches):
+        raise BadInput(Problem(thing, text, tr("moves.time-first"), tr("moves.write-usage", usage=", ".join(moves))))
 
 
 def _without_label(line: str) -> str:

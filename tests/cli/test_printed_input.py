@@ -7,7 +7,7 @@ import pytest
 from capgame.cli.run_options import split_inline_moves
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
-from capgame.i18n import using_language
+from capgame.i18n import tr, using_language
 from capgame.levels.campaign import position_label
 from capgame.levels.catalogue import find_level, load_main_campaign, name_for_number
 from capgame.levels.loader import load_text
@@ -96,6 +96,13 @@ def test_moves_copied_from_a_sentence_get_advice_that_works(tmp_path):
     advised = " ".join(refused.stderr.split()).partition(" try ")[2]
     moves = json.loads(capgame(*command, advised).stdout)["moves"]
     assert [move["at_us"] for move in moves] == [2_000_000, 4_500_000]
+
+
+@pytest.mark.parametrize("text", ["freeze n3 at 0:02 and thaw n3 at 0:04", "2s freeze n3; thaw n3 at 0:04"])
+def test_no_spelling_is_advised_that_would_drop_a_move(text):
+    with pytest.raises(BadInput) as refusal:
+        parse_timed_move(text)
+    assert tr("moves.time-first") not in str(refusal.value)
 
 
 def test_every_number_on_the_home_screen_names_its_level():
