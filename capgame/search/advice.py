@@ -24,11 +24,17 @@ def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> 
     """Explain what went wrong, and measure the edits that would help."""
     diagnosis = diagnose_result(level, result, pool)
     remedies = find_remedies(level, result, diagnosis, pool, saved)
-    if diagnosis and diagnosis.edit:  # that edit would change all the figures
-        steps = [tr("search.not-enough"), *remedies] if remedies else []
-    else:
-        steps = [*filter(None, (*remedies, describe_idle_win(level, result), describe_other_promises(level, result)))]
-        if len(steps) > 1:
-            steps.insert(0, tr("search.alternatives"))
+    edits = list(remedies or ())
+    has_first_edit = bool(diagnosis and diagnosis.edit)
+    if not has_first_edit:  # that edit would change all the figures
+        edits += filter(None, (describe_idle_win(level, result), describe_other_promises(level, result)))
+    steps = []
+    if has_first_edit and remedies is not None:
+        steps.append(tr("search.not-enough"))
+    if len(edits) > 1:
+        steps.append(tr("search.alternatives"))
+    if not edits and remedies is not None:
+        steps.append(tr("search.no-remedy"))
+    steps += edits
     steps.append(describe_kept_targets(level, result))
     return Advice(diagnosis, tuple(filter(None, steps)))

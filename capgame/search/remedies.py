@@ -36,19 +36,20 @@ CHOICE_RULES = ("choice", *IDLE_RULES)
 
 def find_remedies(
     level: Level, result: SearchResult, diagnosis: Diagnosis | None, pool: Pool, saved: SavedRuns
-) -> list[str]:
+) -> list[str] | None:
     """Return a paragraph for each edit that removes what stopped the search. Any one of them is enough.
 
-    If the diagnosis advises an edit, they come on top of that. A shipped level gets none.
+    If the diagnosis advises an edit, they come on top of that. None means that no edit was looked for, as in a
+    shipped level, or that none is needed.
     """
     if level.shipped or level.products or not result.plays:
-        return []
+        return None
     is_lost = result.targets in (SearchObstacle.PROMISE_UNMET, SearchObstacle.CONTRACT_BROKEN)
     if not (is_lost or lacks_useful_move(level, result)):
-        return []
+        return None
     first_edit = diagnosis.edit if diagnosis else None
     if first_edit and not is_lost:  # it changes which play is best
-        return []
+        return None
     finder = _RemedyFinder(first_edit.apply(level) if first_edit else level, result, pool, saved)
     try:
         if is_lost:
@@ -56,7 +57,7 @@ def find_remedies(
         else:
             remedies = finder.for_a_lesson()
     except BadInput:  # the level can't take an edit, as when a play's claim names a contract that would go
-        return []
+        return None
     finally:
         finder.store_runs()
     return remedies
@@ -75,22 +76,21 @@ class _RemedyFinder:
         self._best = [standing.play.choices for standing in best_standings(level, result)]
         self._idle = [play.choices for play in result.plays if play.is_idle]
 
-    def for_a_win(self, *, has_other_promises: bool) -> list[str]:
+    def for_a_win(self, *, has_other_promises: bool) -> list[str] | None:
         """Advise a verb with which a play wins, and a `score` under which one of the known plays does."""
         tuner = self._tuner(self._level, [*self._best, *self._idle])
         if isinstance(tuner.propose([]), Targets):
-            return []
+            return None
         remedies = [self._advise_verb()]
-        if has_other_promises:  # those are advised instead, and have passed the lint too
-            return [*filter(None, remedies)]
-        remedies.append(self._advise_score(tuner))
-        return [*filter(None, remedies)] or [tr("search.no-remedy")]
+        if not has_other_promises:  # those are advised instead, and have passed the lint too
+            remedies.append(self._advise_score(tuner))
+        return [*filter(None, remedies)]
 
     def for_a_lesson(self) -> list[str]:
         """Advise a verb that beats idling, and making the choice of strategy the lesson if that matters."""
         idle = [ConfirmedPlay(play.choices, play.nights) for play in self._result.plays if play.is_idle]
         remedies = [self._advise_verb(beats=idle), self._advise_choice()]
-        return [*filter(None, remedies)] or [tr("search.no-remedy")]
+        return [*filter(None, remedies)]
 
     def store_runs(self) -> None:
         for level, runner in self._runners.values():
