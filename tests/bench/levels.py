@@ -42,7 +42,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3)
     options = parser.parse_intermixed_args()
     with trees_to_measure(options.against) as trees:
-        for level in options.levels or main_levels():
+        for level in options.levels or main_levels(trees):
             rounds = [[measure_cpu_s(tree, level) for tree in trees] for _ in range(options.rounds)]
             line = f"{level:22} {median(times[0] for times in rounds):.2f} s"
             if options.against:

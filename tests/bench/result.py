@@ -109,11 +109,13 @@ def measure_in(checkout: Path, name: str, *, no_fork: bool) -> Wait:
     return Wait(*json.loads(output))
 
 
-def main_levels() -> list[str]:
+def main_levels(trees: list[Path]) -> list[str]:
+    """Return the ids of the main line, without the levels that one of the trees lacks."""
     from capgame.levels.catalogue import load_all_levels
     from capgame.levels.level import MAIN_CAMPAIGN
 
-    return [level.id for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN and not level.branch]
+    ids = [level.id for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN and not level.branch]
+    return [name for name in ids if all((tree / "levels/main" / f"{name}.yaml").exists() for tree in trees)]
 
 
 def main() -> None:
@@ -127,7 +129,7 @@ def main() -> None:
     with trees_to_measure(options.against) as trees:
         for tree in trees:  # compile the code and cache the levels
             measure_in(tree, "sold-out", no_fork=options.no_fork)
-        for name in options.levels or main_levels():
+        for name in options.levels or main_levels(trees):
             rounds = []
             for _ in range(options.rounds):
                 rounds.append([measure_in(tree, name, no_fork=options.no_fork) for tree in trees])

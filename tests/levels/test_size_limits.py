@@ -99,6 +99,6 @@ def test_without_views_memory_grows_in_proportion_to_the_adds() -> None:
 
 @pytest.mark.parametrize(("seats", "warns"), [(2_000, False), (2_001, True)])
 def test_thousands_of_tickets_for_one_event_get_a_notice(seats, warns):
-    source = (Path(__file__).parents[1] / "bench" / "many-tickets.yaml").read_text("utf-8")
+    source = (Path(__file__).parent / "many-tickets.yaml").read_text("utf-8")
     level = load_text(source.replace("seats: 10000", f"seats: {seats}"))
     assert [warning.thing for warning in level.warnings] == ["workload"] * warns
