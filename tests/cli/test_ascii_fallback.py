@@ -18,7 +18,7 @@ def written(text, encoding):
     return stream.buffer.getvalue().decode(encoding)
 
 
-@pytest.mark.slow
+@pytest.mark.sampled
 @pytest.mark.parametrize("encoding", ["cp1252", "ascii", "cp437"])
 def test_a_run_has_ascii_meters_and_stars(encoding):
     stream = io.TextIOWrapper(io.BytesIO(), encoding)

@@ -26,7 +26,6 @@ processes.sys = types.SimpleNamespace(**vars(sys) | {"platform": "darwin"})
 """
 
 
-@pytest.mark.sampled
 @needs_posix
 @pytest.mark.parametrize("startup", ["", LIKE_MACOS], ids=["this system", "like macOS"])
 @pytest.mark.parametrize("name", ["SIGHUP", "SIGKILL"])

@@ -36,7 +36,6 @@ DROPS = "def copy(text): pass\ndef paste(): return 'older text'"  # as xclip doe
 MISSING = "def copy(text): raise RuntimeError"
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("pyperclip", "over_ssh", "size", "result"),
     [
