@@ -288,6 +288,7 @@ WORKLOAD = "{kind: register, keys: 8, reads: 60%}"
         (WORKLOAD, "{kind: tickets, seats: 20, list: 12.5%}", "reserve: 87.5%"),
         (WORKLOAD, "{kind: tickets, rooms: 20, reserve: 100%}", "seats: 20"),
         (WORKLOAD, "{kind: tickets, seats: 20, book: 70%, list: 30%}", "reserve: 70%"),
+        (WORKLOAD, "{kind: bank, accounts: 2, spend: 70%, balance: 30%}", "withdraw: 70%"),
         (WORKLOAD, "{kind: tickets, seats: 20, reserve: 70%, reads: 30%}", "list: 30%"),
         (WORKLOAD, "{seats: 20, reserve: 100%}", "kind: tickets"),
         ("reads: 60%", "read: 90%, write: 30%", "read: 75%, write: 25%"),

@@ -50,6 +50,7 @@ _OTHER_WORDS = {
     "plays": "tests",
     "expect": "assert asserts",
     "write": "writes",
+    "withdraw": "spend pay debit charge",
     "retry": "retries",
     # faults
     "cut": "split netsplit net-split network-partition split-brain between sides",
