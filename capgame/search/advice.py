@@ -9,7 +9,12 @@ from capgame.levels.level import Level
 from capgame.runtime.pools.base import Pool
 from capgame.search.diagnosis import Diagnosis, diagnose_result
 from capgame.search.frontier import SearchResult
-from capgame.search.messages import describe_idle_win, describe_kept_targets, describe_other_promises
+from capgame.search.messages import (
+    describe_idle_win,
+    describe_kept_targets,
+    describe_other_promises,
+    describe_stricter_winner,
+)
 from capgame.search.remedies import find_remedies
 from capgame.search.saved_runs import SavedRuns
 
@@ -27,7 +32,10 @@ def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> 
     edits = list(remedies or ())
     has_first_edit = bool(diagnosis and diagnosis.edit)
     if not has_first_edit:  # that edit would change all the figures
-        edits += filter(None, (describe_idle_win(level, result), describe_other_promises(level, result)))
+        edits.append(describe_idle_win(level, result))
+        edits.append(describe_other_promises(level, result))
+        edits.append(describe_stricter_winner(level, result))
+    edits = list(filter(None, edits))
     steps = []
     if has_first_edit and remedies is not None:
         steps.append(tr("search.not-enough"))

@@ -13,9 +13,9 @@ from capgame.lint.promises import PROMISE_NAMES, SHARES, THIRD_STAR_MIN, Promise
 from capgame.search.by_cause import describe_by_cause
 from capgame.search.edits import edit_of_targets
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
-from capgame.search.ownership import TargetOwners
+from capgame.search.ownership import TargetOwners, without_found_promises
 from capgame.search.standings import IDLE_RULES, best_standings, lacks_useful_move
-from capgame.search.targets import SearchObstacle
+from capgame.search.targets import ConfirmedPlay, SearchObstacle, propose_targets
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
 SEARCHED_RULES = ("winnable", "plays")  # the lint's advice on these is to search
@@ -73,6 +73,27 @@ def describe_idle_win(level: Level, result: SearchResult) -> str:
             edit = edit_of_targets(level, {name: raised.texts[name]})
             return tr("search.idle-wins", offer=idle.offer, edit=edit.describe(level))
     return ""
+
+
+def describe_stricter_winner(level: Level, result: SearchResult) -> str:
+    """If the reference wins only because the search lowered `correctness`, name promises that let another offer win.
+
+    Only the author knows which of the two the level is meant to teach.
+    """
+    targets = result.targets
+    start = Promises.of_level(without_found_promises(level))
+    if isinstance(targets, SearchObstacle) or targets.promises.correctness >= start.correctness:
+        return ""
+    offer = targets.reference.offer
+    lost = [night for play in result.plays if play.choices == targets.reference for night in play.nights]
+    if all(night.correctness >= start.correctness for night in lost):
+        return ""
+    others = [ConfirmedPlay(play.choices, play.nights) for play in result.plays if play.offer != offer]
+    stricter = propose_targets(others, start, lost, kept=("correctness",))
+    if isinstance(stricter, SearchObstacle) or weak_promises(stricter.promises):
+        return ""
+    edit = edit_of_targets(level, stricter.promises.texts).describe(level)
+    return tr("search.stricter-winner", offer=offer, other=stricter.reference.offer, edit=edit)
 
 
 def describe_other_promises(level: Level, result: SearchResult) -> str:

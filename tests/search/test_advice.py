@@ -171,6 +171,27 @@ def test_no_promise_is_made_weak_just_to_let_another_strategy_win():
     assert not result.won
 
 
+QUOTA = """
+capgame: 1
+id: mine
+cluster: {regions: {science: {nodes: n1 n2, clients: 10/s}, arts: {nodes: n3, clients: 10/s}}}
+strategies: [crdt, escrow]
+workload: {kind: bank, accounts: 6, opening: 300, balance: 20%, withdraw: 80%}
+duration: 40s
+faults: [{at: 8s, for: 22s, cut: science | arts}]
+score: {uptime: 90%, model: eventual}
+lesson: {choice: on}
+"""
+
+
+def test_a_winner_by_a_lowered_promise_comes_with_the_promises_for_the_other_strategy():
+    output = search(QUOTA, "--write").stdout
+    assert run_level(load_file(FILE), strategy="crdt").result.won
+    search(follow(FILE.read_text(), output, "If escrow is meant"), "--write")
+    level = load_file(FILE)
+    assert [run_level(level, strategy=name).result.won for name in ("crdt", "escrow")] == [False, True]
+
+
 def test_the_lint_advises_no_promise_that_the_reference_would_break():
     text = small_level(workload="tickets, seats: 30, reserve: 100%", score="correctness: 10%, stars: [510, 520]")
     text = text.replace("id: small", "id: mine")
