@@ -13,6 +13,9 @@ pytestmark = pytest.mark.slow
 
 CTRL_Q, CTRL_Z = b"\x11", b"\x1a"
 FIRST_SCREEN = tr("tutorial.no-price")
+# Bracketed paste is turned on after raw mode. The alternate screen comes before it, when the terminal would still take
+# ctrl+q for flow control and discard it.
+READY_FOR_KEYS = "\x1b[?2004h"
 # Runs the game as a job. Each time that it stops, the shell gives the next of its commands. Unlike bash, it doesn't
 # repair the terminal's settings.
 SHELL = """
@@ -75,7 +78,7 @@ def test_a_stopped_game_can_be_killed_where_background_output_stops_a_job(tmp_pa
 @pytest.mark.parametrize("way", ["ctrl+z", "SIGTSTP"])
 def test_a_game_in_the_background_waits_for_the_foreground(tmp_path, way):
     terminal = stop_game(tmp_path, way, "bg", "fg")
-    assert terminal.shows("\x1b[?1049h")
+    assert terminal.shows(READY_FOR_KEYS)
     terminal.type(CTRL_Q)
     assert terminal.ended()[0] == 0
 
@@ -87,7 +90,7 @@ def test_continuing_a_running_game_keeps_the_users_settings_for_the_exit(tmp_pat
     games_settings = termios.tcgetattr(terminal._end)
     termios.tcsetattr(terminal._end, termios.TCSANOW, terminal._before)
     os.kill(terminal.process, signal.SIGCONT)
-    assert terminal.shows("\x1b[?2004h")
+    assert terminal.shows(READY_FOR_KEYS)
     assert termios.tcgetattr(terminal._end) == games_settings
     terminal.type(CTRL_Q)
     assert terminal.ended()[0] == 0
