@@ -104,8 +104,11 @@ def _reject_time_at_end(text: str, thing: str) -> None:
     """Raise BadInput with the right spelling if the whole text is moves that were copied from a sentence."""
     matches = [_TIME_LAST.fullmatch(part.strip()) for part in re.split("[;,]", text)]
     moves = [f"{match[2]} {match[1]}" for match in matches if match]
-    if len(moves) == len(matches):
-        raise BadInput(Problem(thing, text, tr("moves.time-first"), tr("moves.write-usage", usage=", ".join(moves))))
+    if len(moves) < len(matches):
+        return
+    for move in moves:
+        parse_move(move, thing)  # a spelling that has another mistake would be refused in its turn
+    raise BadInput(Problem(thing, text, tr("moves.time-first"), tr("moves.write-usage", usage=", ".join(moves))))
 
 
 def _without_label(line: str) -> str:

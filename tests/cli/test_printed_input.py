@@ -105,6 +105,14 @@ def test_no_spelling_is_advised_that_would_drop_a_move(text):
     assert tr("moves.time-first") not in str(refusal.value)
 
 
+@pytest.mark.parametrize("text", ["freze n3 at 0:24", "freeze n3 at 0:02; thaw at 0:04"])
+def test_a_mistyped_move_from_a_sentence_is_named_instead_of_advised(text):
+    with pytest.raises(BadInput) as refusal:
+        parse_timed_move(text)
+    assert tr("moves.time-first") not in str(refusal.value)
+    assert ("did you mean freeze" if "freze" in text else "thaw NODE") in str(refusal.value)
+
+
 def test_every_number_on_the_home_screen_names_its_level():
     levels = load_main_campaign().levels
     assert [name_for_number(position_label(level)) for level in levels] == [level.id for level in levels]
