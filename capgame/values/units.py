@@ -231,7 +231,7 @@ def _unit_symbol(word: str) -> str:
 
 
 def _share_advice(body: str) -> str:
-    if not _BARE_NUMBER.fullmatch(body):
+    if not _BARE_NUMBER.fullmatch(body) or Decimal(body) > 100:
         return tr("moves.for-example", example="70%")
     # Read 0.7 as a fraction (70%), and 70 or 1.5 as a percentage without its sign.
     number = Decimal(body)

@@ -290,7 +290,12 @@ WORKLOAD = "{kind: register, keys: 8, reads: 60%}"
         (WORKLOAD, "{kind: tickets, seats: 20, book: 70%, list: 30%}", "reserve: 70%"),
         (WORKLOAD, "{kind: bank, accounts: 2, spend: 70%, balance: 30%}", "withdraw: 70%"),
         (WORKLOAD, "{kind: tickets, seats: 20, reserve: 70%, reads: 30%}", "list: 30%"),
+        (WORKLOAD, "{kind: bank, accounts: 2, balance: 300, withdraw: 100%}", "opening: 300"),
+        (WORKLOAD, "{kind: bank, accounts: 2, balance: 30, withdraw: 70%}", "balance: 30%"),
         (WORKLOAD, "{seats: 20, reserve: 100%}", "kind: tickets"),
+        ("duration: 20s", "duration: 20s\nusers: 7/s", "clients: 7/s"),
+        ("duration: 20s", "duration: 20s\ndebrief: {nouns: {people: a guard}}", "write: a guard"),
+        ("model: linearizable", "contracts: [no-lost-adds]", "[no-lost-writes]"),
         ("reads: 60%", "read: 90%, write: 30%", "read: 75%, write: 25%"),
         ("reads: 60%", "read: 0%, write: 0%", "read: 100%"),
         ("reads: 60%", "reads: 60%, writes: 40%", "reads: 60%"),
@@ -319,6 +324,33 @@ def test_one_mistake_gets_one_error_whose_advice_mends_it_at_once(right, mistake
     mended = follow(problem, text)
     assert problems_of(mended) == ()
     assert result in mended
+
+
+@pytest.mark.parametrize(
+    ("workload", "shares"),
+    [
+        ("{kind: counter, reads: 70%}", {"read": 700_000, "add": 300_000}),
+        ("{kind: bank, accounts: 2, balance: 300, spend: 80%, reads: 20%}", {"withdraw": 800_000, "balance": 200_000}),
+    ],
+)
+def test_a_workload_with_several_mistakes_is_mended_in_one_round(workload, shares):
+    text = LEVEL.replace(WORKLOAD, workload)
+    for problem in reversed(problems_of(text)):  # an edit moves only the text after it
+        text = follow(problem, text)
+    assert {name: ppm for name, ppm in load_text(text).workload.shares if ppm} == shares
+
+
+def test_no_share_above_the_whole_is_advised():
+    (problem,) = problems_of(LEVEL.replace("reads: 60%", "reads: 300"))
+    assert "300%" not in problem.advice
+
+
+def test_a_harm_that_no_contract_covers_gets_a_price_that_the_level_accepts():
+    bank = LEVEL.replace(WORKLOAD, "{kind: bank, accounts: 2, withdraw: 100%}")
+    (problem,) = problems_of(bank.replace("model: linearizable", "contracts: [no-overdrafts]"))
+    level = load_text(bank.replace("model: linearizable", re.search("`(prices: .*?)`", problem.advice)[1]))
+    assert [kind for kind, _ in level.score.prices] == ["overdraft"]
+    assert not level.warnings
 
 
 @pytest.mark.parametrize(

@@ -22,6 +22,7 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import ENGLISH, join_names, tr, using_language
 from capgame.levels.schema.cluster_advice import cluster_advice
 from capgame.levels.schema.keys import key_rows
+from capgame.levels.schema.noun_advice import noun_advice
 from capgame.levels.schema.suggestions import key_for_value, suggest_key, suggest_known_key
 from capgame.levels.schema.vocabulary import SCORE_SYNONYMS
 from capgame.levels.yaml.tree import (
@@ -35,6 +36,7 @@ from capgame.levels.yaml.tree import (
 )
 from capgame.levels.yaml.writer import format_flow
 from capgame.values.wire import wire_name
+from capgame.workloads import WORKLOADS
 
 if TYPE_CHECKING:
     from pydantic import ValidationError
@@ -165,13 +167,13 @@ def _translate_error_detail(
     elif error_type == "extra_forbidden":
         parent = node_at(tree, loc[:-1])
         assert isinstance(parent, YamlMapping), "only mappings have keys"
-        yield locate_problem(parent.key_marks[str(loc[-1])], _unknown_key_problem(cls, loc, parent), name)
+        yield locate_problem(parent.key_marks[str(loc[-1])], _unknown_key_problem(cls, loc, parent, tree), name)
     else:
         node = node_at(tree, loc)
         if error_type == "tuple_type":
             advice = _list_advice(node, loc)
         else:
-            advice = cluster_advice(tree, node, loc) or _mapping_advice(cls, node, loc)
+            advice = cluster_advice(tree, node, loc) or noun_advice(tree, node, loc) or _mapping_advice(cls, node, loc)
         problem = Problem(path, _abbreviate_node(node), _expected_container(error_type), advice)
         yield locate_problem(node.mark, problem, name)
 
@@ -243,7 +245,7 @@ def _missing_key_problem(cls: type, loc: KeyPath, name: str) -> Problem:
     return Problem(subject, "", tr("loader.missing", key=key), tr("loader.add", example=f"{key}: {example}"))
 
 
-def _unknown_key_problem(cls: type, loc: KeyPath, parent: YamlMapping) -> Problem:
+def _unknown_key_problem(cls: type, loc: KeyPath, parent: YamlMapping, tree: YamlMapping) -> Problem:
     """Return the problem for the unknown key at `loc`, with advice on what its author probably meant."""
     parent_path = format_key_path(loc[:-1])
     expected = (
@@ -263,7 +265,22 @@ def _unknown_key_problem(cls: type, loc: KeyPath, parent: YamlMapping) -> Proble
         meant = "deadline"  # anywhere else it is the network's `rtt`
     if meant != key and meant in parent:
         return Problem("key", key, expected, tr("spelling.same-key", key=key, other=meant))
-    return Problem("key", key, expected, suggest_key(meant, known, parent, _nearest_first(_key_paths(cls), loc[0])))
+    foreign = _paths_of_other_workloads(tree)
+    elsewhere = _nearest_first((path for path in _key_paths(cls) if path not in foreign), loc[0])
+    return Problem("key", key, expected, suggest_key(meant, known, parent, elsewhere))
+
+
+def _paths_of_other_workloads(tree: YamlMapping) -> set[str]:
+    """Return the paths that only other kinds of workload have, such as a feed's `workload.users`."""
+    kind = str(node_at(tree, ("workload", "kind")))
+    if kind not in WORKLOADS:
+        return set()
+    keys = {
+        name: {*workload.operations, *(parameter.name for parameter in workload.parameters)}
+        for name, workload in WORKLOADS.items()
+    }
+    others = set().union(*keys.values()) - keys[kind]
+    return {f"{parent}.{key}" for key in others for parent in ("workload", "products.*.workload")}
 
 
 def _nearest_first(paths: Iterable[str], section: int | str) -> list[str]:

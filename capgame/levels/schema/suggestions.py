@@ -9,9 +9,10 @@ from __future__ import annotations
 import difflib
 from collections.abc import Collection, Iterable
 
+from capgame.checkers.contracts import CONTRACTS
 from capgame.errors import list_choices, suggest_name
-from capgame.i18n import tr
-from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, MODEL_NAMES, SCORE_SYNONYMS
+from capgame.i18n import join_names, tr
+from capgame.levels.schema.vocabulary import ANOMALY_NAMES, FAULT_SYNONYMS, MODEL_NAMES, SCORE_SYNONYMS
 
 KEY_SIMILARITY_MIN = 0.7
 TYPO_SIMILARITY_MIN = 0.75  # `rafr` is a typo, and `my-raft` is not
@@ -73,7 +74,7 @@ _OTHER_WORDS = {
     # workloads and switches
     "register": "kv key-value",
     "tickets": "stock inventory bookings reservations",
-    "bank": "balances money wallet",
+    "bank": "balances money wallet quota credit",
     "on": "yes y enabled 1",
     "off": "no n disabled 0",
 }
@@ -94,6 +95,16 @@ def suggest_strategy(name: str, known: Iterable[str]) -> str:
     if _our_word_for(name, names) or difflib.get_close_matches(name, names, cutoff=TYPO_SIMILARITY_MIN):
         return advice
     return tr("authoring.or-load", advice=advice)
+
+
+def suggest_contract(name: str, known: Iterable[str]) -> str:
+    """Return advice for an unknown contract. One that forbids a kind of anomaly gets a contract or price for it."""
+    anomaly = _plain(name).removeprefix("no-").removesuffix("s")
+    if anomaly not in ANOMALY_NAMES:
+        return suggest_word(name, known)
+    if covering := [contract for contract, kinds in CONTRACTS.items() if anomaly in kinds]:
+        return tr("errors.did-you-mean", names=join_names(covering, "or"))
+    return tr("spelling.price-instead", anomaly=anomaly)
 
 
 def suggest_key(key: str, known: Iterable[str], present: Collection[str], elsewhere: Iterable[str] = ()) -> str:

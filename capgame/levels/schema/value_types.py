@@ -9,7 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable
 from decimal import Decimal
-from typing import TYPE_CHECKING, Annotated, Any
+from functools import partial
+from typing import TYPE_CHECKING, Annotated, Any, TypeAlias
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
@@ -36,6 +37,8 @@ from capgame.values.units import MINUTE_US, WHOLE_PPM, format_duration, format_s
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
+
+Suggester: TypeAlias = Callable[[str, Iterable[str]], str]  # gives advice for an unknown word, from the known ones
 
 SLUG_MAX = 60
 LINE_MAX = 120
@@ -108,17 +111,18 @@ def duration_reader(low_us: int, high_us: int) -> Callable[[str], int]:
     return read
 
 
-def choice_type(words: Iterable[str], expected: str) -> ValueType:
+def choice_type(words: Iterable[str], expected: str, suggest: Suggester = suggest_word) -> ValueType:
     known = tuple(words)
     takes = ", ".join(map(as_inline_code, known))
-    return scalar_type(lambda text: read_choice(text, known, expected), enum_schema(known), takes, as_inline_code)
+    read = partial(read_choice, known=known, expected=expected, suggest=suggest)
+    return scalar_type(read, enum_schema(known), takes, as_inline_code)
 
 
-def read_choice(text: str, known: Iterable[str], expected: str) -> str:
+def read_choice(text: str, known: Iterable[str], expected: str, suggest: Suggester = suggest_word) -> str:
     """Return `text` if it is one of `known`; otherwise raise BadInput suggesting the closest."""
     words = tuple(known)
     if text not in words:
-        raise BadInput(Problem("", text, expected, suggest_word(text, words)))
+        raise BadInput(Problem("", text, expected, suggest(text, words)))
     return text
 
 

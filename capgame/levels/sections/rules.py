@@ -22,7 +22,7 @@ from capgame.levels.schema.json_schema import (
     or_list_schema,
 )
 from capgame.levels.schema.keys import ConvertedFrom, FileKey, SchemaExtras, ValueType
-from capgame.levels.schema.suggestions import suggest_word
+from capgame.levels.schema.suggestions import suggest_contract, suggest_word
 from capgame.levels.schema.value_types import (
     DURATION_MAX_US,
     DurationField,
@@ -333,7 +333,7 @@ class ScoreRules:
         ),
     ] = ()
     contracts: Annotated[
-        tuple[Annotated[str, choice_type(CONTRACT_NAMES, tr_lazy("loader.a-contract"))], ...],
+        tuple[Annotated[str, choice_type(CONTRACT_NAMES, tr_lazy("loader.a-contract"), suggest_contract)], ...],
         FileKey(
             "contracts",
             tr_lazy("reference.contracts", contracts=", ".join(map(as_inline_code, CONTRACT_NAMES))),

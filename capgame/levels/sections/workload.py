@@ -8,7 +8,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -32,7 +32,7 @@ from capgame.levels.schema.keys import ReferenceRow
 from capgame.levels.schema.suggestions import suggest_key, suggest_known_key
 from capgame.levels.schema.value_types import as_inline_code, read_choice, read_switch
 from capgame.levels.schema.vocabulary import ALL_OPERATIONS
-from capgame.levels.sections.workload_advice import example_shares, intended_key, shares_advice
+from capgame.levels.sections.workload_advice import example_shares, intended_key, misplaced_amount, shares_advice
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlSequence
 from capgame.values.units import WHOLE_PPM, format_share, parse_duration, parse_rate, parse_share, parse_whole_number
 from capgame.values.wire import wire
@@ -169,15 +169,19 @@ def _example_for(node: YamlNode) -> str:
 _LEVEL_KEYS_NEARBY = ("unit", "deadline", "duration")  # top-level keys that may seem to belong to the workload
 
 
-def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: DiagnosticCollector) -> list[str]:
-    """Record each unknown key. Return the keys that they stand for, which must not also be reported as missing."""
+def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: DiagnosticCollector) -> dict[str, str]:
+    """Record each unknown or mistaken key. Return them by the keys that they stand for, which are not missing."""
     known = workload_keys(workload)
-    taken = set(node)
+    misnamed: dict[str, str] = {}
+    for key, meant in misplaced_amount(node, workload).items():
+        misnamed[meant] = key
+        advice = tr("errors.did-you-mean", names=meant)
+        notes.note(node.key_marks[key], Problem("", key, tr("loader.an-amount-key"), advice))
+    taken = set(node) - set(misnamed.values())
     if READS_KEY in node and READS_KEY in known:
         taken.update(workload.operations)
     if taken.intersection(workload.operations):
         taken.add(READS_KEY)
-    misnamed: list[str] = []
     for key in node:
         if key in known:
             continue
@@ -187,7 +191,7 @@ def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: Dia
         elif READS_KEY in known and READS_KEY in node and suggest_known_key(key, ("write",)):
             advice = tr("spelling.reads-and-write")
         elif meant := intended_key(key, node, workload, free):
-            misnamed.append(meant)
+            misnamed[meant] = key
             advice = tr("errors.did-you-mean", names=meant)
         else:
             advice = suggest_key(str(key), free, node, _LEVEL_KEYS_NEARBY)
@@ -196,13 +200,13 @@ def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: Dia
 
 
 def _read_shares(
-    node: YamlMapping, workload: type[Workload], misnamed: Collection[str], notes: DiagnosticCollector
+    node: YamlMapping, workload: type[Workload], misnamed: Mapping[str, str], notes: DiagnosticCollector
 ) -> tuple[tuple[str, int], ...]:
     """Return each operation's share in ppm, in the workload's declaration order."""
     written = {
         operation: notes.within(f".{operation}").attempt(node[operation], parse_share)
         for operation in workload.operations
-        if operation in node
+        if operation in node and operation not in misnamed.values()
     }
     if READS_KEY in node and "write" in workload.operations:
         if written:
@@ -211,16 +215,17 @@ def _read_shares(
             )
         reads = notes.within(f".{READS_KEY}").attempt(node[READS_KEY], parse_share) or 0
         return ("read", reads), ("write", WHOLE_PPM - reads)
+    # A misnamed share counts as if it had been renamed, so that the total's problem comes in the same round.
+    for operation in workload.operations:
+        if operation in misnamed:
+            written[operation] = DiagnosticCollector().attempt(node[misnamed[operation]], parse_share)
     shares = tuple((operation, written.get(operation) or 0) for operation in workload.operations)
     if not written and len(shares) == 1:
         return ((shares[0][0], WHOLE_PPM),)  # the workload has only one operation
     if not written and "write" in workload.operations:
         return ("read", DEFAULT_READS_PPM), ("write", WHOLE_PPM - DEFAULT_READS_PPM)
     total = sum(ppm for _, ppm in shares)
-    if total == WHOLE_PPM:
-        return shares
-    is_reported = None in written.values() or any(name in workload.operations for name in misnamed)
-    if not is_reported:
+    if total != WHOLE_PPM and None not in written.values():
         given = {name: ppm for name, ppm in shares if name in written}
         notes.note(node.mark, _wrong_total_problem(given, workload))
     return shares

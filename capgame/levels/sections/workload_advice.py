@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from decimal import Decimal
 
 from capgame.i18n import join_names, tr
 from capgame.levels.schema.suggestions import suggest_known_key
@@ -55,6 +56,21 @@ def intended_key(key: str, node: YamlMapping, workload: type[Workload], free: Co
     elif value.isdigit():
         candidates = [parameter.name for parameter in workload.parameters[:1]]  # the first counts its things
     return next((name for name in candidates if name in free), "")
+
+
+def misplaced_amount(node: YamlMapping, workload: type[Workload]) -> dict[str, str]:
+    """Return an operation that is given a sum of money, with the parameter that was meant; or nothing.
+
+    A bank's `balance` is the share of its reads, so `balance: 300` stands for `opening: 300`.
+    """
+    read = _main_read(workload)
+    amount = str(node.get(read, "")).removeprefix("$")
+    if not (amount.isdecimal() and Decimal(amount) > 100):  # a smaller number may be a share without its sign
+        return {}
+    for parameter in workload.parameters:
+        if parameter.takes == "money" and parameter.name not in node:
+            return {read: parameter.name}
+    return {}
 
 
 def _main_update(workload: type[Workload]) -> str:
