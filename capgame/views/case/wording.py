@@ -41,7 +41,10 @@ class CaseWording:
             return self.place(side.region)
         if len(dict.fromkeys(self._service.cluster.geography.nodes.values())) == 1:
             return side.node
-        return tr("case.replica", place=self.place(side.region), node=side.nodes[0])
+        place = self.place(side.region)
+        if place.endswith("s"):  # "the dunes' n3"
+            return tr("case.replica-of-plural", place=place, node=side.nodes[0])
+        return tr("case.replica", place=place, node=side.nodes[0])
 
     def person(self, op: Operation) -> str:
         """Return who sent a request. Two customers never have the same noun."""
