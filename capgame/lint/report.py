@@ -10,6 +10,7 @@ from capgame.errors import BadInput
 from capgame.levels.level import Level
 from capgame.lint.findings import SCHEMA_RULE, LintFinding, schema_findings
 from capgame.lint.pack_rules import StrategyRecord, pack_warnings, strategy_standings
+from capgame.lint.placement_notes import placement_notes
 from capgame.lint.play_names import play_name_notes
 from capgame.lint.puzzle_rules import PuzzleAudit, find_skeleton_keys
 from capgame.lint.rules import NightStatistics
@@ -46,7 +47,7 @@ def unused_key_findings(level: Level) -> tuple[LintFinding, ...]:
         LintFinding(SCHEMA_RULE, warning.where, warning.thing, warning.complaint, is_note=True, advice=warning.advice)
         for warning in level.warnings
     )
-    return (*unused, *score_notes(level), *unit_notes(level), *play_name_notes(level))
+    return (*unused, *score_notes(level), *unit_notes(level), *play_name_notes(level), *placement_notes(level))
 
 
 def schema_only_report(level: Level) -> LintReport:

@@ -25,6 +25,7 @@ from capgame.levels.nights import cause_for_seed, draw_night, force_cause, seeds
 from capgame.levels.paging import page_calls, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
+from capgame.levels.yaml.writer import format_flow
 from capgame.lint.choice_rule import choice_trials, judge_choice
 from capgame.lint.findings import LintFinding, finding_for_run, finding_for_unwanted_win
 from capgame.lint.promises import THIRD_STAR_MIN, Promises, advise_easier, advise_harder, advise_raising
@@ -365,6 +366,8 @@ def _idle_win_advice(level: Level, outcomes: TrialOutcomes, idle: RunChoices) ->
     if level.products:
         return ""
     play = winning_reference(level, outcomes)
+    if play and trial_of_play(level, play) == idle and (advice := _other_lesson_advice(level, idle)):
+        return advice
     reference = outcomes[trial_of_play(level, play)] if play else None
     return advise_raising(Promises.of_level(level), outcomes[idle], reference)
 
@@ -391,6 +394,18 @@ def _no_lesson_advice(level: Level) -> str:
     return tr("linter.no-lesson-advice", verbs=", ".join(verbs) or "MOVE")
 
 
+def _other_lesson_advice(level: Level, reference: RunChoices) -> str:
+    """Name the lesson that fits a reference play which doesn't use the level's own. Return "" if none fits."""
+    lesson: dict[str, object] = {}
+    if reference.moves:
+        lesson["without"] = [*dict.fromkeys(parse_timed_move(text).verb for text in reference.moves)]
+    elif reference.knobs:
+        lesson["without"] = "plan"
+    if level.lesson.choice or (not lesson and len(level.offers) > 1):
+        lesson["choice"] = "on"
+    return tr("linter.other-lesson", lesson=format_flow(lesson)) if lesson else ""
+
+
 def _judge_lesson(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     """Yield a finding if the reference play doesn't use the lesson or wins without it, and a note if there is none."""
     if not (level.lesson.without or level.lesson.choice):
@@ -400,7 +415,9 @@ def _judge_lesson(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
         assert play is not None, "there is a trial only if there is a reference"
         omitted = tr("linter.its-plan") if level.lesson.without == PLAN_LESSON else join_with_and(level.lesson.without)
         if trial == trial_of_play(level, play):
-            yield LintFinding("lesson", play.where, tr("linter.without", what=omitted), tr("linter.same-play"))
+            tried = tr("linter.without", what=omitted)
+            advice = _other_lesson_advice(level, trial)
+            yield LintFinding("lesson", play.where, tried, tr("linter.same-play"), advice=advice)
         elif outcomes[trial].won:
             yield finding_for_unwanted_win(
                 level, "lesson", tr("linter.without", what=omitted), outcomes[trial], where=play.where

@@ -13,8 +13,9 @@ from capgame.search.messages import (
     describe_idle_win,
     describe_kept_targets,
     describe_other_promises,
-    describe_stricter_winner,
+    describe_single_region,
 )
+from capgame.search.other_winners import describe_stricter_winner, describe_weaker_winner
 from capgame.search.remedies import find_remedies
 from capgame.search.saved_runs import SavedRuns
 
@@ -34,7 +35,6 @@ def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> 
     if not has_first_edit:  # that edit would change all the figures
         edits.append(describe_idle_win(level, result))
         edits.append(describe_other_promises(level, result))
-        edits.append(describe_stricter_winner(level, result))
     edits = list(filter(None, edits))
     steps = []
     if has_first_edit and remedies is not None:
@@ -44,5 +44,9 @@ def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> 
     if not edits and remedies is not None:
         steps.append(tr("search.no-remedy"))
     steps += edits
+    if not has_first_edit:  # these are for an author who meant something else, so they are no alternatives to the edits
+        steps.append(describe_stricter_winner(level, result))
+        steps.append(describe_weaker_winner(level, result, pool, saved))
+    steps.append(describe_single_region(level, result))
     steps.append(describe_kept_targets(level, result))
     return Advice(diagnosis, tuple(filter(None, steps)))

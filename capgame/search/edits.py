@@ -22,19 +22,23 @@ class Edit:
 
     section: str
     keys: Mapping[str, Any]
+    drops_other_keys: bool = False
 
     def apply(self, level: Level) -> Level:
         """Return the edited level. Raises BadInput if that is invalid."""
         return load_text(replace_keys(level.source, {self.section: self._new_section(level)}), level.path)
 
     def describe(self, level: Level) -> str:
-        """Return what to write: some keys, or the whole section if the level lacks it or has it as a list."""
-        if not isinstance(read_layout(level.source).root.data.get(self.section), dict):
+        """Return what to write: some keys, or the whole section if they can't simply be added to it."""
+        is_mapping = isinstance(read_layout(level.source).root.data.get(self.section), dict)
+        if self.drops_other_keys or not is_mapping:
             return f"`{self.section}: {format_flow(self._new_section(level))}`"
         keys = [f"`{format_key(key)}: {format_flow(value)}`" for key, value in self.keys.items()]
         return tr("search.keys-under", keys=join_names(keys), section=self.section)
 
     def _new_section(self, level: Level) -> dict[str, Any]:
+        if self.drops_other_keys:
+            return dict(self.keys)
         written = read_layout(level.source).root.data.get(self.section)
         if not isinstance(written, dict):
             written = canonical_section(level, self.section)

@@ -5,17 +5,19 @@ from __future__ import annotations
 from dataclasses import replace
 from itertools import product
 
+from capgame.errors import with_advice
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.editing.found_targets import STARS, written_target_keys
 from capgame.levels.level import Level
 from capgame.levels.yaml.layout import read_layout
+from capgame.lint.placement_notes import only_region, spreading_advice
 from capgame.lint.promises import PROMISE_NAMES, SHARES, THIRD_STAR_MIN, Promises, weak_promises
-from capgame.search.by_cause import describe_by_cause
+from capgame.search.by_cause import describe_by_cause, keys_by_cause
 from capgame.search.edits import edit_of_targets
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
-from capgame.search.ownership import TargetOwners, without_found_promises
+from capgame.search.ownership import TargetOwners
 from capgame.search.standings import IDLE_RULES, best_standings, lacks_useful_move
-from capgame.search.targets import ConfirmedPlay, SearchObstacle, propose_targets
+from capgame.search.targets import SearchObstacle
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
 SEARCHED_RULES = ("winnable", "plays")  # the lint's advice on these is to search
@@ -75,25 +77,14 @@ def describe_idle_win(level: Level, result: SearchResult) -> str:
     return ""
 
 
-def describe_stricter_winner(level: Level, result: SearchResult) -> str:
-    """If the reference wins only because the search lowered `correctness`, name promises that let another offer win.
-
-    Only the author knows which of the two the level is meant to teach.
-    """
-    targets = result.targets
-    start = Promises.of_level(without_found_promises(level))
-    if isinstance(targets, SearchObstacle) or targets.promises.correctness >= start.correctness:
+def describe_single_region(level: Level, result: SearchResult) -> str:
+    if isinstance(result.targets, SearchObstacle) or level.placement is None or level.shipped:
         return ""
-    offer = targets.reference.offer
-    lost = [night for play in result.plays if play.choices == targets.reference for night in play.nights]
-    if all(night.correctness >= start.correctness for night in lost):
+    reference = result.targets.reference
+    region = only_region(level.placement, dict(reference.knobs))
+    if not region or keys_by_cause(reference):
         return ""
-    others = [ConfirmedPlay(play.choices, play.nights) for play in result.plays if play.offer != offer]
-    stricter = propose_targets(others, start, lost, kept=("correctness",))
-    if isinstance(stricter, SearchObstacle) or weak_promises(stricter.promises):
-        return ""
-    edit = edit_of_targets(level, stricter.promises.texts).describe(level)
-    return tr("search.stricter-winner", offer=offer, other=stricter.reference.offer, edit=edit)
+    return with_advice(tr("search.single-region", region=region), spreading_advice(level.placement, region))
 
 
 def describe_other_promises(level: Level, result: SearchResult) -> str:
@@ -125,7 +116,7 @@ def describe_cheap_stars(result: SearchResult) -> str:
 
 def describe_findings(level: Level, result: SearchResult) -> list[str]:
     """Word the lint's findings, without its advice to search, or its rules of thumb where remedies are measured."""
-    rules = (*SEARCHED_RULES, *(IDLE_RULES if lacks_useful_move(level, result) else ()))
+    rules = (*SEARCHED_RULES, *((*IDLE_RULES, "lesson") if lacks_useful_move(level, result) else ()))
     lines = []
     for finding in result.unmet:
         happened = finding.measured if finding.rule in rules else finding.happened

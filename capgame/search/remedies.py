@@ -152,14 +152,14 @@ class _RemedyFinder:
         return ""
 
     def _advise_choice(self) -> str:
-        """Advise `lesson.choice` if the same search then satisfies the lint that the choice matters.
+        """Advise `lesson.choice` as the only lesson, if the lint agrees after the same search that the choice matters.
 
         That may take other promises too, which the advice then names.
         """
         level = self._level
-        if level.lesson.choice or level.lesson.without or len(level.offers) == 1:
+        if (level.lesson.choice and not level.lesson.without) or len(level.offers) == 1:
             return ""
-        edit = Edit("lesson", {"choice": "on"})
+        edit = Edit("lesson", {"choice": "on"}, drops_other_keys=bool(level.lesson.without))
         try:
             again = self._search_again(edit.apply(level))
         except BadInput:  # the text can't take the result

@@ -192,6 +192,62 @@ def test_a_winner_by_a_lowered_promise_comes_with_the_promises_for_the_other_str
     assert [run_level(level, strategy=name).result.won for name in ("crdt", "escrow")] == [False, True]
 
 
+BIRDS = f"""{CLUSTER}
+strategies: {{raft: {{leader: n1}}, crdt: {{}}}}
+workload: {{kind: counter, keys: 2, read: 70%, add: 30%}}
+faults: [{{at: 2s, for: 10s, cut: us | eu, page: 1s}}]
+moves: {{allow: [route]}}
+score: {{uptime: 75%, correctness: 99%}}
+"""
+
+
+@pytest.mark.parametrize(("uptime", "verdict"), [("75%", "No play that was found"), ("50%", "Winnable with raft")])
+def test_a_strategy_that_loses_to_the_default_model_comes_with_the_model_under_which_it_wins(uptime, verdict):
+    output = search(BIRDS.replace("75%", uptime), "--write", runs=20).stdout
+    assert verdict in output
+    assert not run_level(load_file(FILE), strategy="crdt").result.won
+    search(follow(FILE.read_text(), output, "If crdt is meant"), "--write", runs=20)
+    assert [play.strategy for play in load_file(FILE).plays if play.name == "reference"] == ["crdt"]
+
+
+def test_no_other_model_is_advised_if_the_author_chose_one():
+    output = search(BIRDS.replace("score: {", "score: {model: invariant, "), "--write", runs=20).stdout
+    assert "No play that was found" in output
+    assert "eventual" not in output
+
+
+def test_a_lesson_that_the_best_play_does_not_need_is_replaced_by_the_choice():
+    text = BIRDS.replace("uptime: 75%", "model: eventual, uptime: 99%") + "lesson: {without: [route]}\n"
+    output = search(text, "--write", runs=20).stdout
+    linted = unwrapped(capgame("lint", str(FILE)).stdout)
+    assert search(follow(FILE.read_text(), output, "To make the choice"), "--write", runs=20).returncode == 0
+    assert set(re.findall("replace the lesson with `(.*?)`", linted)) == {"lesson: {choice: on}"}
+    assert "last longer" not in linted
+
+
+TOWN = """
+capgame: 1
+id: mine
+cluster: {regions: {hills: {nodes: n1 n2 n3}, town: {clients: 8/s}}}
+plan: {place: on}
+strategies: {raft: {leader: hills}}
+workload: {kind: register, keys: 2}
+duration: 12s
+faults: [{at: 2s, for: 8s, cut: hills | town}]
+score: {uptime: 90%}
+plays: [{name: reference, knobs: {place: "town:3"}}]
+"""
+
+
+def test_the_advised_limit_spreads_a_placement_that_had_every_machine_in_one_region():
+    output = search(TOWN, "--write").stdout
+    assert "every machine in town" in unwrapped(capgame("lint", "--fast", str(FILE)).stdout)
+    spread = follow(TOWN.partition("plays:")[0], output, "every machine in town")
+    assert "every machine" not in unwrapped(search(spread, "--write").stdout)
+    assert "every machine" not in unwrapped(capgame("lint", str(FILE)).stdout)
+    assert dict(load_file(FILE).plays[-1].knobs)["place"] == "hills:1 town:2"
+
+
 def test_the_lint_advises_no_promise_that_the_reference_would_break():
     text = small_level(workload="tickets, seats: 30, reserve: 100%", score="correctness: 10%, stars: [510, 520]")
     text = text.replace("id: small", "id: mine")

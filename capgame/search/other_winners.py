@@ -1,0 +1,105 @@
+"""Finds the edits after which another strategy would be the best one.
+
+The search can't know which strategy a level is meant to teach. Where its own promises or a default decided that, it
+tells the author how to decide otherwise.
+"""
+
+from __future__ import annotations
+
+from capgame.errors import BadInput
+from capgame.game.headless import RunChoices
+from capgame.i18n import tr
+from capgame.levels.level import Level
+from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.lint.promises import STAR_STEP, Promises, weak_promises
+from capgame.playback.weaker_model import STALE_KINDS, WEAKER_MODEL
+from capgame.reruns.runner import Runner
+from capgame.runtime.pools.base import Pool
+from capgame.search.diagnosis import WEAKER_MODEL_EDIT
+from capgame.search.edits import canonical_section, edit_of_targets
+from capgame.search.frontier import FoundPlay, SearchResult
+from capgame.search.ownership import without_found_promises
+from capgame.search.saved_runs import SavedRuns
+from capgame.search.standings import best_standings
+from capgame.search.targets import ConfirmedPlay, SearchObstacle, propose_targets
+from capgame.search.tuning import Tuner
+from capgame.search.writing import own_play_names
+from capgame.values.units import format_fraction
+from capgame.workloads import WORKLOADS
+
+
+def describe_stricter_winner(level: Level, result: SearchResult) -> str:
+    """If the reference wins only because the search lowered `correctness`, name promises that let another offer win."""
+    targets = result.targets
+    start = Promises.of_level(without_found_promises(level))
+    if isinstance(targets, SearchObstacle) or targets.promises.correctness >= start.correctness:
+        return ""
+    offer = targets.reference.offer
+    lost = [night for play in result.plays if play.choices == targets.reference for night in play.nights]
+    if all(night.correctness >= start.correctness for night in lost):
+        return ""
+    others = [ConfirmedPlay(play.choices, play.nights) for play in result.plays if play.offer != offer]
+    stricter = propose_targets(others, start, lost, kept=("correctness",))
+    if isinstance(stricter, SearchObstacle) or weak_promises(stricter.promises):
+        return ""
+    edit = edit_of_targets(level, stricter.promises.texts).describe(level)
+    return tr("search.stricter-winner", offer=offer, other=stricter.reference.offer, edit=edit)
+
+
+def describe_weaker_winner(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> str:
+    """Name an offer with stale reads that never wins under the default model, and is the best under `eventual`."""
+    if not _is_model_open(level):
+        return ""
+    best = best_standings(level, result)
+    plays = [*(standing.play for standing in best), *(play for play in result.plays if play.is_idle)]
+    never_won = {standing.play.offer for standing in best if not standing.wins}
+    losers = {play.offer for play in plays if play.offer in never_won and _has_stale_reads(play)}
+    if not losers:
+        return ""
+    promises = Promises.of_level(without_found_promises(level))
+    replayed = _replay_under_weaker_model(level, [play.choices for play in plays], result, pool, saved)
+
+    def lowest_score(play: ConfirmedPlay) -> int:
+        return min(map(promises.score, play.nights))
+
+    winners = [play for play in replayed if all(promises.load(night) <= 1 for night in play.nights)]
+    winner = max(winners, key=lowest_score, default=None)
+    if winner is None or winner.choices.offer not in losers:
+        return ""
+    rivals = [play for play in winners if play.choices.offer not in losers]
+    if any(lowest_score(rival) + STAR_STEP > lowest_score(winner) for rival in rivals):
+        return ""
+    return tr(
+        "search.weaker-winner",
+        offer=winner.choices.offer,
+        model=level.score.model,
+        edit=WEAKER_MODEL_EDIT.describe(level),
+        uptime=format_fraction(min(night.uptime for night in winner.nights)),
+        correctness=format_fraction(min(night.correctness for night in winner.nights)),
+    )
+
+
+def _is_model_open(level: Level) -> bool:
+    """Return whether the author has chosen neither the model nor the reference, and the workload has a weaker model."""
+    if level.shipped or level.products or WEAKER_MODEL not in WORKLOADS[level.workload.kind].models:
+        return False
+    return "model" not in canonical_section(level, "score") and REFERENCE_PLAY not in own_play_names(level)
+
+
+def _has_stale_reads(play: FoundPlay) -> bool:
+    return any(night.result.counts.get(kind) for night in play.nights for kind in STALE_KINDS)
+
+
+def _replay_under_weaker_model(
+    level: Level, plays: list[RunChoices], result: SearchResult, pool: Pool, saved: SavedRuns
+) -> list[ConfirmedPlay]:
+    """Return the plays with their results on the search's seeds; none if the level can't take the edit."""
+    try:
+        edited = WEAKER_MODEL_EDIT.apply(level)
+    except BadInput:
+        return []
+    runner = Runner(edited, pool, saved=saved.search.load(edited))
+    tuner = Tuner(edited, runner, result.seeds)
+    tuner.confirm(plays)
+    saved.search.store(edited, runner.completed)
+    return [*tuner.plays.values()]
