@@ -208,7 +208,7 @@ def test_harm_axis_has_distinct_labels(promise, ticks):
     assert re.findall(r"(\S*)┤", "\n".join(comparison_text(captured))) == ticks
 
 
-@pytest.mark.parametrize(("source", "words"), [(HOTEL, "was sold a room"), (ARCADE, r"by \d+ tokens")])
+@pytest.mark.parametrize(("source", "words"), [(HOTEL, "was promised a room"), (ARCADE, r"by \d+ tokens")])
 def test_failed_test_explains_a_wrong_answer_in_the_unit(source, words):
     lines = explain_failure([run_with_api(load(source))], "")
     assert re.search(words, " ".join(" ".join(lines[-3:]).split()))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from decimal import Decimal
 
@@ -12,6 +13,7 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
+from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.offer_names import offer_names_by_product
 from capgame.playback.chooser import chooser_view
@@ -22,6 +24,7 @@ from capgame.views.briefing.contract import round_down_to_two_digits
 from capgame.views.briefing.details import briefing_view
 from capgame.views.briefing.plan import plan_knobs
 from tests.support.every_verb import edition
+from tests.support.own_units import small_level
 from tests.support.players import briefing_text
 from tests.support.quotes import quote, refusal
 from tests.support.sampling import level_names
@@ -197,7 +200,14 @@ def test_a_share_that_is_weighted_by_price_is_not_shown_as_a_share_of_answers():
     (product,) = chooser_view(level, {}, LevelExperience()).products
     assert product.limits.correctness_name.harm == "PENALTY POINTS"
     assert "%" not in product.limits.correctness[0]
-    assert quote("chooser.penalty-limit") in details_text(level)
+    assert "penalty points at most" in details_text(level)
+
+
+@pytest.mark.parametrize(("correctness", "limit"), [("50%", "room for about"), ("99.9%", "never")])
+def test_the_details_count_a_priced_harm_in_the_meters_unit(correctness, limit):
+    text = details_text(load_text(small_level(score=f"correctness: {correctness}", prices="oversold: 3")))
+    assert re.search(f"{limit}.* oversold doses", text)
+    assert "penalty" not in text
 
 
 def test_a_latency_cost_names_the_region_that_pays_it():

@@ -25,6 +25,7 @@ from capgame.views.shift.copies.amounts import Block, Standing, Totals, compose
 from tests.oracle.pictures import check_pictures
 from tests.oracle.report import Report
 from tests.oracle.truth import Truth
+from tests.support.own_units import small_level
 from tests.support.previews import known_state
 from tests.support.sampling import sample_cases
 from tests.support.shift_moments import run, screen
@@ -284,6 +285,14 @@ def test_the_outcome_has_the_oversold_seats_or_the_unserved_customers():
     assert (crdt.has_harmed_data, raft.has_harmed_data, raft.picture.counts) == (True, False, ())
     unserved = [sum(region.late + region.failed for region in outcome.regions) for outcome in (crdt, raft)]
     assert unserved == [0, capgame.run(level, strategy="raft").uptime.spent]
+
+
+@pytest.mark.parametrize("shares", ["reserve: 100%", "reserve: 75%, cancel: 25%"])
+def test_the_oversold_count_says_when_it_was_taken_if_cancellations_lowered_it(shares):
+    run = run_level(load_text(small_level(workload=f"tickets, seats: 30, {shares}")), strategy="crdt")
+    (count,) = read_outcome(run.service).picture.counts
+    is_lowered = count.number < run.result.counts["oversold"]
+    assert is_lowered == ("cancel" in shares) == count.label.endswith("at the end")
 
 
 @pytest.mark.slow

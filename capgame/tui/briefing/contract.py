@@ -45,15 +45,22 @@ def _promise_rows(contract: ContractView) -> _Rows:
     may_fail = tr("screens.may-fail", unanswered=contract.unanswered, requests=contract.requests, heavier=weights)
     yield tr("screens.uptime"), [share, " ", _deadlines(contract)]
     yield "", Span(may_fail, "data")
-    amount, unit = format_share(contract.truth_ppm), tr("screens.of-answers-right")
-    if contract.has_prices:  # then it is no share of the answers
-        amount, unit = str(round_down_to_two_digits(contract.correctness_budget)), tr("chooser.penalty-limit")
-    yield tr("screens.truth"), [Span(amount, "wrong", bold=True), " ", unit]
-    if allowance := correctness_allowance(contract):
-        yield "", Span(allowance, "data")
+    for index, line in enumerate(_correctness_lines(contract)):
+        yield "" if index else tr("screens.truth"), line
     if contract.forbidden:
         forbidden = Span(join_names(contract.forbidden, ""), "wrong", bold=True)
         yield tr("screens.never"), [forbidden, Span(tr("screens.comma") + tr("screens.or-lost"), "data")]
+
+
+def _correctness_lines(contract: ContractView) -> Iterator[StyledText]:
+    """Yield the promise as a share of the answers if it is one, or in points if the meter counts those."""
+    if not contract.has_prices:
+        yield [Span(format_share(contract.truth_ppm), "wrong", bold=True), " ", tr("screens.of-answers-right")]
+    elif contract.counts_points:
+        points = round_down_to_two_digits(contract.correctness_budget)
+        yield [Span(str(points), "wrong", bold=True), " ", tr("chooser.penalty-limit", count=points)]
+    if allowance := correctness_allowance(contract):
+        yield Span(allowance, "data")
 
 
 def _deadlines(contract: ContractView) -> StyledText:

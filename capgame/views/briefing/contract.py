@@ -41,6 +41,7 @@ class ContractView:
     stars_at: tuple[int, ...]  # the second star's threshold, then each possible one for the third
     has_prices: bool = False  # some wrong answers cost more or less than 1
     correctness_budget: Decimal = Decimal(0)  # in points
+    counts_points: bool = False  # the meter adds up prices, because it has no single kind of harm to count
 
 
 def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
@@ -72,6 +73,7 @@ def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
         stars_at=level.stars_on_any_night,
         has_prices=_has_prices(level),
         correctness_budget=truth_budget,
+        counts_points=harm_unit(level) is None,
     )
 
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections import Counter
 from typing import NamedTuple
 
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.ledger.entries import UpdateState
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.i18n import tr
-from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Mark, Part, Scale
+from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark, Part, Scale
 from capgame.views.shift.copies.amounts import add_up, compose, describe_levels, find_blocks
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.sight import Standing
@@ -59,8 +60,17 @@ def read_outcome(service: Service) -> Outcome:
     picture = final_picture(service)
     if (limit := service.workload.reader.limit) and picture.number(Mark.OVER):  # its value repeats that count
         picture = picture._replace(values=(tr("unit.stock", count=limit.size * len(stored_keys(service))),))
+        picture = picture._replace(counts=tuple(_at_the_end(service, count) for count in picture.counts))
     has_harmed_data = any(count.mark in _NOTABLE_MARKS for count in picture.counts)
     return Outcome(picture, region_outcomes(service), has_harmed_data)
+
+
+def _at_the_end(service: Service, count: Count) -> Count:
+    """Say when the oversold count was taken, if cancellations made it differ from the one that was charged."""
+    charged = sum(charge.anomaly.kind is AnomalyKind.OVERSOLD for charge in service.judge.charges)
+    if count.mark is not Mark.OVER or count.number == charged:
+        return count
+    return count._replace(label=tr("copies.count-over-at-end", figure=count.figure))
 
 
 def region_outcomes(service: Service) -> tuple[RegionOutcome, ...]:
