@@ -27,6 +27,7 @@ NEW_ARGUMENTS = (
 )
 NEW_EXAMPLES = (
     "capgame new my-cut.yaml --like first-cut",
+    "capgame new placement.yaml --like moving-day",
     "capgame new two-sites.yaml --like failover",
     "capgame new node.py",
 )
