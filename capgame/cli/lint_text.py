@@ -19,8 +19,8 @@ def report_lines(report: LintReport) -> Iterator[str]:
     """Yield a level's findings with their commands, then its notes, its verdict and the rules that were skipped."""
     for finding in sorted(report.findings, key=lambda finding: finding.is_note):
         yield from _finding_lines(finding, report)
-    if report.has_stale_plays:
-        yield tr("search.replaces-invalid")
+    if report.has_stale_plays or report.has_many_invalid_plays:
+        yield tr("search.replaces-invalid" if report.has_stale_plays else "search.replaces-deleted")
         command = ["capgame", "frontier", shell.as_operand(report.path), "--search", "--write", *load_arguments()]
         yield 2 * CONTINUATION + sanitize(shell.join(command))
     suffix = f" ({report.path})" if report.path != report.name else ""

@@ -73,6 +73,11 @@ def is_regular(noun: str) -> bool:
     return word in _REGULAR_ANYWAY or not _DOUBTFUL_ENDING.search(word)
 
 
+def looks_plural(noun: str) -> bool:
+    """Return whether a noun ends as a plural does. So do a few singulars, such as `lens`."""
+    return bool(re.search(r"[^su]s$", noun.partition(" of ")[0]))
+
+
 def without_determiner(phrase: str) -> str:
     """Return `voter` for `a voter`. A name such as `Dad` stays as it is."""
     determiner = _DETERMINER.match(phrase)

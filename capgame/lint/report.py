@@ -15,7 +15,7 @@ from capgame.lint.play_names import play_name_notes
 from capgame.lint.puzzle_rules import PuzzleAudit, find_skeleton_keys
 from capgame.lint.rules import NightStatistics
 from capgame.lint.score_notes import score_notes
-from capgame.lint.unit_notes import unit_notes
+from capgame.lint.unit_notes import people_notes, unit_notes
 
 REPORT_FORMAT = "capgame-lint-1"
 
@@ -36,6 +36,7 @@ class LintReport:
     skipped: Mapping[str, str] = field(default_factory=dict)  # why each rule was not evaluated, by its name
     outclassed: frozenset[str] = frozenset()  # see `pack_rules.outclassed_strategies`
     has_stale_plays: bool = False  # some errors are in plays that a search would replace
+    has_many_invalid_plays: bool = False  # as in a copy of another level
 
     @property
     def clean(self) -> bool:
@@ -47,7 +48,8 @@ def unused_key_findings(level: Level) -> tuple[LintFinding, ...]:
         LintFinding(SCHEMA_RULE, warning.where, warning.thing, warning.complaint, is_note=True, advice=warning.advice)
         for warning in level.warnings
     )
-    return (*unused, *score_notes(level), *unit_notes(level), *play_name_notes(level), *placement_notes(level))
+    sources = (score_notes, unit_notes, people_notes, play_name_notes, placement_notes)
+    return (*unused, *(note for notes in sources for note in notes(level)))
 
 
 def schema_only_report(level: Level) -> LintReport:

@@ -366,10 +366,11 @@ def _idle_win_advice(level: Level, outcomes: TrialOutcomes, idle: RunChoices) ->
     if level.products:
         return ""
     play = winning_reference(level, outcomes)
-    if play and trial_of_play(level, play) == idle and (advice := _other_lesson_advice(level, idle)):
-        return advice
     reference = outcomes[trial_of_play(level, play)] if play else None
-    return advise_raising(Promises.of_level(level), outcomes[idle], reference)
+    if raising := advise_raising(Promises.of_level(level), outcomes[idle], reference):
+        return raising
+    could_be_the_lesson = outcomes[idle].stars == 3 and len(level.offers) > 1
+    return tr("linter.idle-is-lesson", offer=idle.offer) if could_be_the_lesson else ""
 
 
 def _needs_move_advice(level: Level) -> str:
@@ -390,6 +391,8 @@ def _no_lesson_advice(level: Level) -> str:
     trial = trial_of_play(level, play) if play else make_trial(level)
     if trial.knobs and not trial.moves:
         return tr("linter.no-plan-lesson-advice")
+    if play and not trial.moves and len(level.offers) > 1:
+        return tr("linter.no-choice-lesson-advice")
     verbs = dict.fromkeys(parse_timed_move(text).verb for text in trial.moves)
     return tr("linter.no-lesson-advice", verbs=", ".join(verbs) or "MOVE")
 

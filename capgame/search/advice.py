@@ -15,7 +15,7 @@ from capgame.search.messages import (
     describe_other_promises,
     describe_single_region,
 )
-from capgame.search.other_winners import describe_stricter_winner, describe_weaker_winner
+from capgame.search.other_lessons import describe_default_model, describe_stricter_winner
 from capgame.search.remedies import find_remedies
 from capgame.search.saved_runs import SavedRuns
 
@@ -46,7 +46,7 @@ def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> 
     steps += edits
     if not has_first_edit:  # these are for an author who meant something else, so they are no alternatives to the edits
         steps.append(describe_stricter_winner(level, result))
-        steps.append(describe_weaker_winner(level, result, pool, saved))
+        steps.append(describe_default_model(level, result, pool, saved))
     steps.append(describe_single_region(level, result))
     steps.append(describe_kept_targets(level, result))
     return Advice(diagnosis, tuple(filter(None, steps)))

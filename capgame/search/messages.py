@@ -16,7 +16,7 @@ from capgame.search.by_cause import describe_by_cause, keys_by_cause
 from capgame.search.edits import edit_of_targets
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
 from capgame.search.ownership import TargetOwners
-from capgame.search.standings import IDLE_RULES, best_standings, lacks_useful_move
+from capgame.search.standings import best_standings, lacks_useful_move, objects_to_idling
 from capgame.search.targets import SearchObstacle
 from capgame.values.units import WHOLE_PPM, format_fraction, format_share
 
@@ -116,10 +116,11 @@ def describe_cheap_stars(result: SearchResult) -> str:
 
 def describe_findings(level: Level, result: SearchResult) -> list[str]:
     """Word the lint's findings, without its advice to search, or its rules of thumb where remedies are measured."""
-    rules = (*SEARCHED_RULES, *((*IDLE_RULES, "lesson") if lacks_useful_move(level, result) else ()))
+    has_remedies = lacks_useful_move(level, result)
     lines = []
     for finding in result.unmet:
-        happened = finding.measured if finding.rule in rules else finding.happened
+        is_remedied = has_remedies and (finding.rule == "lesson" or objects_to_idling(level, finding))
+        happened = finding.measured if is_remedied or finding.rule in SEARCHED_RULES else finding.happened
         lines.append(f"{finding.rule}: {finding.tried}: {happened}")
     return lines
 

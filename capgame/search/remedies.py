@@ -25,13 +25,12 @@ from capgame.search.messages import describe_weak_promises
 from capgame.search.ownership import TargetOwners, without_found_promises
 from capgame.search.planner import Planner, Prospect
 from capgame.search.saved_runs import SavedRuns
-from capgame.search.standings import IDLE_RULES, best_standings, lacks_useful_move
+from capgame.search.standings import best_standings, lacks_useful_move, objects_to_idling
 from capgame.search.targets import ConfirmedPlay, SearchObstacle, Targets, best_play
 from capgame.search.tuning import Tuner
 from capgame.values.units import format_fraction
 
 RESPONSE_RUNS_MAX = 160  # for the verbs that a level doesn't allow
-CHOICE_RULES = ("choice", *IDLE_RULES)
 
 
 def find_remedies(
@@ -165,7 +164,8 @@ class _RemedyFinder:
         except BadInput:  # the text can't take the result
             return ""
         advice = tr("search.teach-choice", edit=edit.describe(level))
-        if isinstance(again.targets, Targets) and not any(finding.rule in CHOICE_RULES for finding in again.unmet):
+        objections = [found for found in again.unmet if found.rule == "choice" or objects_to_idling(level, found)]
+        if isinstance(again.targets, Targets) and not objections:
             return advice
         if again.other_promises is None:
             return ""

@@ -7,10 +7,9 @@ from statistics import median_low
 
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
+from capgame.lint.findings import LintFinding
 from capgame.search.frontier import FoundPlay, SearchResult
 from capgame.search.targets import SearchObstacle, Targets
-
-IDLE_RULES = ("stars", "left-alone")  # they object to a win without a move
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,12 +44,21 @@ def best_standings(level: Level, result: SearchResult) -> list[Standing]:
     return sorted(best, key=rank, reverse=True)
 
 
+def objects_to_idling(level: Level, finding: LintFinding) -> bool:
+    """Return whether a finding is about a win without a move. A `stars` finding at a play is about the play's claim."""
+    return finding.rule == "left-alone" or (finding.rule == "stars" and finding.where == level.path)
+
+
 def lacks_useful_move(level: Level, result: SearchResult) -> bool:
     """Return whether the search stopped, or the lint objects, because no play beats an offer that is left alone."""
     if isinstance(result.targets, SearchObstacle):
         return result.targets in (SearchObstacle.NOTHING_TO_VARY, SearchObstacle.IDLE_AS_GOOD)
-    has_finding = any(finding.rule in IDLE_RULES for finding in result.unmet)
-    return has_finding and best_standings(level, result)[0].play.is_idle
+    if not any(objects_to_idling(level, finding) for finding in result.unmet):
+        return False
+    stars_for = result.targets.stars_for
+    idle = [play for play in result.plays if play.is_idle]
+    needs_no_move = any(all(stars_for(night) == 3 for night in play.nights) for play in idle)
+    return needs_no_move or best_standings(level, result)[0].play.is_idle
 
 
 def idle_standing(result: SearchResult, offer: str) -> Standing | None:

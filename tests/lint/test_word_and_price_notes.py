@@ -45,6 +45,17 @@ def test_regular_or_spelled_out_unit_gets_no_note(unit):
 
 
 @pytest.mark.parametrize(
+    ("person", "is_noted"),
+    [("patients", True), ("the guests", True), ("a patient", False), ("the boss", False), ("Agnes", False)],
+)
+def test_a_person_in_the_plural_gets_a_note(person, is_noted):
+    text = f"{small_level(workload='counter, add: 100%')}debrief: {{nouns: {{people: {{add: {person}}}}}}}\n"
+    report = schema_only_report(load_text(text))
+    assert report.clean
+    assert ("debrief.nouns.people.add" in [note.tried for note in report.findings]) == is_noted
+
+
+@pytest.mark.parametrize(
     ("parts", "reason"),
     [
         ({"prices": "stale-read: 2"}, "none of this level's operations can cause stale-read"),

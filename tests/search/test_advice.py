@@ -210,6 +210,16 @@ def test_a_strategy_that_loses_to_the_default_model_comes_with_the_model_under_w
     assert [play.strategy for play in load_file(FILE).plays if play.name == "reference"] == ["crdt"]
 
 
+def test_stale_reads_that_hide_another_harm_come_with_the_model_that_leaves_only_that():
+    text = LIBRARY.replace("[raft]", "{raft: {leader: n1}, crdt: {}}").replace("90%", "60%")
+    output = search(text.replace("seats: 20", "seats: 120"), "--write").stdout
+    before = run_level(load_file(FILE), strategy="crdt").result.counts
+    after = run_level(load_text(follow(FILE.read_text(), output, "If the level isn't")), strategy="crdt").result.counts
+    assert f"crdt gives {sum(before.values())} wrong answers" in unwrapped(output)
+    assert list(after) == ["oversold"]
+    assert f"That leaves {after['oversold']}." in unwrapped(output)
+
+
 def test_no_other_model_is_advised_if_the_author_chose_one():
     output = search(BIRDS.replace("score: {", "score: {model: invariant, "), "--write", runs=20).stdout
     assert "No play that was found" in output
@@ -221,8 +231,27 @@ def test_a_lesson_that_the_best_play_does_not_need_is_replaced_by_the_choice():
     output = search(text, "--write", runs=20).stdout
     linted = unwrapped(capgame("lint", str(FILE)).stdout)
     assert search(follow(FILE.read_text(), output, "To make the choice"), "--write", runs=20).returncode == 0
-    assert set(re.findall("replace the lesson with `(.*?)`", linted)) == {"lesson: {choice: on}"}
-    assert "last longer" not in linted
+    assert set(re.findall("write `(.*?)`", linted)) == {"lesson: {choice: on}"}
+
+
+def test_the_choice_is_advised_although_another_strategy_wins_with_the_lessons_move():
+    text = BIRDS.replace("uptime: 75%", "model: eventual, uptime: 70%").replace("cut: us | eu", "cut: n3 | n1 n2")
+    text = text.replace("crdt: {}", "crdt: {}, quorum: {r: 3, w: 3}") + "lesson: {without: [route], choice: on}\n"
+    plays = "[{name: reference, strategy: raft, moves: [page 1 + 0s route eu n1]}, {name: best crdt, strategy: crdt}]"
+    output = search(f"{text}plays: {plays}\n", "--write", runs=20).stdout
+    assert "if crdt is meant to win without a move" in unwrapped(capgame("lint", str(FILE)).stdout)
+    output = unwrapped(search(follow(FILE.read_text(), output, "To make the choice"), "--write", runs=20).stdout)
+    assert "left-alone" not in output
+    assert "have the play claim `stars is 3`" in output
+
+
+def test_plays_from_another_level_can_be_deleted_and_searched_again():
+    text = f"{FERRY}moves: {{allow: [route]}}\n"
+    FILE.write_text(text + "plays: [{name: a, strategy: escrow}, {name: b, moves: [2s freeze n1]}]\n", encoding="utf-8")
+    advice = capgame("lint", str(FILE)).stdout.partition("delete `plays`")[2]
+    FILE.write_text(text, encoding="utf-8")
+    capgame(*shlex.split(advice.splitlines()[1])[1:], "--runs=20", "--seeds=1", "--jobs=1")
+    assert "reference" in [play.name for play in load_file(FILE).plays]
 
 
 TOWN = """

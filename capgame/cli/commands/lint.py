@@ -132,13 +132,25 @@ def _load_level(name: str, *, named: bool) -> Level | LintReport:
     except BadInput as error:
         if named and not all(problem.where for problem in error.problems):
             raise
-        return replace(unreadable_file_report(name, error), has_stale_plays=_has_stale_plays(Path(name), error))
+        plays = _invalid_plays(Path(name), error)
+        return replace(
+            unreadable_file_report(name, error),
+            has_stale_plays=_has_stale_plays(Path(name), plays),
+            has_many_invalid_plays=len(plays) > 1,
+        )
 
 
-def _has_stale_plays(path: Path, error: BadInput) -> bool:
-    """Return whether a user's level file has an error in a play that a search would replace."""
+def _invalid_plays(path: Path, error: BadInput) -> set[str]:
+    """Return the keys, such as `plays[2]`, of the plays with errors in a user's level file."""
+    if not path.is_file() or is_shipped(path):
+        return set()
     keys = {str(problem.thing).partition(".")[0] for problem in error.problems}
-    if not any(key.startswith("plays[") for key in keys) or not path.is_file() or is_shipped(path):
+    return {key for key in keys if key.startswith("plays[")}
+
+
+def _has_stale_plays(path: Path, keys: set[str]) -> bool:
+    """Return whether a search would replace any of the plays with these keys."""
+    if not keys:
         return False
     try:
         replaceable = replaceable_play_indexes(decode_text(read_file_bytes(path, "level")))

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import join_names, tr
+from capgame.levels.inflection import looks_plural
 from capgame.levels.level import Level
 from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.schema.suggestions import suggest_word
@@ -39,12 +40,12 @@ def _unit_problems(level: Level, kinds: list[str]) -> Iterator[tuple[int, Proble
     choose = tr("unit.choose-workload", kinds=join_names(kinds, "or"), kind=kinds[0])
     for index, unit in enumerate(level.units):
         has_article = re.match(r"(an?|the) ", unit.one)
-        looks_plural = not unit.many and re.search(r"[^su]s$", unit.one.partition(" of ")[0])
+        is_plural = not unit.many and looks_plural(unit.one)
         if unit.workload and unit.workload not in kinds:
             yield index, Problem("unit.workload", unit.workload, tr("unit.a-workload"), choose)
         elif not unit.workload and len(kinds) > 1:
             yield index, Problem("unit", unit.one, tr("unit.with-workload"), choose)
         elif named[index] in named[:index]:
             yield index, Problem("unit", unit.one, tr("unit.one-each"), tr("unit.one-each-advice"))
-        elif has_article or looks_plural:
+        elif has_article or is_plural:
             yield index, Problem("unit", unit.one, tr("unit.a-singular"), tr("unit.singular-advice"))

@@ -1,10 +1,12 @@
-"""Finds the edits after which another strategy would be the best one.
+"""Finds the edits after which a level would teach something else.
 
-The search can't know which strategy a level is meant to teach. Where its own promises or a default decided that, it
-tells the author how to decide otherwise.
+The search can't know what a level is meant to teach. Where its own promises or a default decided which strategy wins,
+or why another loses, it tells the author how to decide otherwise.
 """
 
 from __future__ import annotations
+
+from collections.abc import Collection, Sequence
 
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
@@ -13,6 +15,7 @@ from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.lint.promises import STAR_STEP, Promises, weak_promises
 from capgame.playback.weaker_model import STALE_KINDS, WEAKER_MODEL
+from capgame.reruns.outcome import TrialOutcome
 from capgame.reruns.runner import Runner
 from capgame.runtime.pools.base import Pool
 from capgame.search.diagnosis import WEAKER_MODEL_EDIT
@@ -46,18 +49,27 @@ def describe_stricter_winner(level: Level, result: SearchResult) -> str:
     return tr("search.stricter-winner", offer=offer, other=stricter.reference.offer, edit=edit)
 
 
-def describe_weaker_winner(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> str:
-    """Name an offer with stale reads that never wins under the default model, and is the best under `eventual`."""
+def describe_default_model(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> str:
+    """Say what `model: eventual` would change for the offers that have stale reads and never win.
+
+    One of them may become the best. Otherwise its stale reads may hide the harm that the level is about.
+    """
     if not _is_model_open(level):
         return ""
     best = best_standings(level, result)
     plays = [*(standing.play for standing in best), *(play for play in result.plays if play.is_idle)]
     never_won = {standing.play.offer for standing in best if not standing.wins}
-    losers = {play.offer for play in plays if play.offer in never_won and _has_stale_reads(play)}
-    if not losers:
+    stale = [play for play in plays if play.offer in never_won and any(map(_stale_reads, play.nights))]
+    if not stale:
         return ""
-    promises = Promises.of_level(without_found_promises(level))
     replayed = _replay_under_weaker_model(level, [play.choices for play in plays], result, pool, saved)
+    losers = {play.offer for play in stale}
+    return _describe_new_winner(level, losers, replayed) or _describe_hidden_harm(level, stale, replayed)
+
+
+def _describe_new_winner(level: Level, losers: Collection[str], replayed: Sequence[ConfirmedPlay]) -> str:
+    """Name the one of the `losers` that wins on every seed of the replay, clearly ahead of all other offers."""
+    promises = Promises.of_level(without_found_promises(level))
 
     def lowest_score(play: ConfirmedPlay) -> int:
         return min(map(promises.score, play.nights))
@@ -79,6 +91,29 @@ def describe_weaker_winner(level: Level, result: SearchResult, pool: Pool, saved
     )
 
 
+def _describe_hidden_harm(level: Level, plays: Sequence[FoundPlay], replayed: Sequence[ConfirmedPlay]) -> str:
+    """Name an offer whose wrong answers are mostly stale reads, and which does too much other harm in the replay."""
+    promises = Promises.of_level(without_found_promises(level))
+    first_nights = {play.choices: play.nights[0] for play in replayed}
+    for play in plays:
+        before = play.nights[0]
+        after = first_nights.get(play.choices)
+        if not play.is_idle or after is None or after.correctness >= promises.correctness:
+            continue
+        total = sum(before.result.counts.values())
+        if 2 * _stale_reads(before) > total:
+            return tr(
+                "search.hidden-harm",
+                offer=play.offer,
+                stale=_stale_reads(before),
+                total=total,
+                model=level.score.model,
+                edit=WEAKER_MODEL_EDIT.describe(level),
+                left=sum(after.result.counts.values()),
+            )
+    return ""
+
+
 def _is_model_open(level: Level) -> bool:
     """Return whether the author has chosen neither the model nor the reference, and the workload has a weaker model."""
     if level.shipped or level.products or WEAKER_MODEL not in WORKLOADS[level.workload.kind].models:
@@ -86,8 +121,8 @@ def _is_model_open(level: Level) -> bool:
     return "model" not in canonical_section(level, "score") and REFERENCE_PLAY not in own_play_names(level)
 
 
-def _has_stale_reads(play: FoundPlay) -> bool:
-    return any(night.result.counts.get(kind) for night in play.nights for kind in STALE_KINDS)
+def _stale_reads(night: TrialOutcome) -> int:
+    return sum(night.result.counts.get(kind, 0) for kind in STALE_KINDS)
 
 
 def _replay_under_weaker_model(
