@@ -78,6 +78,11 @@ def looks_plural(noun: str) -> bool:
     return bool(re.search(r"[^su]s$", noun.partition(" of ")[0]))
 
 
+def head_of(phrase: str) -> str:
+    """Return `the nurse` for `the nurse on nights`."""
+    return _split_head(phrase)[0]
+
+
 def without_determiner(phrase: str) -> str:
     """Return `voter` for `a voter`. A name such as `Dad` stays as it is."""
     determiner = _DETERMINER.match(phrase)

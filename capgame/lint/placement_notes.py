@@ -17,7 +17,7 @@ def placement_notes(level: Level) -> Iterator[LintFinding]:
     play = reference_play(level)
     if level.placement is None or play is None:
         return
-    plans = [dict(play.knobs) | dict(knobs) for _, knobs in play.knobs_by_cause] or [dict(play.knobs)]
+    plans = [dict(knobs) for _, knobs in play.knobs_by_cause] or [dict(play.knobs)]
     regions = {only_region(level.placement, plan) for plan in plans}
     if len(regions) == 1 and (region := regions.pop()):
         happened = with_advice(tr("linter.single-region", region=region), spreading_advice(level.placement, region))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from capgame.i18n import tr
-from capgame.levels.inflection import is_name, is_regular, looks_plural, without_determiner
+from capgame.levels.inflection import head_of, is_name, is_regular, looks_plural, without_determiner
 from capgame.levels.level import Level
 from capgame.lint.findings import SCHEMA_RULE, LintFinding
 
@@ -29,7 +29,7 @@ def people_notes(level: Level) -> Iterator[LintFinding]:
     for key, people in (("people", nouns.people), ("others", nouns.others)):
         for operation, person in people.items():
             has_singular_article = person.lower().startswith(("a ", "an ", "another "))
-            if looks_plural(person) and not (is_name(person) or has_singular_article):
+            if looks_plural(head_of(person)) and not (is_name(person) or has_singular_article):
                 path = f"debrief.nouns.{key}.{operation}"
                 happened = tr("unit.plural-person", person=person)
                 yield LintFinding(SCHEMA_RULE, level.path, path, happened, is_note=True, advice=tr("unit.one-person"))

@@ -101,7 +101,8 @@ def _describe_hidden_harm(level: Level, plays: Sequence[FoundPlay], replayed: Se
         if not play.is_idle or after is None or after.correctness >= promises.correctness:
             continue
         total = sum(before.result.counts.values())
-        if 2 * _stale_reads(before) > total:
+        halves_the_cost = 2 * (1 - after.correctness) < 1 - before.correctness  # not if stale reads are cheap anyway
+        if halves_the_cost and 2 * _stale_reads(before) > total:
             return tr(
                 "search.hidden-harm",
                 offer=play.offer,

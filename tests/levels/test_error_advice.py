@@ -340,6 +340,20 @@ def test_a_workload_with_several_mistakes_is_mended_in_one_round(workload, share
     assert {name: ppm for name, ppm in load_text(text).workload.shares if ppm} == shares
 
 
+@pytest.mark.parametrize(
+    "workload",
+    [
+        "{kind: tickets, seats: 5, book: 60%, refund: 10%, list: 30%}",
+        "{kind: tickets, seats: 5, reserve: 100%, skew: 20%}",
+        "{kind: bank, accounts: 2, balance: 300.50}",
+    ],
+)
+def test_the_total_is_not_judged_while_it_depends_on_a_guess(workload):
+    problems = problems_of(LEVEL.replace(WORKLOAD, workload))
+    assert problems
+    assert not any("%" in problem.advice for problem in problems)
+
+
 def test_no_share_above_the_whole_is_advised():
     (problem,) = problems_of(LEVEL.replace("reads: 60%", "reads: 300"))
     assert "300%" not in problem.advice

@@ -215,7 +215,6 @@ def _read_shares(
             )
         reads = notes.within(f".{READS_KEY}").attempt(node[READS_KEY], parse_share) or 0
         return ("read", reads), ("write", WHOLE_PPM - reads)
-    # A misnamed share counts as if it had been renamed, so that the total's problem comes in the same round.
     for operation in workload.operations:
         if operation in misnamed:
             written[operation] = DiagnosticCollector().attempt(node[misnamed[operation]], parse_share)
@@ -225,10 +224,23 @@ def _read_shares(
     if not written and "write" in workload.operations:
         return ("read", DEFAULT_READS_PPM), ("write", WHOLE_PPM - DEFAULT_READS_PPM)
     total = sum(ppm for _, ppm in shares)
-    if total != WHOLE_PPM and None not in written.values():
+    if total != WHOLE_PPM and None not in written.values() and _is_total_known(node, workload, misnamed, total):
         given = {name: ppm for name, ppm in shares if name in written}
         notes.note(node.mark, _wrong_total_problem(given, workload))
     return shares
+
+
+def _is_total_known(node: YamlMapping, workload: type[Workload], misnamed: Mapping[str, str], total: int) -> bool:
+    """Return whether the shares will still have this total, in ppm, once the mistaken keys are renamed.
+
+    Its problem then comes in the same round as theirs.
+    """
+    if any(key in workload.operations for key in misnamed.values()):  # advice on that share would duplicate the key
+        return False
+    if not any(meant in workload.operations for meant in misnamed):
+        return True
+    unexplained = [key for key in node if key not in workload_keys(workload) and key not in misnamed.values()]
+    return total < WHOLE_PPM and not unexplained  # too large a total suggests that a key was guessed wrongly
 
 
 def _wrong_total_problem(shares: dict[str, int], workload: type[Workload]) -> Problem:

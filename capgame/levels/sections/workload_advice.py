@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping
 from decimal import Decimal
 
@@ -12,6 +13,7 @@ from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import PERCENT_PPM, WHOLE_PPM, format_share
 from capgame.workloads.base import Workload
 
+_NUMBER = re.compile(r"[0-9]+(?:\.[0-9]+)?")
 _EXAMPLE_READ_PPM = 400_000
 _EXAMPLE_MINOR_PPM = 100_000
 
@@ -65,10 +67,10 @@ def misplaced_amount(node: YamlMapping, workload: type[Workload]) -> dict[str, s
     """
     read = _main_read(workload)
     amount = str(node.get(read, "")).removeprefix("$")
-    if not (amount.isdecimal() and Decimal(amount) > 100):  # a smaller number may be a share without its sign
+    if not (_NUMBER.fullmatch(amount) and Decimal(amount) > 100):  # a smaller number may be a share without its sign
         return {}
     for parameter in workload.parameters:
-        if parameter.takes == "money" and parameter.name not in node:
+        if parameter.takes == "money" and not any(suggest_known_key(key, (parameter.name,)) for key in node):
             return {read: parameter.name}
     return {}
 

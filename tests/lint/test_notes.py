@@ -1,4 +1,4 @@
-"""Notes on a unit whose forms were guessed, a price for a harm that can't happen, and a harm that the score misses."""
+"""The notes that the lint gives without playing a level: on its words, its prices and its reference's placement."""
 
 import pytest
 
@@ -46,7 +46,14 @@ def test_regular_or_spelled_out_unit_gets_no_note(unit):
 
 @pytest.mark.parametrize(
     ("person", "is_noted"),
-    [("patients", True), ("the guests", True), ("a patient", False), ("the boss", False), ("Agnes", False)],
+    [
+        ("patients", True),
+        ("the guests", True),
+        ("a patient", False),
+        ("the boss", False),
+        ("the nurse on nights", False),
+        ("Agnes", False),
+    ],
 )
 def test_a_person_in_the_plural_gets_a_note(person, is_noted):
     text = f"{small_level(workload='counter, add: 100%')}debrief: {{nouns: {{people: {{add: {person}}}}}}}\n"
@@ -94,3 +101,22 @@ def test_lint_notes_lost_writes_that_the_score_would_miss():
     assert noted(case("lone-primary")) == ["score.contracts"]
     assert noted(case("lone-primary", "reads: 50%", "keys: fresh")) == []
     assert noted(find_level("two-rooms")) == []
+
+
+@pytest.mark.parametrize(("other_plan", "is_noted"), [("{}", False), ("{place: 'town:3'}", True)])
+def test_a_reference_gets_a_note_only_if_it_uses_one_region_under_every_cause(other_plan, is_noted):
+    text = f"""
+capgame: 1
+id: town
+cluster: {{regions: {{hills: {{nodes: n1 n2}}, town: {{nodes: n3, clients: 8/s}}}}}}
+plan: {{place: on}}
+strategies: [raft]
+workload: {{kind: register, keys: 2}}
+duration: 12s
+causes: {{a: {{was: A.}}, b: {{was: B.}}}}
+faults: [{{at: 2s, for: 8s, cut: hills | town, if: a}}, {{at: 2s, for: 3s, cut: hills | town, if: b}}]
+score: {{uptime: 90%}}
+plays: [{{name: reference, knobs-by-cause: {{a: {{place: 'town:3'}}, b: {other_plan}}}}}]
+"""
+    findings = schema_only_report(load_text(text)).findings
+    assert any("every machine in town" in finding.happened for finding in findings) == is_noted
