@@ -369,8 +369,9 @@ def _idle_win_advice(level: Level, outcomes: TrialOutcomes, idle: RunChoices) ->
     reference = outcomes[trial_of_play(level, play)] if play else None
     if raising := advise_raising(Promises.of_level(level), outcomes[idle], reference):
         return raising
-    could_be_the_lesson = outcomes[idle].stars == 3 and len(level.offers) > 1
-    return tr("linter.idle-is-lesson", offer=idle.offer) if could_be_the_lesson else ""
+    if outcomes[idle].stars == 3 and len(level.offers) > 1:
+        return tr("linter.idle-is-lesson", offer=idle.offer, file=quoted_file_arguments(level))
+    return ""
 
 
 def _needs_move_advice(level: Level) -> str:

@@ -15,7 +15,12 @@ from capgame.search.messages import (
     describe_other_promises,
     describe_single_region,
 )
-from capgame.search.other_lessons import describe_default_model, describe_stricter_winner
+from capgame.search.other_lessons import (
+    describe_default_model,
+    describe_rescued_offers,
+    describe_stricter_winner,
+    describe_strictest_model,
+)
 from capgame.search.remedies import find_remedies
 from capgame.search.saved_runs import SavedRuns
 
@@ -41,12 +46,21 @@ def advise(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> 
         steps.append(tr("search.not-enough"))
     if len(edits) > 1:
         steps.append(tr("search.alternatives"))
-    if not edits and remedies is not None:
+    others = [] if has_first_edit else _advise_other_lessons(level, result, pool, saved)
+    if not edits and not others and remedies is not None:
         steps.append(tr("search.no-remedy"))
-    steps += edits
-    if not has_first_edit:  # these are for an author who meant something else, so they are no alternatives to the edits
-        steps.append(describe_stricter_winner(level, result))
-        steps.append(describe_default_model(level, result, pool, saved))
+    steps += [*edits, *others]
     steps.append(describe_single_region(level, result))
     steps.append(describe_kept_targets(level, result))
     return Advice(diagnosis, tuple(filter(None, steps)))
+
+
+def _advise_other_lessons(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> list[str]:
+    """These paragraphs are for an author who meant something else, so they are no alternatives to the remedies."""
+    paragraphs = (
+        describe_stricter_winner(level, result),
+        describe_default_model(level, result, pool, saved),
+        describe_strictest_model(level, result, pool, saved),
+        describe_rescued_offers(level, result),
+    )
+    return [*filter(None, paragraphs)]

@@ -32,7 +32,8 @@ class Edit:
         """Return what to write: some keys, or the whole section if they can't simply be added to it."""
         is_mapping = isinstance(read_layout(level.source).root.data.get(self.section), dict)
         if self.drops_other_keys or not is_mapping:
-            return f"`{self.section}: {format_flow(self._new_section(level))}`"
+            whole = f"`{self.section}: {format_flow(self._new_section(level))}`"
+            return tr("search.whole-section", edit=whole) if self.drops_other_keys else whole
         keys = [f"`{format_key(key)}: {format_flow(value)}`" for key, value in self.keys.items()]
         return tr("search.keys-under", keys=join_names(keys), section=self.section)
 

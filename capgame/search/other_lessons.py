@@ -7,10 +7,11 @@ or why another loses, it tells the author how to decide otherwise.
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
-from capgame.i18n import tr
+from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.lint.promises import STAR_STEP, Promises, weak_promises
@@ -19,16 +20,18 @@ from capgame.reruns.outcome import TrialOutcome
 from capgame.reruns.runner import Runner
 from capgame.runtime.pools.base import Pool
 from capgame.search.diagnosis import WEAKER_MODEL_EDIT
-from capgame.search.edits import canonical_section, edit_of_targets
+from capgame.search.edits import Edit, canonical_section, edit_of_targets
 from capgame.search.frontier import FoundPlay, SearchResult
 from capgame.search.ownership import without_found_promises
 from capgame.search.saved_runs import SavedRuns
-from capgame.search.standings import best_standings
+from capgame.search.standings import best_standings, lacks_useful_move
 from capgame.search.targets import ConfirmedPlay, SearchObstacle, propose_targets
 from capgame.search.tuning import Tuner
 from capgame.search.writing import own_play_names
 from capgame.values.units import format_fraction
 from capgame.workloads import WORKLOADS
+
+STRICT_CORRECTNESS = 0.99  # what a level promises if it says nothing
 
 
 def describe_stricter_winner(level: Level, result: SearchResult) -> str:
@@ -62,9 +65,41 @@ def describe_default_model(level: Level, result: SearchResult, pool: Pool, saved
     stale = [play for play in plays if play.offer in never_won and any(map(_stale_reads, play.nights))]
     if not stale:
         return ""
-    replayed = _replay_under_weaker_model(level, [play.choices for play in plays], result, pool, saved)
+    replayed = _replay(level, WEAKER_MODEL_EDIT, [play.choices for play in plays], result, pool, saved)
     losers = {play.offer for play in stale}
     return _describe_new_winner(level, losers, replayed) or _describe_hidden_harm(level, stale, replayed)
+
+
+def describe_strictest_model(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> str:
+    """If the lint objects to a win without a move, name the model under which that offer loses on every seed."""
+    targets = result.targets
+    strictest = WORKLOADS[level.workload.kind].models[0]
+    if level.shipped or level.products or level.score.model == strictest or not lacks_useful_move(level, result):
+        return ""
+    promises = Promises.of_level(level) if isinstance(targets, SearchObstacle) else targets.promises
+    idle_winners = [play.choices for play in result.plays if play.is_idle and _always_wins(play, promises)]
+    keys = {"model": strictest}
+    replayed = _replay(level, Edit("score", keys), idle_winners, result, pool, saved)
+    tighter = replace(promises, correctness=max(promises.correctness, STRICT_CORRECTNESS))
+    for kept in (promises, tighter):
+        if losers := [play for play in replayed if _always_loses(play, kept)]:
+            edit = edit_of_targets(level, {**keys, **kept.texts_that_differ(promises)}).describe(level)
+            return tr("search.strictest-model", offer=losers[0].choices.offer, model=level.score.model, edit=edit)
+    return ""
+
+
+def describe_rescued_offers(level: Level, result: SearchResult) -> str:
+    """If the choice is the only lesson and the best play needs no move, name the offers that only a move lets win."""
+    if isinstance(result.targets, SearchObstacle) or level.shipped or level.lesson.without or not level.lesson.choice:
+        return ""
+    reference, *others = best_standings(level, result)
+    unattended = [play for play in result.plays if not play.moves]
+    win_unattended = {play.offer for play in unattended if any(map(result.targets.stars_for, play.nights))}
+    rescued = [other.play.offer for other in others if other.wins and other.play.offer not in win_unattended]
+    if reference.play.moves or not rescued:
+        return ""
+    edit = Edit("moves", {"allow": []}).describe(level)
+    return tr("search.rescued", offers=join_names(rescued), count=len(rescued), edit=edit)
 
 
 def _describe_new_winner(level: Level, losers: Collection[str], replayed: Sequence[ConfirmedPlay]) -> str:
@@ -74,7 +109,7 @@ def _describe_new_winner(level: Level, losers: Collection[str], replayed: Sequen
     def lowest_score(play: ConfirmedPlay) -> int:
         return min(map(promises.score, play.nights))
 
-    winners = [play for play in replayed if all(promises.load(night) <= 1 for night in play.nights)]
+    winners = [play for play in replayed if _always_wins(play, promises)]
     winner = max(winners, key=lowest_score, default=None)
     if winner is None or winner.choices.offer not in losers:
         return ""
@@ -122,16 +157,24 @@ def _is_model_open(level: Level) -> bool:
     return "model" not in canonical_section(level, "score") and REFERENCE_PLAY not in own_play_names(level)
 
 
+def _always_wins(play: FoundPlay | ConfirmedPlay, promises: Promises) -> bool:
+    return all(promises.load(night) <= 1 for night in play.nights)
+
+
+def _always_loses(play: ConfirmedPlay, promises: Promises) -> bool:
+    return all(promises.load(night) > 1 for night in play.nights)
+
+
 def _stale_reads(night: TrialOutcome) -> int:
     return sum(night.result.counts.get(kind, 0) for kind in STALE_KINDS)
 
 
-def _replay_under_weaker_model(
-    level: Level, plays: list[RunChoices], result: SearchResult, pool: Pool, saved: SavedRuns
+def _replay(
+    level: Level, edit: Edit, plays: list[RunChoices], result: SearchResult, pool: Pool, saved: SavedRuns
 ) -> list[ConfirmedPlay]:
-    """Return the plays with their results on the search's seeds; none if the level can't take the edit."""
+    """Return the plays with their results on the search's seeds, after an edit; none if the level can't take it."""
     try:
-        edited = WEAKER_MODEL_EDIT.apply(level)
+        edited = edit.apply(level)
     except BadInput:
         return []
     runner = Runner(edited, pool, saved=saved.search.load(edited))

@@ -163,7 +163,7 @@ class _RemedyFinder:
             again = self._search_again(edit.apply(level))
         except BadInput:  # the text can't take the result
             return ""
-        advice = tr("search.teach-choice", edit=edit.describe(level))
+        advice = tr("search.only-choice" if level.lesson.without else "search.teach-choice", edit=edit.describe(level))
         objections = [found for found in again.unmet if found.rule == "choice" or objects_to_idling(level, found)]
         if isinstance(again.targets, Targets) and not objections:
             return advice

@@ -295,6 +295,7 @@ WORKLOAD = "{kind: register, keys: 8, reads: 60%}"
         (WORKLOAD, "{seats: 20, reserve: 100%}", "kind: tickets"),
         ("duration: 20s", "duration: 20s\nusers: 7/s", "clients: 7/s"),
         ("duration: 20s", "duration: 20s\ndebrief: {nouns: {people: a guard}}", "write: a guard"),
+        ("lesson: {without: [route]}", "lesson: Route around it.", "teaches: Route around it."),
         ("model: linearizable", "contracts: [no-lost-adds]", "[no-lost-writes]"),
         ("reads: 60%", "read: 90%, write: 30%", "read: 75%, write: 25%"),
         ("reads: 60%", "read: 0%, write: 0%", "read: 100%"),
@@ -352,6 +353,11 @@ def test_the_total_is_not_judged_while_it_depends_on_a_guess(workload):
     problems = problems_of(LEVEL.replace(WORKLOAD, workload))
     assert problems
     assert not any("%" in problem.advice for problem in problems)
+
+
+def test_a_rate_without_its_unit_is_not_taken_for_a_number_of_keys():
+    (problem,) = problems_of(LEVEL.replace("keys: 8", "rate: 20"))
+    assert "`clients`" in problem.advice
 
 
 def test_no_share_above_the_whole_is_advised():

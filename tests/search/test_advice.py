@@ -230,8 +230,8 @@ def test_a_lesson_that_the_best_play_does_not_need_is_replaced_by_the_choice():
     text = BIRDS.replace("uptime: 75%", "model: eventual, uptime: 99%") + "lesson: {without: [route]}\n"
     output = search(text, "--write", runs=20).stdout
     linted = unwrapped(capgame("lint", str(FILE)).stdout)
-    assert search(follow(FILE.read_text(), output, "To make the choice"), "--write", runs=20).returncode == 0
-    assert set(re.findall("write `(.*?)`", linted)) == {"lesson: {choice: on}"}
+    assert search(follow(FILE.read_text(), output, "If the choice"), "--write", runs=20).returncode == 0
+    assert set(re.findall("`(lesson: .*?)`", linted)) == {"lesson: {choice: on}"}
 
 
 def test_the_choice_is_advised_although_another_strategy_wins_with_the_lessons_move():
@@ -240,9 +240,28 @@ def test_the_choice_is_advised_although_another_strategy_wins_with_the_lessons_m
     plays = "[{name: reference, strategy: raft, moves: [page 1 + 0s route eu n1]}, {name: best crdt, strategy: crdt}]"
     output = search(f"{text}plays: {plays}\n", "--write", runs=20).stdout
     assert "if crdt is meant to win without a move" in unwrapped(capgame("lint", str(FILE)).stdout)
-    output = unwrapped(search(follow(FILE.read_text(), output, "To make the choice"), "--write", runs=20).stdout)
+    output = unwrapped(search(follow(FILE.read_text(), output, "If the choice"), "--write", runs=20).stdout)
     assert "left-alone" not in output
     assert "have the play claim `stars is 3`" in output
+
+
+@pytest.mark.parametrize("correctness", ["99%", "30%"])
+def test_a_win_that_a_weak_model_allows_comes_with_the_score_under_which_it_loses(correctness):
+    text = BIRDS.replace("uptime: 75%, correctness: 99%", f"model: eventual, uptime: 70%, correctness: {correctness}")
+    text = text.replace("cut: us | eu", "cut: n3 | n1 n2") + "lesson: {without: [route]}\n"
+    output = search(text, "--write", runs=20).stdout
+    assert run_level(load_file(FILE), strategy="crdt").result.won
+    stricter = load_text(follow(FILE.read_text(), output, "If it is meant to lose"))
+    assert not run_level(stricter, strategy="crdt").result.won
+    assert run_level(stricter, strategy="raft", moves=["3s route eu n1"]).result.won
+
+
+def test_strategies_that_only_a_move_lets_win_lose_after_the_advised_edit():
+    text = BIRDS.replace("uptime: 75%", "model: eventual, uptime: 70%").replace("cut: us | eu", "cut: n3 | n1 n2")
+    output = search(f"{text}lesson: {{choice: on}}\n", "--write", runs=20).stdout
+    assert "With a move, raft wins too" in unwrapped(output)
+    again = search(follow(FILE.read_text(), output, "With a move"), "--write", runs=20)
+    assert (again.returncode, again.stdout.partition(",")[0]) == (0, "Winnable with crdt")
 
 
 def test_plays_from_another_level_can_be_deleted_and_searched_again():

@@ -172,6 +172,8 @@ def _translate_error_detail(
         node = node_at(tree, loc)
         if error_type == "tuple_type":
             advice = _list_advice(node, loc)
+        elif loc == ("lesson",) and isinstance(node, YamlScalar) and " " in node and "teaches" not in tree:
+            advice = tr("loader.rename-key", key="teaches")  # a sentence
         else:
             advice = cluster_advice(tree, node, loc) or noun_advice(tree, node, loc) or _mapping_advice(cls, node, loc)
         problem = Problem(path, _abbreviate_node(node), _expected_container(error_type), advice)

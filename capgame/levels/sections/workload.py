@@ -167,6 +167,7 @@ def _example_for(node: YamlNode) -> str:
 
 
 _LEVEL_KEYS_NEARBY = ("unit", "deadline", "duration")  # top-level keys that may seem to belong to the workload
+_RATE_KEYS = ("rate", "qps", "rps")  # unlike `users`, these can't be a number of keys
 
 
 def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: DiagnosticCollector) -> dict[str, str]:
@@ -186,7 +187,7 @@ def _report_unknown_keys(node: YamlMapping, workload: type[Workload], notes: Dia
         if key in known:
             continue
         free = [name for name in known if name not in taken and name not in misnamed]
-        if suggest_known_key(key, ("clients",)) and str(node[key]).endswith("/s"):
+        if key in _RATE_KEYS or (suggest_known_key(key, ("clients",)) and str(node[key]).endswith("/s")):
             advice = tr("spelling.belongs-under", key="clients", parent="cluster.regions.*")
         elif READS_KEY in known and READS_KEY in node and suggest_known_key(key, ("write",)):
             advice = tr("spelling.reads-and-write")

@@ -154,7 +154,8 @@ def _unused_in_score(product: Product, *, has_refunds: bool) -> Iterator[UnusedK
     for kind, _ in score.prices:
         if kind not in possible:
             reason = tr("unused.price", anomaly=kind, kind=workload.id, model=model)
-            yield UnusedKey(("score", "prices", kind), reason, advice=list_choices(sorted(possible)))
+            advice = tr("unused.price-advice", kinds=join_names(sorted(possible)))
+            yield UnusedKey(("score", "prices", kind), reason, advice=advice)
     fitting = [name for name, kinds in CONTRACTS.items() if possible.intersection(kinds)]
     has_money = AnomalyKind.MONEY_LOST in possible
     if has_money:
