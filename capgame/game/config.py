@@ -294,9 +294,10 @@ def _resolve_knobs(level: Level, offer: Offer, chosen: Mapping[str, str]) -> dic
         values[name] = parse_knob(declared, name, text, regions)
         if name not in level.plan_knobs:
             listed = ", ".join(level.plan_knobs) or "none"
-            raise BadInput(
-                Problem("knob", name, tr("console.open-in-plan", id=level.id), tr("console.plan-opens", listed=listed))
-            )
+            advice = tr("console.plan-opens", listed=listed)
+            if not level.shipped:
+                advice = tr("console.or-open-knob", advice=advice, knob=name)
+            raise BadInput(Problem("knob", name, tr("console.open-in-plan", id=level.id), advice))
     return values
 
 

@@ -15,7 +15,7 @@ from capgame.lint.play_names import play_name_notes
 from capgame.lint.puzzle_rules import PuzzleAudit, find_skeleton_keys
 from capgame.lint.rules import NightStatistics
 from capgame.lint.score_notes import score_notes
-from capgame.lint.unit_notes import people_notes, unit_notes
+from capgame.lint.word_notes import missing_noun_notes, people_notes, unit_notes
 
 REPORT_FORMAT = "capgame-lint-1"
 
@@ -48,7 +48,7 @@ def unused_key_findings(level: Level) -> tuple[LintFinding, ...]:
         LintFinding(SCHEMA_RULE, warning.where, warning.thing, warning.complaint, is_note=True, advice=warning.advice)
         for warning in level.warnings
     )
-    sources = (score_notes, unit_notes, people_notes, play_name_notes, placement_notes)
+    sources = (score_notes, unit_notes, people_notes, missing_noun_notes, play_name_notes, placement_notes)
     return (*unused, *(note for notes in sources for note in notes(level)))
 
 

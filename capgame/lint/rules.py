@@ -392,7 +392,7 @@ def _no_lesson_advice(level: Level) -> str:
     trial = trial_of_play(level, play) if play else make_trial(level)
     if trial.knobs and not trial.moves:
         return tr("linter.no-plan-lesson-advice")
-    if play and not trial.moves and len(level.offers) > 1:
+    if not trial.moves and (play or not level.moves.allow) and len(level.offers) > 1:
         return tr("linter.no-choice-lesson-advice")
     verbs = dict.fromkeys(parse_timed_move(text).verb for text in trial.moves)
     return tr("linter.no-lesson-advice", verbs=", ".join(verbs) or "MOVE")

@@ -61,6 +61,6 @@ def _advise_other_lessons(level: Level, result: SearchResult, pool: Pool, saved:
         describe_stricter_winner(level, result),
         describe_default_model(level, result, pool, saved),
         describe_strictest_model(level, result, pool, saved),
-        describe_rescued_offers(level, result),
+        describe_rescued_offers(level, result, pool, saved),
     )
     return [*filter(None, paragraphs)]

@@ -15,6 +15,7 @@ from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.lint.promises import STAR_STEP, Promises, weak_promises
+from capgame.lint.variations import PLAN_LESSON
 from capgame.playback.weaker_model import STALE_KINDS, WEAKER_MODEL
 from capgame.reruns.outcome import TrialOutcome
 from capgame.reruns.runner import Runner
@@ -88,15 +89,21 @@ def describe_strictest_model(level: Level, result: SearchResult, pool: Pool, sav
     return ""
 
 
-def describe_rescued_offers(level: Level, result: SearchResult) -> str:
-    """If the choice is the only lesson and the best play needs no move, name the offers that only a move lets win."""
-    if isinstance(result.targets, SearchObstacle) or level.shipped or level.lesson.without or not level.lesson.choice:
+def describe_rescued_offers(level: Level, result: SearchResult, pool: Pool, saved: SavedRuns) -> str:
+    """If the choice is the lesson and the reference wins without its moves, name the offers that need a move to win."""
+    targets = result.targets
+    if isinstance(targets, SearchObstacle) or level.shipped or not level.lesson.choice:
         return ""
-    reference, *others = best_standings(level, result)
+    if level.lesson.without not in ((), PLAN_LESSON):
+        return ""
     unattended = [play for play in result.plays if not play.moves]
-    win_unattended = {play.offer for play in unattended if any(map(result.targets.stars_for, play.nights))}
+    win_unattended = {play.offer for play in unattended if any(map(targets.stars_for, play.nights))}
+    _, *others = best_standings(level, result)
     rescued = [other.play.offer for other in others if other.wins and other.play.offer not in win_unattended]
-    if reference.play.moves or not rescued:
+    if not rescued:
+        return ""
+    reference = _play_on_seeds(level, [replace(targets.reference, moves=())], result, pool, saved)
+    if not any(_always_wins(play, targets.promises) for play in reference):
         return ""
     edit = Edit("moves", {"allow": []}).describe(level)
     return tr("search.rescued", offers=join_names(rescued), count=len(rescued), edit=edit)
@@ -177,8 +184,14 @@ def _replay(
         edited = edit.apply(level)
     except BadInput:
         return []
-    runner = Runner(edited, pool, saved=saved.search.load(edited))
-    tuner = Tuner(edited, runner, result.seeds)
+    return _play_on_seeds(edited, plays, result, pool, saved)
+
+
+def _play_on_seeds(
+    level: Level, plays: list[RunChoices], result: SearchResult, pool: Pool, saved: SavedRuns
+) -> list[ConfirmedPlay]:
+    runner = Runner(level, pool, saved=saved.search.load(level))
+    tuner = Tuner(level, runner, result.seeds)
     tuner.confirm(plays)
-    saved.search.store(edited, runner.completed)
+    saved.search.store(level, runner.completed)
     return [*tuner.plays.values()]

@@ -1,5 +1,7 @@
 """The notes that the lint gives without playing a level: on its words, its prices and its reference's placement."""
 
+import re
+
 import pytest
 
 from capgame.levels.catalogue import find_level
@@ -120,3 +122,11 @@ plays: [{{name: reference, knobs-by-cause: {{a: {{place: 'town:3'}}, b: {other_p
 """
     findings = schema_only_report(load_text(text)).findings
     assert any("every machine in town" in finding.happened for finding in findings) == is_noted
+
+
+@pytest.mark.parametrize("workload", ["cart, carts: 2, add: 50%, view: 50%", "register", "counter, add: 100%"])
+def test_the_nouns_that_a_level_with_a_unit_lacks_are_noted_with_valid_examples(workload):
+    examples = [re.search(r"as in `(.*)`", note)[1] for note in notes("debrief.nouns", workload=workload)]
+    assert len(examples) == 2
+    named = load_text(f"{small_level(workload=workload)}debrief: {{nouns: {{{', '.join(examples)}}}}}\n")
+    assert not [note for note in schema_only_report(named).findings if note.tried.startswith("debrief")]

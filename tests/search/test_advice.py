@@ -264,6 +264,16 @@ def test_strategies_that_only_a_move_lets_win_lose_after_the_advised_edit():
     assert (again.returncode, again.stdout.partition(",")[0]) == (0, "Winnable with crdt")
 
 
+def test_the_lint_shows_the_errors_at_which_the_advised_search_would_stop():
+    capgame("new", str(FILE))
+    text = FILE.read_text().replace("kind: register, keys: 6, reads: 70%", "kind: cart, carts: 2, add: 50%, view: 50%")
+    text = text.replace("n1", "a1").replace("route south a1", "route south n1")
+    FILE.write_text(text + "  nouns: {people: {read: the DJ}}\n", encoding="utf-8")
+    output = unwrapped(capgame("lint", str(FILE)).stdout)
+    assert "a search replaces the plays" in output
+    assert output.count("'read' is not an operation of this level's workload — did you mean view?") == 1
+
+
 def test_plays_from_another_level_can_be_deleted_and_searched_again():
     text = f"{FERRY}moves: {{allow: [route]}}\n"
     FILE.write_text(text + "plays: [{name: a, strategy: escrow}, {name: b, moves: [2s freeze n1]}]\n", encoding="utf-8")

@@ -20,7 +20,7 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import STDIN, find_level, load_with_id, problems_by_file
 from capgame.levels.discovery import LEVEL_SUFFIX, PLAYTEST_SUFFIX, is_shipped, level_files, shipped_folder
-from capgame.levels.editing.found_plays import replaceable_play_indexes
+from capgame.levels.editing.found_plays import load_without_found_scripts, replaceable_play_indexes
 from capgame.levels.index import index_levels
 from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
@@ -132,12 +132,17 @@ def _load_level(name: str, *, named: bool) -> Level | LintReport:
     except BadInput as error:
         if named and not all(problem.where for problem in error.problems):
             raise
-        plays = _invalid_plays(Path(name), error)
-        return replace(
-            unreadable_file_report(name, error),
-            has_stale_plays=_has_stale_plays(Path(name), plays),
-            has_many_invalid_plays=len(plays) > 1,
-        )
+        return _report_invalid_file(name, error)
+
+
+def _report_invalid_file(name: str, error: BadInput) -> LintReport:
+    plays = _invalid_plays(Path(name), error)
+    text = _read_again(Path(name)) if plays else ""
+    has_stale_plays = _has_stale_plays(text, plays)
+    if has_stale_plays:
+        error = _with_hidden_problems(error, text, name)
+    report = unreadable_file_report(name, error)
+    return replace(report, has_stale_plays=has_stale_plays, has_many_invalid_plays=len(plays) > 1)
 
 
 def _invalid_plays(path: Path, error: BadInput) -> set[str]:
@@ -148,15 +153,30 @@ def _invalid_plays(path: Path, error: BadInput) -> set[str]:
     return {key for key in keys if key.startswith("plays[")}
 
 
-def _has_stale_plays(path: Path, keys: set[str]) -> bool:
-    """Return whether a search would replace any of the plays with these keys."""
-    if not keys:
-        return False
+def _read_again(path: Path) -> str:
     try:
-        replaceable = replaceable_play_indexes(decode_text(read_file_bytes(path, "level")))
+        return decode_text(read_file_bytes(path, "level"))
     except (BadInput, OSError, ValueError):  # under --watch, the file may have changed again
+        return ""
+
+
+def _has_stale_plays(text: str, keys: set[str]) -> bool:
+    """Return whether a search would replace any of the plays with these keys."""
+    try:
+        replaceable = replaceable_play_indexes(text) if text else []
+    except (BadInput, ValueError):
         return False
     return any(f"plays[{index}]" in keys for index in replaceable)
+
+
+def _with_hidden_problems(error: BadInput, text: str, name: str) -> BadInput:
+    """Add the errors that those in replaceable plays hide. The search that is advised would stop at them."""
+    try:
+        load_without_found_scripts(text, name)
+    except BadInput as remaining:
+        known = {problem.thing for problem in error.problems}
+        return BadInput(*error.problems, *(problem for problem in remaining.problems if problem.thing not in known))
+    return error
 
 
 def _lint_and_print(

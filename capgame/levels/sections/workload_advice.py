@@ -20,7 +20,7 @@ _EXAMPLE_MINOR_PPM = 100_000
 
 def example_shares(workload: type[Workload]) -> dict[str, int]:
     """Return a share in ppm for every operation. They add up to 100%."""
-    main = _main_update(workload)
+    main = main_update(workload)
     others = {}
     for operation in workload.operations:
         if operation != main:
@@ -33,7 +33,7 @@ def shares_advice(written: Mapping[str, int], workload: type[Workload]) -> str:
     if not written:
         return tr("loader.add-keys", keys=_format_shares(example_shares(workload)))
     total = sum(written.values())
-    unused = [name for name in (_main_update(workload), _main_read(workload)) if name not in written]
+    unused = [name for name in (main_update(workload), main_read(workload)) if name not in written]
     if total < WHOLE_PPM and unused:
         return tr("loader.add-keys", keys=_format_shares({unused[0]: WHOLE_PPM - total}))
     scaled = {name: 100 * ppm // max(total, 1) * PERCENT_PPM for name, ppm in written.items()}
@@ -52,9 +52,9 @@ def intended_key(key: str, node: YamlMapping, workload: type[Workload], free: Co
     value = str(node[key])
     candidates = []
     if key.removesuffix("s") in READ_OPERATIONS:
-        candidates = [_main_read(workload)]
+        candidates = [main_read(workload)]
     elif value.endswith("%") and "write" not in workload.operations:
-        candidates = [_main_update(workload), _main_read(workload)]
+        candidates = [main_update(workload), main_read(workload)]
     elif value.isdigit():
         candidates = [parameter.name for parameter in workload.parameters[:1]]  # the first counts its things
     return next((name for name in candidates if name in free), "")
@@ -65,7 +65,7 @@ def misplaced_amount(node: YamlMapping, workload: type[Workload]) -> dict[str, s
 
     A bank's `balance` is the share of its reads, so `balance: 300` stands for `opening: 300`.
     """
-    read = _main_read(workload)
+    read = main_read(workload)
     amount = str(node.get(read, "")).removeprefix("$")
     if not (_NUMBER.fullmatch(amount) and Decimal(amount) > 100):  # a smaller number may be a share without its sign
         return {}
@@ -75,11 +75,11 @@ def misplaced_amount(node: YamlMapping, workload: type[Workload]) -> dict[str, s
     return {}
 
 
-def _main_update(workload: type[Workload]) -> str:
+def main_update(workload: type[Workload]) -> str:
     return min(workload.operations, key=lambda name: name in READ_OPERATIONS)
 
 
-def _main_read(workload: type[Workload]) -> str:
+def main_read(workload: type[Workload]) -> str:
     """Return the workload's read, or its first operation if it has none."""
     return max(workload.operations, key=lambda name: name in READ_OPERATIONS)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import join_names, tr
@@ -11,7 +11,9 @@ from capgame.levels.inflection import looks_plural
 from capgame.levels.level import Level
 from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.schema.suggestions import suggest_word
+from capgame.levels.sections.workload_advice import main_read, main_update
 from capgame.levels.yaml.tree import YamlMapping
+from capgame.values.sequential import READ, WRITE
 from capgame.workloads import WORKLOADS
 
 
@@ -26,12 +28,21 @@ def check_nouns(level: Level, tree: YamlMapping, name: str) -> None:
         for word in (word for word in nouns if word not in known):
             mapping = node_at(tree, ("debrief", "nouns", key))
             mark = mapping.key_marks[word] if isinstance(mapping, YamlMapping) else mapping.mark
-            problem = Problem(f"debrief.nouns.{key}", str(word), expected, suggest_word(word, known))
+            advice = suggest_word(word, known) if key == "places" else _suggest_operation(word, kinds, known)
+            problem = Problem(f"debrief.nouns.{key}", str(word), expected, advice)
             problems.append(locate_problem(mark, problem, name)[1])
     for index, problem in _unit_problems(level, list(dict.fromkeys(kinds))):
         problems.append(locate_problem(node_at(tree, ("unit", index)).mark, problem, name)[1])
     if problems:
         raise BadInput(*problems)
+
+
+def _suggest_operation(word: str, kinds: Sequence[str], known: Sequence[str]) -> str:
+    """Translate a register's operations, which a level keeps from the template when its workload changes."""
+    counterpart = {READ: main_read, WRITE: main_update}.get(word)
+    if counterpart is None or len(kinds) > 1:
+        return suggest_word(word, known)
+    return tr("errors.did-you-mean", names=counterpart(WORKLOADS[kinds[0]]))
 
 
 def _unit_problems(level: Level, kinds: list[str]) -> Iterator[tuple[int, Problem]]:

@@ -262,7 +262,7 @@ def _unused_in_moves(level: Level) -> Iterator[UnusedKey]:
     verbs = {verb for strategy in _offered_strategies(level) for verb in strategy.verbs}
     for index, verb in enumerate(level.moves.allow):
         if VERBS[verb].protocol and verb not in verbs:
-            yield UnusedKey(("moves", "allow", index), tr("unused.verb", verb=verb))
+            yield UnusedKey(("moves", "allow", index), tr("unused.verb", verb=verb), advice=tr("loader.remove-it"))
         if not any(VERBS[verb].fits_workload(product.workload.kind) for product in _products_of(level)):
             reason = tr("unused.without", key=f"workload.kind: {VERBS[verb].workload}")
             yield UnusedKey(("moves", "allow", index), reason, Notice)
@@ -295,6 +295,7 @@ def _unused_in_show(level: Level) -> Iterator[UnusedKey]:
             yield UnusedKey(
                 ("show", "values", index),
                 tr("display.unused-value", kinds=join_names(WORKLOADS_BY_VALUE_LABEL[value], "or")),
+                advice=tr("loader.remove-it"),
             )
     for setting in level.show.settings:
         if setting.name not in (*level.plan_knobs, *level.moves.knobs):

@@ -1,4 +1,4 @@
-"""Notes on a level's words: a `unit` whose forms the game had to guess, and people who seem to be in the plural."""
+"""Notes on a level's words: a `unit` whose forms the game had to guess, and nouns that are plural or missing."""
 
 from __future__ import annotations
 
@@ -7,7 +7,10 @@ from collections.abc import Iterator
 from capgame.i18n import tr
 from capgame.levels.inflection import head_of, is_name, is_regular, looks_plural, without_determiner
 from capgame.levels.level import Level
+from capgame.levels.sections.workload_advice import main_update
 from capgame.lint.findings import SCHEMA_RULE, LintFinding
+from capgame.values.sequential import VIEW
+from capgame.workloads import WORKLOADS
 
 
 def unit_notes(level: Level) -> Iterator[LintFinding]:
@@ -33,3 +36,22 @@ def people_notes(level: Level) -> Iterator[LintFinding]:
                 path = f"debrief.nouns.{key}.{operation}"
                 happened = tr("unit.plural-person", person=person)
                 yield LintFinding(SCHEMA_RULE, level.path, path, happened, is_note=True, advice=tr("unit.one-person"))
+
+
+def missing_noun_notes(level: Level) -> Iterator[LintFinding]:
+    """Note the default nouns that remain in a level which has a unit, and so is about something else."""
+    if not level.units or level.shipped or level.products:
+        return
+    nouns = level.debrief.nouns
+    workload = WORKLOADS[level.workload.kind]
+    update = main_update(workload)
+    missing = []
+    if not nouns.people:
+        missing.append((tr("unit.default-people"), f"people: {{{update}: a visitor}}"))
+    if VIEW in workload.operations and VIEW not in nouns.things:
+        missing.append((tr("unit.default-cart"), f"things: {{{VIEW}: the list}}"))
+    elif not nouns.things:
+        missing.append((tr("unit.default-things"), f"things: {{{update}: the record}}"))
+    for happened, example in missing:
+        advice = tr("unit.name-it", example=example)
+        yield LintFinding(SCHEMA_RULE, level.path, "debrief.nouns", happened, is_note=True, advice=advice)
