@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from capgame.errors import with_advice
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.placement import PlacementRules
 from capgame.levels.yaml.writer import format_flow
-from capgame.lint.findings import LintFinding
+from capgame.lint.findings import SCHEMA_RULE, LintFinding
 from capgame.lint.variations import reference_play
 
 
@@ -20,8 +19,9 @@ def placement_notes(level: Level) -> Iterator[LintFinding]:
     plans = [dict(knobs) for _, knobs in play.knobs_by_cause] or [dict(play.knobs)]
     regions = {only_region(level.placement, plan) for plan in plans}
     if len(regions) == 1 and (region := regions.pop()):
-        happened = with_advice(tr("linter.single-region", region=region), spreading_advice(level.placement, region))
-        yield LintFinding("lesson", play.where, tr("linter.the-reference"), happened, is_note=True)
+        happened = tr("linter.single-region", region=region)
+        advice = spreading_advice(level.placement, region)
+        yield LintFinding(SCHEMA_RULE, play.where, play.name, happened, is_note=True, advice=advice)
 
 
 def only_region(rules: PlacementRules, knobs: Mapping[str, str]) -> str:
