@@ -169,7 +169,8 @@ class Strategy(Node):
     def salvage(self, key: str) -> State:
         """Return the newest state of `key` that could be recovered from this replica, including uncommitted updates.
 
-        It is used when no replica answers the final reads. None means unknown, and then no write is counted as lost.
+        It is used when no replica answers the final reads, or the cluster ends without a leader. None means unknown,
+        and then `copy_of` is used. If no replica answers and a copy is unknown too, the key's updates count as lost.
         """
         return None
 
