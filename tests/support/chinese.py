@@ -6,6 +6,7 @@ import polib
 import pytest
 
 from capgame.i18n import CATALOGUE_FOLDER, PROSE, languages, messages, translation
+from capgame.i18n.catalogues import without_unit
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 
@@ -51,7 +52,8 @@ def _last_translated(language: str, room: str) -> dict[str, tuple[str, ...]]:
     if room == PROSE or language not in languages() or not path.is_file():
         return translation(language, room)
     entries = (entry for entry in polib.pofile(str(path)) if entry.msgstr or any(entry.msgstr_plural.values()))
-    return {entry.msgctxt: tuple(entry.msgstr_plural.values()) or (entry.msgstr,) for entry in entries}
+    forms = {entry.msgctxt: tuple(entry.msgstr_plural.values()) or (entry.msgstr,) for entry in entries}
+    return {id_: tuple(map(without_unit, texts)) for id_, texts in forms.items()}
 
 
 @pytest.fixture
