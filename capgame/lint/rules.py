@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
+from pathlib import Path
 
 from capgame.errors import BadInput, with_advice
 from capgame.game.config import RunConfig, configure_run
@@ -254,7 +255,8 @@ def _search_advice(level: Level, finding: LintFinding) -> str:
     if finding.rule == "winnable" and _lacks_faults(level):
         return tr("search.needs-faults", file=quoted_file_arguments(level))
     name = next((play.name for play in level.plays if play.where == finding.where), None)
-    if finding.rule in ("plays", "winnable") and name and name in found_play_names(level):
+    is_file = Path(level.path).is_file()  # `--write` can't edit a pipe
+    if is_file and finding.rule in ("plays", "winnable") and name and name in found_play_names(level):
         return tr("search.again", file=quoted_file_arguments(level))
     return tr("search.find-one", file=quoted_file_arguments(level)) if finding.rule == "winnable" else ""
 
@@ -369,9 +371,12 @@ def _idle_win_advice(level: Level, outcomes: TrialOutcomes, idle: RunChoices) ->
     reference = outcomes[trial_of_play(level, play)] if play else None
     if raising := advise_raising(Promises.of_level(level), outcomes[idle], reference):
         return raising
-    if outcomes[idle].stars == 3 and len(level.offers) > 1:
+    unattended = outcomes[idle]
+    if unattended.stars < 3 or len(level.offers) == 1:
+        return ""
+    if unattended.uptime == unattended.correctness == 1:  # the fault does it no harm, however long it lasts
         return tr("linter.idle-is-lesson", offer=idle.offer, file=quoted_file_arguments(level))
-    return ""
+    return tr("linter.idle-is-lesson-or-longer", offer=idle.offer)
 
 
 def _needs_move_advice(level: Level) -> str:

@@ -296,9 +296,10 @@ def test_lints_hint_to_break_a_puzzle_finds_a_script(proof):
     assert "cut" in paste_into_shell(f"{hint} --jobs 1", exit_code=1)
 
 
-def test_lints_hint_for_a_piped_level_reads_it_from_a_pipe():
-    Path("piped").write_text(NEEDS_A_MOVE, "utf-8")
-    hint = hint_in(capgame("lint", "-", "--jobs", "1", given=NEEDS_A_MOVE).stdout)
+@pytest.mark.parametrize("mark", ["", MARK])
+def test_lints_hint_for_a_piped_level_reads_it_from_a_pipe(mark):
+    Path("piped").write_text(NEEDS_A_MOVE + mark, "utf-8")
+    hint = hint_in(capgame("lint", "-", "--jobs", "1", given=NEEDS_A_MOVE + mark).stdout)
     assert "route eu" in paste_into_shell(f"{hint} {SHORT_SEARCH} <piped")
 
 

@@ -214,6 +214,8 @@ def test_own_levels_nouns_are_used_as_written():
     text = text_of(first_case(level, run_level(level).result))
     assert "[b]Zoe{0} asks" in text
     assert "Paris's n3" in text
+    level = load_text(level.source.replace("Paris", "the dunes"), "mine.yaml")
+    assert "the dunes' n3" in text_of(first_case(level, run_level(level).result))
     assert "for the menu." in text
 
 

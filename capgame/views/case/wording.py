@@ -14,7 +14,7 @@ from capgame.checkers.final_state import is_disagreement
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
 from capgame.i18n import capitalize, level_words, region_name, tr, tr_prose, tr_term
-from capgame.levels.inflection import is_name, without_determiner
+from capgame.levels.inflection import is_name, looks_plural, without_determiner
 from capgame.values import sequential as spec
 from capgame.values.sequential import READ_OPERATIONS, State
 from capgame.views.case.selection import Case, is_overtaken_list
@@ -42,7 +42,7 @@ class CaseWording:
         if len(dict.fromkeys(self._service.cluster.geography.nodes.values())) == 1:
             return side.node
         place = self.place(side.region)
-        if place.endswith("s"):  # "the dunes' n3"
+        if looks_plural(place) and not is_name(place):  # "the dunes' n3", but "Paris's n3"
             return tr("case.replica-of-plural", place=place, node=side.nodes[0])
         return tr("case.replica", place=place, node=side.nodes[0])
 
