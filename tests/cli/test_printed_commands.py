@@ -32,6 +32,7 @@ from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE, replay_command, save_run_crash
 from tests.support.command import capgame
 from tests.support.platforms import needs_posix_shell
+from tests.support.players import running
 
 pytestmark = [pytest.mark.slow, needs_posix_shell]
 
@@ -251,8 +252,7 @@ def test_game_says_whose_level_it_is_and_what_became_of_an_old_score(change, not
     code = encode_run(replace(result, rules=RULES_VERSION - 1, **change), level)
 
     async def check(app):
-        async with app.run_test() as pilot:
-            await pilot.pause()
+        async with running(app):
             assert (app.campaign.is_visiting, app.campaign.briefing().level_number) == (True, "(somebody's own)")
         return 0
 

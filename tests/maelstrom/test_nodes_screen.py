@@ -19,7 +19,7 @@ from capgame.render.state import RenderState
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.options import PlayerOptions
 from tests.maelstrom.programs import Story, lost_in_a_cut
-from tests.support.players import ManualFrameClock
+from tests.support.players import ManualFrameClock, running
 from tests.support.quotes import QuotableText, quote
 
 
@@ -31,7 +31,7 @@ class Orders(list):
         return False
 
 
-async def after_each(screen: MaelstromScreen, folder: Path, *keys: str) -> list[str]:
+async def after_each(screen: MaelstromScreen, folder: Path, *keys: str) -> list[QuotableText]:
     app = CapgameApp(
         find_level("first-cut"),
         Progress(folder),
@@ -40,10 +40,10 @@ async def after_each(screen: MaelstromScreen, folder: Path, *keys: str) -> list[
         home_screen=screen,
     )
     pages = []
-    async with app.run_test(size=(120, 40)) as pilot:
+    async with running(app) as player:
         for key in keys:
-            await pilot.press(key)
-            pages.append("\n".join(strip.text for strip in app.screen._compositor.render_strips()))
+            await player.press(key)
+            pages.append(player.text)
     return pages
 
 
@@ -54,13 +54,13 @@ def test_pages_trace_a_wrong_answer_to_its_cause(tmp_path: Path) -> None:
     why, at_the_cut, healed, messages, stderr, end, helped = asyncio.run(
         after_each(screen, tmp_path, "5", "1", "right_square_bracket", "3", "i", "1", "question_mark")
     )
-    assert '{"type":"gossip","elements":[7]} ' + quote("nodes.lost-cut") in QuotableText(why)
+    assert '{"type":"gossip","elements":[7]} ' + quote("nodes.lost-cut") in why
     assert "╱ " + tr("nodes.state-cut") in at_the_cut
-    assert quote("nodes.fault-heal") in QuotableText(healed)
+    assert quote("nodes.fault-heal") in healed
     assert "╱ cut off" not in healed + end
     assert "n0 ✕ n1" in messages
     assert "nothing ?[2J new" in stderr
-    assert quote("keys.heal-everything") in QuotableText(helped)
+    assert quote("keys.heal-everything") in helped
 
 
 @pytest.mark.slow
@@ -113,8 +113,8 @@ def test_ctrl_c_exits_the_maelstrom_screen(tmp_path: Path) -> None:
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), clock=ManualFrameClock(), home_screen=screen)
 
     async def pressed() -> int | None:
-        async with app.run_test() as pilot:
-            await pilot.press("ctrl+c")
+        async with running(app) as player:
+            await player.press("ctrl+c")
             return app.return_code
 
     assert asyncio.run(pressed()) == 0

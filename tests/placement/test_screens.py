@@ -41,8 +41,7 @@ async def click_button(player, label, region_index, times=1):
     """Click a button of one of three regions on an 80-column map."""
     _, y = player.where("▝[-]")
     x = str(player.text).splitlines()[y].index(label, 27 * region_index)
-    await player.pilot.click(offset=(x + 1, y), times=times)
-    await player.look()
+    await player.click_at((x + 1, y), times)
 
 
 def design(offer, placement, *moves, seed="VAN"):

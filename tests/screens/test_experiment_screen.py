@@ -51,8 +51,7 @@ async def test_the_tutorials_keys_add_steps_to_one_session_and_undo_takes_them_b
 
 async def test_a_click_on_a_button_sends_its_request_to_its_node(tmp_path):
     async with playground(tmp_path) as player:
-        await player.pilot.click(offset=player.where("write   read"))
-        await player.look()
+        await player.click_at(player.where("write   read"))
         assert labels(player) == ["n3: write 1"]
 
 

@@ -15,7 +15,7 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.viewers import recorded
 from capgame.views.share_code import CodeState
 from tests.support.command import capgame
-from tests.support.players import Player
+from tests.support.players import running
 from tests.support.workers import lose_keeper
 
 OLD_CART = Path(__file__).parents[1] / "released" / "old-cart-rules-5.capreplay"
@@ -37,8 +37,7 @@ async def test_older_replay_opens_unverified_with_both_scores(tmp_path, monkeypa
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), options=PlayerOptions(), home_screen=screen)
     app.projector.stop()
     lose_keeper(app)
-    async with app.run_test(size=(120, 40)) as pilot:
-        await Player(app, pilot).look()
+    async with running(app):
         assert isinstance(app.screen, LookBackScreen)
         assert not app.screen.verified
         (notice,) = [notification.message for notification in app._notifications]

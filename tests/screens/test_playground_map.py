@@ -97,9 +97,9 @@ async def test_clicks_cut_and_heal_the_border_and_a_link_and_crash_a_node(tmp_pa
 
         cells = ((x, y) for y in range(40) for x in range(120))
         link = next(cell for cell in cells if screen.get_style_at(*cell).meta.get("hit") == ("link", "n4 | n5"))
-        await player.pilot.hover(offset=link)
+        await player.hover_at(link)
         await player.until(lambda: quote("playground.would-cut", first="n4", second="n5") in player.text)
-        await player.pilot.click(offset=link)
+        await player.click_at(link)
         screen = await next_screen(player)
         await player.click("♙ n2")
         await player.click(tr("playground.node-crash"))

@@ -47,7 +47,7 @@ async def test_setting_changes_apply_at_once_by_keys_and_clicks(tmp_path):
         assert player.app.theme == "cap-day"
         assert player.app.appearance.palette != before.palette
         _, y = player.where(f" {tr('settings.ink')} ")
-        await player.pilot.click(offset=(player.text.splitlines()[y].index("▸"), y))
+        await player.click_at((player.text.splitlines()[y].index("▸"), y))
         assert player.app.appearance.ink is RenderMode.LINE
         assert tr("settings.lines") in player.text.splitlines()[y]
         await player.press("escape")

@@ -230,8 +230,7 @@ async def test_hovering_over_a_target_previews_it(tmp_path: Path) -> None:
         await player.begin_move("route eu")
         for node, chip in (("n2", " 2 n2"), ("n1", " 1 n1")):
             x, y = player.where(chip)
-            await player.pilot.hover(offset=(x + 2, y))
-            await player.look()
+            await player.hover_at((x + 2, y))
             picking = player.shift.move_input.state.draft
             assert picking is not None
             assert picking.previewed_argument == node

@@ -22,7 +22,7 @@ from capgame.tui.viewers.history_screen import HistoryScreen
 from capgame.tui.viewers.recorded import replay_screen
 from capgame.views.share_code import CodeState
 from tests.support.history_viewer import history, judged
-from tests.support.players import Player, idle_result
+from tests.support.players import idle_result, running
 from tests.support.quotes import QuotableText, quote
 from tests.support.workers import lose_keeper
 
@@ -33,13 +33,10 @@ async def shown(screen: HistoryScreen, tmp_path: Path, *keys: str) -> list[str]:
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), options=options, home_screen=screen)
     app.projector.stop()
     pages = []
-    async with app.run_test(size=(120, 40)) as pilot:
-        player = Player(app, pilot)
-        await player.look()
+    async with running(app) as player:
         for key in keys:
             await player.press(key)
-            strips = app.screen._compositor.render_strips()
-            pages.append("\n".join("".join(segment.text for segment in strip).rstrip() for strip in strips))
+            pages.append(player.text)
     assert app.return_code == 0
     return pages
 
@@ -91,9 +88,7 @@ async def test_recorded_run_opens_at_its_start(tmp_path: Path) -> None:
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), options=PlayerOptions(), home_screen=screen)
     app.projector.stop()
     lose_keeper(app)  # the run itself is not looked at
-    async with app.run_test(size=(120, 40)) as pilot:
-        player = Player(app, pilot)
-        await player.look()
+    async with running(app) as player:
         assert isinstance(app.screen, LookBackScreen)
         assert app.screen.moment.at == 0
         await player.press("escape")

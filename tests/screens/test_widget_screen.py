@@ -75,9 +75,7 @@ async def test_dragging_selects_text_and_ctrl_c_copies_it_unwrapped(tmp_path):
         await open_page(player)
         (x, y), (end_x, end_y) = player.where("word"), player.where("end")
         assert end_y == y + 1
-        await player.pilot.mouse_down(offset=(x, y))
-        player.app.post_message(events.MouseMove(None, end_x + 3, end_y, 1, 1, 1, False, False, False))
-        await player.pilot.mouse_up(offset=(end_x + 3, end_y))
+        await player.drag((x, y), (end_x + 3, end_y))
         await player.until(lambda: quote("keys.copy-selection") in player.text)
         await player.press("ctrl+c")
         await player.until(lambda: player.app.clipboard)

@@ -78,7 +78,7 @@ async def test_choices_open_as_a_list_by_key_and_by_click(tmp_path):
         assert (state.answers["where"], submitted) == ("n2 | *", [])
         await player.press("space", "escape")
         await player.until(lambda: isinstance(player.app.focused, Input))
-        await player.pilot.click(offset=(player.where("▼")))
+        await player.click_at(player.where("▼"))
         await player.until(lambda: "disk-full" in player.text)
         await player.click("pause")
         await player.until(lambda: state.answers["fault"] == "pause")
@@ -132,10 +132,9 @@ async def test_a_long_list_follows_its_highlight_and_a_second_click_chooses(tmp_
         await player.press("end", "k")
         assert screen.rows.index == 28
         row = next(y for y, line in enumerate(player.text.splitlines()) if "▸" in line)
-        await player.pilot.click(offset=(10, row - 3))
-        await player.look()
+        await player.click_at((10, row - 3))
         assert (player.app.screen, screen.rows.index) == (screen, 25)
-        await player.pilot.click(offset=(20, row - 3))
+        await player.click_at((20, row - 3))
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
 
 

@@ -12,7 +12,7 @@ from capgame.runtime.pools.base import InlinePool
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.editor.text_area import LevelTextArea
-from tests.support.players import ManualFrameClock, Player
+from tests.support.players import ManualFrameClock, Player, running
 from tests.support.workers import lose_keeper
 
 
@@ -28,8 +28,8 @@ async def writing(folder: Path, text: str = "", size: tuple[int, int] = (120, 40
     app = CapgameApp(find_level("first-cut"), Progress(folder), clock=clock, home_screen=desk)
     lose_keeper(app)
     app.projector.stop()
-    async with app.run_test(size=size) as pilot:
-        yield Player(app, pilot, clock)
+    async with running(app, size) as player:
+        yield player
 
 
 def editor(player: Player) -> LevelTextArea:

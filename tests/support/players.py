@@ -6,7 +6,7 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -101,7 +101,11 @@ class Player:
 
     app: CapgameApp
     pilot: Pilot[Any]
-    clock: ManualFrameClock = field(default_factory=ManualFrameClock)
+
+    @property
+    def clock(self) -> ManualFrameClock:
+        assert isinstance(self.app.clock, ManualFrameClock), "this app runs on the real clock"
+        return self.app.clock
 
     @property
     def shift(self) -> ShiftScreen:
@@ -324,8 +328,33 @@ class Player:
     async def click(self, words: Quote | str, times: int = 1) -> None:
         """Click on the first occurrence of the words."""
         x, y = self.where(words)
-        await self.pilot.click(offset=(x + (len(words) // 2 if isinstance(words, str) else 1), y), times=times)
+        await self.click_at((x + (len(words) // 2 if isinstance(words, str) else 1), y), times)
+
+    async def click_at(self, cell: tuple[int, int], times: int = 1) -> None:
+        await self.pilot.click(offset=cell, times=times)
         await self.look()
+
+    async def hover_at(self, cell: tuple[int, int]) -> None:
+        await self.pilot.hover(offset=cell)
+        await self.look()
+
+    async def drag(self, start: tuple[int, int], end: tuple[int, int]) -> None:
+        """Move the pointer from one cell to another with the left button down."""
+        await self.pilot.mouse_down(offset=start)
+        self.app.post_message(events.MouseMove(None, *end, 1, 1, 1, False, False, False))
+        await self.pilot.mouse_up(offset=end)
+        await self.look()
+
+
+@asynccontextmanager
+async def running(
+    app: CapgameApp, size: tuple[int, int] = (120, 40), *, notifications: bool = False
+) -> AsyncIterator[Player]:
+    """Start an app that the test has built, and wait until its first screen is laid out."""
+    async with app.run_test(size=size, notifications=notifications) as pilot:
+        player = Player(app, pilot)
+        await player.look()
+        yield player
 
 
 @lru_cache
@@ -376,8 +405,7 @@ async def playing(
     app.scheduler.adopt(Worker.ANALYSIS, SHARED_POOL if analysed else HeldPool())
     if not projected:
         app.projector.stop()
-    async with app.run_test(size=size, notifications=notifications) as pilot:
-        player = Player(app, pilot, clock)
+    async with running(app, size, notifications=notifications) as player:
         await player.until(lambda: not isinstance(app.screen, SplashScreen))
         if isinstance(app.screen, HomeScreen):
             app.screen.select_level((level or FIRST_CUT).id)  # a win has marked the next one
