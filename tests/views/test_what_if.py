@@ -6,7 +6,7 @@ from itertools import combinations
 from random import Random
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from capgame.analyses.known_plays import best_known_play
@@ -151,6 +151,7 @@ def test_the_frontier_has_exactly_the_unbeaten_positions(positions):
 
 
 @given(st.lists(st.tuples(st.integers(88, 100), st.sampled_from((50, 100)), st.booleans()), max_size=9))
+@example([(90, 100, False)] * 5 + [(91, 50, False)] * 3)  # each row has room for gaps, but not both rows
 def test_markers_keep_the_order_of_their_uptimes_and_their_side_of_the_promise(runs):
     points = [ChartPoint("x", "", up * 10_000, right * 10_000, faint=faint) for up, right, faint in runs]
     x_axis = PromiseAxis(0, 900_000, 22)

@@ -6,7 +6,6 @@ promise, and one from there to 100%. On a single scale a promise of 99% would le
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from string import ascii_letters
@@ -138,18 +137,11 @@ def place_points(points: Sequence[ChartPoint], x_axis: PromiseAxis, y_axis: Prom
     rows = [y_axis.cell(point.correctness_ppm) for point in points]
     for side in (range(x_axis.boundary), range(x_axis.boundary, x_axis.cells)):
         order = sorted((i for i, column in enumerate(columns) if column in side), key=lambda i: points[i].uptime_ppm)
-        crowd = max(Counter(rows[i] for i in order if not points[i].faint).values(), default=0)
-        spacing = 2 if 2 * crowd <= len(side) else 1
-        # Push to the left, and then back from the left edge.
-        for direction, edge, indices in ((-1, side[-1], order[::-1]), (1, side[0], order)):
-            for rank, i in enumerate(indices):
-                limits = [columns[i], edge]
-                for j in indices[:rank]:
-                    if rows[i] == rows[j] and not (points[i].faint or points[j].faint):
-                        limits.append(columns[j] + direction * spacing)
-                    elif points[i].uptime_ppm != points[j].uptime_ppm:
-                        limits.append(columns[j])
-                columns[i] = min(limits) if direction < 0 else min(max(limits), side[-1])
+        spread = _spread_columns(points, columns, rows, order, side, spacing=2)
+        cells = [(spread[i], rows[i]) for i in order if not points[i].faint]
+        if len(set(cells)) < len(cells):  # the gaps have pushed one marker onto another
+            spread = _spread_columns(points, columns, rows, order, side, spacing=1)
+        columns = spread
     return list(zip(columns, rows, strict=True))
 
 
@@ -158,6 +150,32 @@ def marker_span(canvas: Canvas, marker: str, *, highlighted: bool = False) -> Sp
     if marker == PLAYER_MARKER:
         return Span(marker, palette.you, True)
     return Span(marker, palette.background, True, palette.you if highlighted else palette.text)
+
+
+def _spread_columns(
+    points: Sequence[ChartPoint],
+    columns: Sequence[int],
+    rows: Sequence[int],
+    order: Sequence[int],
+    side: range,
+    spacing: int,
+) -> list[int]:
+    """Return the columns with the markers of a row `spacing` apart, as far as the side has room.
+
+    `order` has the indices of the points on that side of the promise, by rising uptime.
+    """
+    spread = list(columns)
+    # Push to the left, and then back from the left edge.
+    for direction, edge, indices in ((-1, side[-1], order[::-1]), (1, side[0], order)):
+        for rank, i in enumerate(indices):
+            limits = [spread[i], edge]
+            for j in indices[:rank]:
+                if rows[i] == rows[j] and not (points[i].faint or points[j].faint):
+                    limits.append(spread[j] + direction * spacing)
+                elif points[i].uptime_ppm != points[j].uptime_ppm:
+                    limits.append(spread[j])
+            spread[i] = min(limits) if direction < 0 else min(max(limits), side[-1])
+    return spread
 
 
 def _label_positions(x: int, y: int, width: int, others: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:
