@@ -5,6 +5,7 @@ collection.
 import asyncio
 import gc
 import inspect
+import itertools
 import os
 import sys
 import threading
@@ -19,6 +20,7 @@ from hypothesis import settings
 
 from capgame.i18n import ENGLISH, NO_WORDS, set_language, set_level_words
 from capgame.reruns import forking
+from capgame.runtime.files import SAVES_VARIABLE
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
 from tests.support import run_guard
@@ -37,6 +39,7 @@ gc.set_threshold(300_000, 20, 100)  # collecting the tests allocates millions of
 settings.register_profile("capgame", deadline=None, max_examples=50)
 settings.load_profile("capgame")
 run_guard.install()
+_saves_numbers = itertools.count()
 
 # `capgame test` and real servers need POSIX processes and signals.
 collect_ignore = ["maelstrom", "real/test_servers.py"] if sys.platform == "win32" else []
@@ -99,6 +102,13 @@ def _isolate_module_strategies() -> Iterator[None]:
     """Module-scoped fixtures are set up before `_isolate_test_strategies` takes its copy."""
     with _restored_strategies():
         yield
+
+
+@pytest.fixture(autouse=True)
+def _own_saves(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Keep a command without `--saves` away from the developer's saves, and from those of other tests."""
+    folder = tmp_path_factory.getbasetemp() / "saves" / str(next(_saves_numbers))  # the game creates it if need be
+    monkeypatch.setenv(SAVES_VARIABLE, str(folder))
 
 
 @pytest.fixture(autouse=True)
