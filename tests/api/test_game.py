@@ -84,7 +84,7 @@ STEPS = st.one_of(
 
 
 @pytest.mark.slow
-@settings(max_examples=20, derandomize=True)
+@settings(max_examples=20)
 @given(st.sampled_from(["raft", "crdt"]), st.lists(STEPS, min_size=5, max_size=9))
 def test_any_sequence_of_calls_has_a_replay_that_verifies(strategy, steps):
     game = capgame.start(LEVEL, strategy=strategy, moves=["10s route eu n2"])

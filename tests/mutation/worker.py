@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 from reached import FLAGS
 
-OPTIONS = ["-n0", "-q", "-m", "not soak", "--tb=short", "--hypothesis-seed=0", "-p", "no:cacheprovider"]
+OPTIONS = ["-n0", "-q", "-m", "not soak", "--tb=short", "-p", "no:cacheprovider"]
 MEMORY_BYTES = 4 << 30
 
 

@@ -84,7 +84,7 @@ def test_a_flowed_quotation_does_not_swallow_the_reply(last_quoted):
 
 
 @pytest.mark.slow
-@settings(derandomize=True, max_examples=40)
+@settings(max_examples=40)
 @given(st.lists(st.tuples(st.integers(0, 2), st.lists(st.text("ab>", min_size=1), min_size=1))), st.booleans())
 def test_flowed_paragraphs_are_restored(paragraphs, deletes_space):
     sent = (" \r\n".join(f"{'>' * depth} {word}" for word in words) for depth, words in paragraphs)

@@ -82,7 +82,7 @@ GROUPS = st.tuples(PEOPLE, st.sampled_from(NAMES), st.sampled_from(list(WRAPPERS
 
 
 @pytest.mark.slow
-@settings(max_examples=150, deadline=None, derandomize=True)
+@settings(max_examples=150, deadline=None)
 @given(st.lists(GROUPS, min_size=1, max_size=4), st.booleans())
 def test_every_persons_run_is_kept_once(groups, is_zipped):
     files = {}

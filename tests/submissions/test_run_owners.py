@@ -6,7 +6,7 @@ from base64 import b64encode
 from pathlib import Path
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from capgame.i18n import tr
@@ -20,7 +20,6 @@ COMMENTS = st.lists(
 
 
 @example(["", ";\r;", ";\r;"], [0, 1, 2], ",", "\n", csv.QUOTE_ALL)
-@settings(derandomize=True)
 @given(
     st.lists(COMMENTS, min_size=3, max_size=3),
     st.permutations(range(3)),
