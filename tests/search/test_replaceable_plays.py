@@ -74,8 +74,9 @@ def test_one_search_replaces_the_templates_invalid_plays_and_promises_but_not_th
 def test_the_authors_promise_stays_and_the_advised_one_works():
     done = search(SMALL_TEMPLATE.replace("89%", "99.9%"), "--write", runs=30)
     assert (done.returncode, "99.9%" in FILE.read_text()) == (1, True)
-    advised = re.search(r"To use them, set `uptime: (\S+)` under", unwrapped(done.stdout))[1]
+    advised = re.search(r"To use them, set `uptime: (\S+)` under `score`, and search again", unwrapped(done.stdout))[1]
     assert search(SMALL_TEMPLATE.replace("89%", advised), "--write", runs=30).returncode == 0
+    assert capgame("lint", str(FILE), "--jobs=1", "--no-cache").returncode == 0
 
 
 def test_promises_that_equal_the_templates_by_chance_are_the_authors():
