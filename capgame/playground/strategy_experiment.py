@@ -8,6 +8,7 @@ from itertools import count
 from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.i18n import join_sentences, tr
 from capgame.levels.editing.rewrite import replace_keys
+from capgame.levels.level import Level
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form, node_names
 from capgame.playground.pacing import AFTER_FAULT_US, AFTER_REPAIR_US, AFTER_REQUEST_US, FIRST_STEP_US
 from capgame.playground.state import PlaygroundState
@@ -23,7 +24,7 @@ _STAND_INS = 2  # nodes beyond a key's replicas, so that a sloppy quorum has som
 
 
 def strategy_experiment(offered: RunConfig) -> str:
-    """Return its text. It has the offer's knobs and the level's kind of data and model. Raises BadInput."""
+    """Return its text. It has the offer's knobs and the level's kind of data, unit and model. Raises BadInput."""
     strategy, machines = offered.strategy, _machines(offered)
     knobs = {
         name: knob.show(offered.knobs[name])
@@ -52,7 +53,16 @@ def strategy_experiment(offered: RunConfig) -> str:
     cut = {"at": format_duration(cut_at), "for": format_duration(heal_at - cut_at), "cut": "us | eu"}
     cut |= {"say": tr("experiment.tour-cut"), "say-end": tr("experiment.tour-heal")}
     texts = {"title": tr("experiment.tour-title"), "story": _story(offered)}
-    return replace_keys(text, {**texts, "faults": [cut], "requests": requests})
+    return replace_keys(text, {**texts, "unit": _unit(offered.level), "faults": [cut], "requests": requests})
+
+
+def _unit(level: Level) -> dict[str, str] | None:
+    """Return the keys of the unit that this product's workload counts, or None if it has none."""
+    for unit in level.units:
+        if unit.workload in ("", level.workload.kind):
+            keys = {"one": unit.one, "many": unit.many, "article": unit.article, "measure": unit.measure}
+            return {key: word for key, word in keys.items() if word}
+    return None
 
 
 def _story(offered: RunConfig) -> str:

@@ -12,10 +12,12 @@ from capgame import i18n
 from capgame.analyses.account.investigation import account_of
 from capgame.api.runs import run as run_with_api
 from capgame.errors import BadInput
+from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.i18n import LevelWords, tr, tr_prose, using_language, using_level_words
 from capgame.i18n.catalogues import unit_messages
 from capgame.levels.loader import load_text
+from capgame.playground.strategy_experiment import strategy_experiment
 from capgame.render.map.region_title import region_title
 from capgame.report.asciicast import asciicast
 from capgame.report.capture import FrameRecorder
@@ -124,6 +126,13 @@ def test_each_kind_of_product_has_its_own_unit():
     with using_level_words(level.words):
         assert [tr("workloads.bank-held", amount=amount) for amount in (1, 1200)] == ["1 token", "1,200 tokens"]
         assert tr("display.value-seats", count=1) == "1 seat left"
+
+
+def test_the_experiment_of_a_product_has_only_that_products_unit():
+    level = load(BARE + PRODUCTS + "unit: [{one: loaf, many: loaves, workload: bank}]")
+    desk, till = (load(strategy_experiment(part)) for part in configure_run(level).parts)
+    assert desk.words.unit_of("tickets") is None
+    assert till.words.unit_of("bank").many == "loaves"
 
 
 @pytest.mark.parametrize(

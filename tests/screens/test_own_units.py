@@ -11,6 +11,7 @@ from capgame.levels.loader import load_text
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import GoHome, StartShift
+from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.shift.screen import ShiftScreen
 from tests.support.own_units import ARCADE, HOTEL, SIMPLE, STORIES, clinic, default_nouns, forbidden_lines
 from tests.support.players import playing
@@ -21,6 +22,7 @@ pytestmark = pytest.mark.slow
 SMALL = (80, 24)
 LARGE = (120, 40)
 BARE_REGION = re.compile(r"(?<![(\w])(?<!route )(us|eu)\b(?! n\d)")  # a map's title and a move have the id
+REGION_OF_EXPERIMENT = re.compile(r"\b(US|EU)\b")  # "how it works" has a cluster of its own
 
 
 async def tour(player, offer, move):
@@ -92,3 +94,18 @@ async def test_no_screen_has_a_default_noun(kind, size, language, tmp_path):
         text = await tour(player, level.offers[0].name, "route us n2")
     assert default_nouns(kind, text) == []
     assert "nurse" in text
+
+
+@pytest.mark.parametrize(
+    ("source", "phrases"),
+    [(HOTEL, ["3 rooms left", "Ann@n1 reserve #1"]), (ARCADE, ["100 tokens"])],
+    ids=["rooms", "tokens"],
+)
+async def test_how_it_works_uses_the_levels_unit(source, phrases, tmp_path):
+    level = load_text(source + SIMPLE, "level.yaml")
+    async with playing(tmp_path, level=level, size=LARGE) as player:
+        await player.press("1", "p")
+        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
+        text = str(player.text)
+    assert [phrase for phrase in phrases if phrase not in text] == []
+    assert forbidden_lines(REGION_OF_EXPERIMENT.sub("", text)) == []
