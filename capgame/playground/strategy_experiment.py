@@ -59,7 +59,7 @@ def strategy_experiment(offered: RunConfig) -> str:
 def _unit(level: Level) -> dict[str, str] | None:
     """Return the keys of the unit that this product's workload counts, or None if it has none."""
     for unit in level.units:
-        if unit.workload in ("", level.workload.kind):
+        if unit.applies_to(level.workload.kind):
             keys = {"one": unit.one, "many": unit.many, "article": unit.article, "measure": unit.measure}
             return {key: word for key, word in keys.items() if word}
     return None

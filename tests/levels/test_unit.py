@@ -135,6 +135,16 @@ def test_the_experiment_of_a_product_has_only_that_products_unit():
     assert till.words.unit_of("bank").many == "loaves"
 
 
+def test_the_experiment_of_a_config_product_has_the_registers_unit():
+    products = """products:
+  shop: {share: 50%, strategies: [raft], score: {uptime: 80%}, workload: {kind: register}}
+  flags: {share: 50%, strategies: [raft], score: {uptime: 80%}, workload: {kind: config}}
+"""
+    level = load(BARE + products + "unit: {one: price, workload: register}")
+    experiments = [load(strategy_experiment(part)) for part in configure_run(level).parts]
+    assert [experiment.words.unit_of("register").one for experiment in experiments] == ["price", "price"]
+
+
 @pytest.mark.parametrize(
     ("workload", "values", "state", "shown"),
     [

@@ -53,11 +53,14 @@ class UnitSpec:
         FileKey("workload", tr_lazy("unit.workload-key"), unset=tr_lazy("unit.only-workload")),
     ] = ""
 
+    def applies_to(self, workload: str) -> bool:
+        """Return whether messages about this kind of workload, which must be one of the level's, use the unit."""
+        return not self.workload or _worded_as(self.workload) == _worded_as(workload)
+
     def resolve(self, level_workload: str) -> Unit:
         """Fill in what the author left out."""
-        workload = self.workload or level_workload
         return Unit(
-            workload="register" if workload == "config" else workload,  # the two have the same messages
+            workload=_worded_as(self.workload or level_workload),
             one=self.one,
             many=self.many or plural_of(self.one),
             article=self.article or article_of(self.one),
@@ -71,6 +74,10 @@ def expand_units(node: YamlNode) -> YamlNode:
     expanded = YamlSequence(map(_expand_word, entries))
     expanded.mark = node.mark
     return expanded
+
+
+def _worded_as(workload: str) -> str:
+    return "register" if workload == "config" else workload  # the two have the same messages
 
 
 def _expand_word(node: YamlNode) -> YamlNode:
