@@ -9,8 +9,12 @@ import sys
 
 import pytest
 
+from capgame.game.headless import run_level
 from capgame.i18n import tr
+from capgame.levels.loader import load_text
+from capgame.tui.sharing.screens import share_screen
 from capgame.tui.widgets import clipboard
+from tests.support.own_units import HOTEL
 from tests.support.platforms import needs_posix
 from tests.support.players import CONSOLE_OPEN, playing
 
@@ -69,6 +73,21 @@ async def test_a_copy_that_hangs_is_reported_and_not_read_back(tmp_path, answer)
         answer.put_nowait("text")
         assert await clipboard.copy(player.app, "text") is clipboard.CopyResult.UNCONFIRMED
         await player.until(lambda: has_notice(player, "terminal.clipboard-no-answer"))
+
+
+async def test_a_copy_that_ends_late_does_not_bring_back_the_code_without_answers(tmp_path, answer):
+    level = load_text(HOTEL)
+    async with playing(tmp_path, size=(120, 40)) as player:
+        screen = share_screen(level, run_level(level).result)
+        await player.app.push_screen(screen)
+        await player.until(lambda: tr("answers.left-out") in player.text)
+        await player.do("toggle_answers")
+        await player.until(lambda: tr("answers.included") in player.text)
+        line_with_answers = screen.view.line
+        answer.put_nowait(TimeoutError())  # this ends only the first copy
+        await player.until(lambda: has_notice(player, "terminal.clipboard-no-answer"))
+        await player.look()
+        assert screen.view.line == line_with_answers
 
 
 @pytest.fixture

@@ -60,7 +60,8 @@ class ShareScreen(CodeScreen):
         self.has_answers = not self.has_answers
         if not self._making_page:
             self._saved.clear()  # those files have the other text
-        self.run_worker(self._share_again(), group="answers", exclusive=True)
+        # This cancels the worker of `on_open` too, which would show its own code again when a slow copy ends.
+        self.run_worker(self._share_again(), exclusive=True)
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         if action == "toggle_answers":
