@@ -83,6 +83,26 @@ faults: [{at: 1s, for: 8s, cut: n1 | n2}, {at: 7s, for: 200ms, crash: n2, disk: 
 moves: {budget: 6, allow: [route]}
 score: {uptime: 50%, truth: 70%, prices: {lost-add: 1, stale-read: 0.001}, stars: [700, 990]}
 """
+FIRST_ELECTION = """
+capgame: 1
+id: first-election
+cluster: {regions: {city: {nodes: n1 n2, clients: 20/s}, village: {nodes: n3, clients: 20/s}}}
+strategies: [raft]
+workload: {kind: tickets, seats: 200, reserve: 50%, cancel: 10%, list: 40%}
+duration: 16s
+score: {uptime: 50%}
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", ["KIWI", "OWL", "VAN", "FIG"])
+def test_a_request_in_flight_at_a_cut_is_not_blamed_on_the_strategy(seed):
+    calm = run_level(load_text(FIRST_ELECTION), seed=seed)
+    failed_anyway = [op for op in calm.service.judge.offered if not op.in_time]
+    level = load_text(FIRST_ELECTION + "faults: [{at: 10s, for: 5s, cut: city | village}]")
+    items = account_of(run_level(level, seed=seed)).items
+    [election] = [item for item in items if item.basis is Basis.STRATEGY]
+    assert (election.count, election.last_us) == (len(failed_anyway), failed_anyway[-1].at)
 
 
 def test_the_main_item_excludes_an_earlier_incident():

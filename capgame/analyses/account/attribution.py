@@ -247,10 +247,25 @@ def _find_inherent(harms: Harms, suspects: Causes, budget: RerunBudget) -> Findi
     calm = budget.without(earlier, decided_by(harms))
     if calm is None:
         return Finding([harm for harm in harms if harm.decided_us < first_us], Basis.STRATEGY)
-    recurring = _recurring_by_kind(harms, calm)
-    recurring.update(_shifted_failures(harms, recurring, calm))
+    interrupted = _interrupted_requests(harms, earlier, calm)
+    others = [harm for harm in harms if harm not in interrupted]
+    recurring = _recurring_by_kind(others, calm)
+    recurring.update(_shifted_failures(others, recurring, calm))
     inherent = [harm for harm in harms if harm.decided_us < first_us or harm in recurring]
     return Finding(inherent, Basis.STRATEGY, calm_errors=calm.repeated_errors)
+
+
+def _interrupted_requests(harms: Harms, suspects: Causes, calm: Comparison) -> set[Harm]:
+    """Return the failed requests that were in flight when a suspect began, and that a calm night serves.
+
+    They are too few to rule out chance, but would stretch the strategy's item up to the time of that suspect.
+    """
+    interrupted = set()
+    for harm in harms:
+        is_in_flight = any(harm.key.sent_us < suspect.at_us <= harm.decided_us for suspect in suspects)
+        if harm.anomaly is None and is_in_flight and harm in calm.spared_outright:
+            interrupted.add(harm)
+    return interrupted
 
 
 def _recurring_by_kind(harms: Harms, comparison: Comparison) -> set[Harm]:
