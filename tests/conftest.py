@@ -16,7 +16,7 @@ from random import Random
 from types import SimpleNamespace
 
 import pytest
-from hypothesis import settings
+from hypothesis import HealthCheck, settings
 
 from capgame.i18n import ENGLISH, NO_WORDS, set_language, set_level_words
 from capgame.reruns import forking
@@ -35,8 +35,13 @@ if sys.platform == "win32":  # where TERM has no effect
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 os.environ.setdefault("PYTHONPYCACHEPREFIX", str(Path(__file__).parents[1] / ".pytest_cache" / "bytecode"))
 gc.set_threshold(300_000, 20, 100)  # collecting the tests allocates millions of objects and few cycles
-# No deadline: a busy machine is slow, not wrong.
-settings.register_profile("capgame", deadline=None, max_examples=50)
+settings.register_profile(
+    "capgame",
+    parent=settings.get_profile("default"),  # where `CI` is set, the active profile ignores `--hypothesis-seed`
+    max_examples=50,
+    deadline=None,  # a busy machine is slow, not wrong
+    suppress_health_check=[HealthCheck.too_slow],
+)
 settings.load_profile("capgame")
 run_guard.install()
 _saves_numbers = itertools.count()
