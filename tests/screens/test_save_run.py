@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+from concurrent.futures import Future
+from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 import capgame
+from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
 from capgame.records.progress import Progress
 from capgame.runtime.pools.base import InlinePool
 from capgame.submissions.extraction import read_first_recording
@@ -19,6 +24,7 @@ from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.widgets.clipboard import CopyResult
 from capgame.views.race import Opponent
 from tests.report.taken import shot
+from tests.support.own_units import HOTEL
 from tests.support.players import playing
 from tests.support.quotes import quote
 
@@ -71,3 +77,33 @@ def test_briefing_marks_a_custom_level_from_an_opponent(shipped: bool, tmp_path:
     campaign = Campaign(level, Progress(tmp_path))
     campaign.mark_received(Opponent(level, shot().result))
     assert (campaign.briefing().level_number == tr("saving.own-tag")) is not shipped
+
+
+@pytest.mark.slow
+async def test_each_saved_file_says_whether_it_has_the_answers(tmp_path, monkeypatch):
+    async def copy(*_):
+        return CopyResult.UNCONFIRMED
+
+    monkeypatch.setattr(screens, "copy", copy)
+    page = Future()
+    slow_worker = nullcontext(SimpleNamespace(submit=lambda _: page))
+    downloads = {}
+    level = load_text(HOTEL + "\n# the secret\n")
+    async with playing(tmp_path, size=(80, 24)) as player:
+        player.app.platform = replace(player.app.platform, worker=lambda: slow_worker, download=downloads.__setitem__)
+        screen = screens.share_screen(level, run_level(level).result)
+        await player.app.push_screen(screen)
+        await player.until(lambda: "without its plays" in player.text)
+        await player.do("toggle_answers")
+        await player.until(lambda: "with its plays" in player.text)
+        await player.do("save_page")
+        await player.do("toggle_answers")
+        await player.until(lambda: "without its plays" in player.text)
+        await player.do("save_replay")
+        page.set_result("the page")
+        await player.until(lambda: len(downloads) == 2)
+        page_line, replay_line = screen.view.files
+    assert ".html" in page_line
+    assert page_line.endswith("(with answers)")
+    assert replay_line.endswith("(without answers)")
+    assert not any("the secret" in text for text in downloads.values())

@@ -76,9 +76,11 @@ async def _copy_code(
     challenge = without_answers(level)
     shared = level if screen.has_answers else challenge
     about_answers = ""
+    file_contents = ""
     if challenge is not level:
         screen.offer_answers(partial(_copy_code, screen, level, result, went_back, notice))
         about_answers = tr("answers.included" if screen.has_answers else "answers.left-out")
+        file_contents = tr("answers.in-file" if screen.has_answers else "answers.not-in-file")
 
     def show(sent: str) -> CodeView:
         view = own_code_view(
@@ -88,7 +90,7 @@ async def _copy_code(
         screen.show_view(replace(view, sentences=sentences))
         return view
 
-    screen.offer_files(shared, result, went_back)
+    screen.offer_files(shared, result, went_back, file_contents)
     if line := show(SENDING_TEXT).line:
         copied = await copy(screen.app, line)
         show(_copy_message(copied, platform))

@@ -33,7 +33,7 @@ class ShareScreen(CodeScreen):
 
     def __init__(self, view: CodeView, on_open: Callable[[ShareScreen], Awaitable[None]]) -> None:
         super().__init__(SHARE_SCREEN_NAME, view, on_open)
-        self._stem = self._replay = ""
+        self._stem = self._replay = self._contents = ""
         self._saved: dict[str, str] = {}  # by suffix: where the file is, or why it isn't
         self._making_page = False
         self.has_answers = False  # the author has chosen to share the level's plays and comments
@@ -42,7 +42,9 @@ class ShareScreen(CodeScreen):
     def show_view(self, view: CodeView) -> None:
         super().show_view(replace(view, files=tuple(self._saved.values())))
 
-    def offer_files(self, level: Level, result: RunResult, went_back: bool | None) -> None:
+    def offer_files(self, level: Level, result: RunResult, went_back: bool | None, contents: str) -> None:
+        """Let the player save the run. `contents`, unless empty, says of each saved file whether it has the answers."""
+        self._contents = contents
         self._stem = f"{level.id}-{result.seed.strip()}-{result.score}"
         self._replay = format_replay(result, level, went_back)
 
@@ -58,8 +60,6 @@ class ShareScreen(CodeScreen):
     def action_toggle_answers(self) -> None:
         assert self._share_again is not None, "the key works only after `offer_answers`"
         self.has_answers = not self.has_answers
-        if not self._making_page:
-            self._saved.clear()  # those files have the other text
         # This cancels the worker of `on_open` too, which would show its own code again when a slow copy ends.
         self.run_worker(self._share_again(), exclusive=True)
 
@@ -69,7 +69,7 @@ class ShareScreen(CodeScreen):
         return bool(self._replay) if action.startswith("save_") else super().check_action(action, parameters)
 
     def action_save_replay(self) -> None:
-        self._deliver(REPLAY_SUFFIX, self._replay)
+        self._deliver(REPLAY_SUFFIX, self._replay, self._contents)
 
     def action_save_page(self) -> None:
         if not self._making_page:
@@ -82,29 +82,32 @@ class ShareScreen(CodeScreen):
 
         platform = self.game.platform
         task = partial(page_of_replay, self._replay, self._stem + PAGE_SUFFIX, platform.site)
+        contents = self._contents  # the player may choose otherwise while the page is made
         try:
             with platform.worker() as worker:
                 page = await asyncio.wrap_future(worker.submit(task))
         except Exception as error:  # includes bugs in a strategy or the report, which must not end the game
             self._report(PAGE_SUFFIX, tr("saving.failed", why=str(error) or type(error).__name__))
         else:
-            self._deliver(PAGE_SUFFIX, page)
+            self._deliver(PAGE_SUFFIX, page, contents)
         self._making_page = False
 
-    def _deliver(self, suffix: str, text: str) -> None:
+    def _deliver(self, suffix: str, text: str, contents: str) -> None:
         name = self._stem + suffix
         if download := self.game.platform.download:
             download(name, text)
-            self._report(suffix, tr("saving.downloaded", name=name))
+            self._report(suffix, tr("saving.downloaded", name=name), contents)
             return
         try:
             path = save_for_sending(name, text, self.game.progress.folder)
         except OSError as error:
             self._report(suffix, tr("saving.failed", why=describe_os_error(error)))
         else:
-            self._report(suffix, tr("saving.saved", path=path))
+            self._report(suffix, tr("saving.saved", path=path), contents)
 
-    def _report(self, suffix: str, message: str) -> None:
+    def _report(self, suffix: str, message: str, contents: str = "") -> None:
+        if contents:
+            message = tr("answers.file", saved=message, contents=contents)
         self._saved[suffix] = sanitize(message)
         if self.is_attached:
             self.show_view(self.view)
