@@ -49,6 +49,7 @@ class BankWorkload(Workload):
     final = BALANCE
     final_rounds = 3
     models = OBJECT_MODELS
+    needs_order_search = True
     anomalies = frozenset(
         (
             AnomalyKind.MONEY_MADE,

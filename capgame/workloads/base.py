@@ -8,7 +8,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import Enum
@@ -110,6 +110,7 @@ class Workload:
     words: ClassVar[WorkloadVocabulary] = WorkloadVocabulary()
     reader_class: ClassVar[type[CopyReader] | None] = None  # by default, the one for a shipped data type
     takes_locks: ClassVar[bool] = False  # its clients are workers, which run each job under a lock
+    needs_order_search: ClassVar[bool] = False  # its online checker passes some histories that aren't linearizable
 
     sequential: SequentialSpec
     hold_us: int = 0  # how long a request keeps its client busy, apart from the network
@@ -226,6 +227,20 @@ class Workload:
     def finish(self, ending: FinalState) -> list[Anomaly]:
         """Return the anomalies in the replicas' final state, each once and in a deterministic order."""
         raise NotImplementedError
+
+    def unexplained_answers(
+        self, ending: FinalState, anomalies: Sequence[Anomaly], *, allows_overbooking: bool, refunds: Container[int]
+    ) -> list[Anomaly]:
+        """Return what a search finds not to be linearizable, on the keys that have none of the `anomalies`.
+
+        `refunds` has the ids of the operator's cancellations.
+        """
+        if not self.needs_order_search:
+            return []
+        from capgame.checkers.search.unexplained import ObjectRules, find_unexplained_answers
+
+        rules = ObjectRules(self.sequential, allows_overbooking, refunds)
+        return find_unexplained_answers(ending.operations, rules, anomalies, ending.context)
 
     def pick(self, draw: int, group: str) -> str:
         """Map a random `draw` to one of the group's keys: uniformly, except that the first key may be hot."""

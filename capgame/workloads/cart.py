@@ -49,6 +49,7 @@ class CartWorkload(Workload):
     parameters = (WorkloadParameter("carts", "count", tr_lazy("workloads.carts")),)
     final = VIEW
     models = OBJECT_MODELS
+    needs_order_search = True
     anomalies = frozenset((AnomalyKind.LOST_ADD, AnomalyKind.DOUBLE_ADD, AnomalyKind.RESURRECTED_ITEM))
     weaker_anomalies = SESSION_ANOMALIES
     words = WorkloadVocabulary(

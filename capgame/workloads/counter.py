@@ -38,6 +38,7 @@ class CounterWorkload(Workload):
     final_rounds = 3
     parameters = (WorkloadParameter("keys", "count", tr_lazy("workloads.counters"), "8"),)
     models = OBJECT_MODELS
+    needs_order_search = True
     anomalies = frozenset((AnomalyKind.LOST_ADD, AnomalyKind.DOUBLE_ADD))
     weaker_anomalies = SESSION_ANOMALIES
     words = WorkloadVocabulary("counter", "workloads.counter-past", held="workloads.counter-held", subject="count")

@@ -40,6 +40,7 @@ class FeedWorkload(Workload):
         WorkloadParameter("own", "switch", tr_lazy("workloads.own-user"), "off"),
     )
     models = ("causal", "transactional-causal", "sessions", "eventual", "linearizable", "sequential")
+    needs_order_search = True
     letter = "u"
     anomalies = RegisterWorkload.anomalies
     weaker_anomalies = frozenset((AnomalyKind.LEAK,))

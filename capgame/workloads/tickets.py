@@ -56,6 +56,7 @@ class TicketsWorkload(Workload):
     final = LIST
     letter = "e"
     models = OBJECT_MODELS
+    needs_order_search = True
     anomalies = frozenset(
         (AnomalyKind.OVERSOLD, AnomalyKind.LOST_SEAT, AnomalyKind.RESURRECTED_ITEM, AnomalyKind.FALSE_DECLINE)
     )

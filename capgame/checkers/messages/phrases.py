@@ -29,7 +29,7 @@ from capgame.checkers.messages.timed_text import (
 from capgame.compat.members import aliased
 from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation
-from capgame.values.sequential import CAS, READ
+from capgame.values.sequential import CAS, READ, READ_OPERATIONS
 
 
 class AnomalyMessage(NamedTuple):
@@ -212,6 +212,16 @@ def update_as_noun(op: Operation) -> str:
     if op.key and op.f in OPERATIONS_WITH_NOUNS:
         return tr(f"judge.act.{op.f}", value=format_value(op.value), key=format_key(op.key))
     return tr("judge.act-without-key", noun=operation_noun(op), value=format_value(op.value))
+
+
+def describe_answer(op: Operation) -> str:
+    """Describe what a client was told, as a clause: a read's result, a decline, or an acknowledgement."""
+    who = session_name(op)
+    if op.no:
+        return tr("judge.declined", who=who, act=update_as_noun(op), no=op.no, when=from_node(op))
+    if op.f in READ_OPERATIONS:
+        return tr("judge.session-read", who=who, value=format_value(op.value), key=op.key, when=from_node(op))
+    return tr("judge.accepted", who=who, act=update_as_noun(op), when=by_node(op))
 
 
 def describe_update(op: Operation) -> str:

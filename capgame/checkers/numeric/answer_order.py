@@ -179,7 +179,7 @@ class AnswerOrderChecker:
         if witness is not None:
             if not is_blamed:
                 state.forget_witnesses()
-            return self._anomaly(op, tr("judge.answered-earlier", answer=_describe(witness)), witness)
+            return self._anomaly(op, tr("judge.answered-earlier", answer=phrases.describe_answer(witness)), witness)
         if is_blamed:
             return None
         if not self._is_reachable(query, shown):
@@ -208,7 +208,7 @@ class AnswerOrderChecker:
         return shown.low == certain or shown.low - certain in _subset_sums(query.optional.values())
 
     def _anomaly(self, op: Operation, reason: str, *evidence: Operation) -> Anomaly:
-        message = phrases.with_node_context(phrases.although(_describe(op), reason), op, self._context)
+        message = phrases.with_node_context(phrases.although(phrases.describe_answer(op), reason), op, self._context)
         return make_anomaly(AnomalyKind.STALE_READ, message, op, *evidence)
 
 
@@ -256,11 +256,3 @@ def _subset_sums(amounts: Iterable[int]) -> set[int]:
     for amount in amounts:
         sums |= {total + amount for total in sums}
     return sums
-
-
-def _describe(op: Operation) -> str:
-    who = phrases.session_name(op)
-    when = phrases.from_node(op)
-    if op.no:
-        return tr("judge.declined", who=who, act=phrases.update_as_noun(op), no=op.no, when=when)
-    return tr("judge.session-read", who=who, value=phrases.format_value(op.value), key=op.key, when=when)

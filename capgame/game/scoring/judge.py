@@ -65,6 +65,8 @@ LASTING_KINDS = (
     AnomalyKind.DOUBLE_ADD,
     AnomalyKind.RESURRECTED_ITEM,
 )
+# Charges that don't say that an answer or a replica's data was wrong.
+KINDS_WITHOUT_WRONG_DATA = (AnomalyKind.REFUND, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
 
 OVERDRAFT_UNIT = 100  # an overdraft is charged once per this amount, rounded up
 
@@ -364,6 +366,17 @@ class Judge:
             counts_seats=self.counts_seats,
         )
         self._charge_ledger()
+        if self.model == "linearizable":
+            self._charge_unexplained(run)
+
+    def _charge_unexplained(self, run: FinalState) -> None:
+        """Charge one wrong answer for each key that has no anomaly yet, but that a search shows to be wrong."""
+        anomalies = [charge.anomaly for charge in self.charges if charge.anomaly.kind not in KINDS_WITHOUT_WRONG_DATA]
+        overbooks = allows_overbooking(self.prices, self.meters.tally.contracts)
+        refunds = self.ticket_refunds
+        for anomaly in self.workload.unexplained_answers(run, anomalies, allows_overbooking=overbooks, refunds=refunds):
+            is_false_decline = self._prices_declines and self._parent_operation(anomaly.operations[0]).no
+            self._charge_dearest(replace(anomaly, kind=AnomalyKind.FALSE_DECLINE) if is_false_decline else anomaly)
 
     def _charge_ledger(self) -> None:
         """Charge the ledger's anomalies, and waive the reads that those charges cover."""
