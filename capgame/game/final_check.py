@@ -79,10 +79,12 @@ class FinalCopies:
         }
         values = {**self._answers, **{key: copies.values for key, copies in completed.items()}}
         differ = any(len({*by_node.values()}) > 1 for by_node in values.values())
-        in_doubt = differ or forked or earlier.removals or self._outside or reader.is_sum
+        may_have_discarded = self._probe.may_have_discarded
+        in_doubt = differ or may_have_discarded or forked or earlier.removals or self._outside or reader.is_sum
         return Copies(
             values,
             self._probe.reports(values, self._responders) if in_doubt else {},
+            may_have_discarded=may_have_discarded,
             followers=self._followers,
             fenced=set(self._service.lifted_fences),
             outside=self._outside,

@@ -1,9 +1,10 @@
 """Remembers which updates each replica held during a lasting fork, so that ending the fork can't hide their loss.
 
-A *lasting fork* is a split that no heal ends, as when an old primary refuses to step down. Suppose that n1 acknowledges
-x = 1 on one side, and n2 later acknowledges x = 2 on the other. The player then wipes n1, which copies n2's data. Every
-replica ends with x = 2, just as if the second write had replaced the first, although n2 never had the first. This log
-shows that n1 did, and so the ledger charges for it (`stranded_updates` in `ledger/divergence.py`).
+A *lasting fork* is a split that no heal ends, as in a quorum that never repairs. Suppose that n1 acknowledges x = 1 on
+one side, and n2 later acknowledges x = 2 on the other. The player then wipes n1, which copies n2's data. Every replica
+ends with x = 2, just as if the second write had replaced the first, although n2 never had the first. This log shows
+that n1 did, and so the ledger charges for it (`stranded_updates` in `ledger/divergence.py`). Replicas that follow a
+leader need no log, since their final reports show every discarded update (`ledger/discards.py`).
 
 Rules:
 1. To *read* a node is to ask the strategy for its *report* of the updates that the node has applied. It sends no
@@ -76,8 +77,11 @@ class ForkLog:
         return {name: ids for name, ids in self._held.items() if ids or (ids is None and name in self._reset)}
 
     def _can_hide_updates(self) -> bool:
-        """Return whether the log is needed: the strategy can stay forked, and the values show individual updates."""
-        return self._service.workload.reader.shows_updates and self._service.inspector.can_stay_forked
+        """Return whether the log is needed: leaderless replicas can stay forked, and values show single updates."""
+        service = self._service
+        if service.cluster.reigns:
+            return False
+        return service.workload.reader.shows_updates and service.inspector.can_stay_forked
 
     def _read(self, names: Collection[str]) -> dict[str, Set[int] | None]:
         """Return the updates that these nodes hold, if they are running. Skip keys on which all replicas agree."""

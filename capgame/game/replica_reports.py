@@ -48,6 +48,13 @@ class ReplicaProbe:
     def shows_copies(self) -> bool:
         return any(type(node).copy_of is not Strategy.copy_of for node in self.nodes.values())
 
+    @property
+    def may_have_discarded(self) -> bool:
+        """Whether the replicas follow a leader, and a change of leader or a restart may have cost them updates."""
+        cluster = self._service.cluster
+        has_restarted = any(cluster.machines[name].boots > 1 for name in cluster.copies)
+        return len(cluster.reigns) > 1 or (bool(cluster.reigns) and has_restarted)
+
     def states(self, name: str, keys: Sequence[str]) -> list[State]:
         """Return a replica's states as it keeps them, which is much faster than asking for each `value`."""
         try:
@@ -116,7 +123,7 @@ class ReplicaProbe:
         """Return what each running replica holds of these stored keys; by default, of all that have updates."""
         reader, operations = self._service.workload.reader, self._service.judge.history.operations
         values = {key: self.values(key) for key in (reader.updates_by_key(operations) if keys is None else keys)}
-        return build_records(reader, operations, Copies(values, self.reports(values)))
+        return build_records(reader, operations, Copies(values, self.reports(values), self.may_have_discarded))
 
     def _source(self, key: str, answer: State, responder: str) -> str:
         """Return whose copy an answer came from. A coordinator may have asked others."""

@@ -59,7 +59,8 @@ class ReplicaSnapshots:
                 else:
                     reports[key][name] = report
         followers = {name for name, snapshot in snapshots.items() if snapshot.is_follower}
-        return build_records(self._reader, operations, Copies(values, reports if is_reported else {}, followers))
+        copies = Copies(values, reports if is_reported else {}, followers=followers)
+        return build_records(self._reader, operations, copies)
 
     def _read_running(self, *names: str) -> dict[str, Snapshot]:
         """Return a snapshot of the values and reports of each of these nodes that is running."""

@@ -46,12 +46,12 @@ def test_an_old_primary_that_was_fenced_in_time_stays_shut_out():
     assert set(run.service.final_values["k0"]) == {"n2", "n3"}
 
 
-@pytest.mark.parametrize(("move", "reason"), [("17.9s replace n1", "wiped"), ("24.9s fence n1", "fenced")])
-def test_ending_a_fork_costs_every_write_of_the_side_that_goes(move, reason):
+@pytest.mark.parametrize("move", ["17.9s replace n1", "24.9s fence n1"])
+def test_ending_a_fork_costs_every_write_of_the_side_that_goes(move):
     run = play("overwritten", FORCE, move)
     assert (run.result.outcome, run.result.ledger.exact) == ("lost", True)
     assert blamed(run) == ids(updates(run, 2, node="n1"))
-    assert reason in run.result.anomalies[0].sentence
+    assert run.result.ledger.lost == len(blamed(run))
 
 
 def test_a_second_wipe_does_not_erase_the_record_of_the_first():
@@ -71,11 +71,11 @@ def test_wiping_a_replica_whose_writes_the_others_had_is_free(node):
     assert play("overwritten", f"14s replace {node}").result.counts == {}
 
 
-@pytest.mark.parametrize(("knobs", "is_charged"), [("{}", False), ("{old-primary: stays}", True)])
-def test_wiping_an_old_primary_costs_only_if_it_would_have_stayed(knobs, is_charged):
+@pytest.mark.parametrize("knobs", ["{}", "{old-primary: stays}"])
+def test_wiping_an_old_primary_costs_its_writes_whether_or_not_it_would_have_stayed(knobs):
     changes = {"strategy": ("raft: {leader: n2}", f"primary-backup: {knobs}"), "allow": ("force", "promote")}
     run = play("overwritten", "2s promote n2", "2.5s replace n1", **changes)
-    assert blamed(run) == (ids(updates(run, 2, node="n1")) if is_charged else set())
+    assert blamed(run) == ids(updates(run, 2, node="n1")) != set()
 
 
 def test_a_late_fence_does_not_rescue_replicas_that_never_repair():
@@ -170,7 +170,8 @@ def test_telling_an_old_primary_to_step_down_costs_what_fencing_it_does(ending, 
 
 def test_tuning_before_any_takeover_leaves_an_ordinary_failover():
     tuned = play("tune-away-fork", "1s tune old-primary steps-down", FORK)
-    assert tuned.result.counts == play("tune-away-fork", FORK, knob=("stays", "steps-down")).result.counts == {}
+    assert tuned.result.counts == play("tune-away-fork", FORK, knob=("stays", "steps-down")).result.counts
+    assert (tuned.result.ledger.lost, tuned.result.ledger.diverged) == (len(updates(tuned, 1, node="n1")), 0)
 
 
 def test_a_move_that_leaves_a_fork_alone_changes_no_charge():

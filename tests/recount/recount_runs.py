@@ -101,10 +101,12 @@ def compare(service, wiped=(), *, has_reports=True):
         bounds.add("lost", bounds.pop("unbalanced", (0, 0))[0] - bounds["overdrawn"][1], hidden)
         bounds.add("doubled", 0, sum(op.attempts > 1 for op in judge.history.operations))
     # The final reads don't show what a side that was fenced or wiped had, if another update may have replaced that.
+    # Nor do they show what a failover discarded; `tests/ledger/test_discards.py` has the exact count of that.
     read = {node for values in service.final_values.values() for node in values} - set(wiped)
     operations = judge.history.operations
     removed = {op.value for op in operations if op.f in ("remove", "cancel") and op.completion != "fail"}
-    unseen = (op for op in operations if op.f not in READS and op.completion == "ok" and op.node not in read)
+    acknowledged = [op for op in operations if op.f not in READS and op.completion == "ok"]
+    unseen = [op for op in acknowledged if op.node not in read or _may_be_discarded(op, service.cluster.reigns)]
     bounds.add("lost", 0, sum(bool(any_order) or op.value in removed for op in unseen))
     rules = service.level.score
     if dict(rules.prices).keys() & {"no-seat", "oversold"} == {"no-seat"} and "no-oversell" not in rules.contracts:
@@ -115,6 +117,11 @@ def compare(service, wiped=(), *, has_reports=True):
     bounds.add("unbalanced", -bounds["overdrawn"][1])
     unread = () if all(finals.values()) else ("lost", "resurrected", "unbalanced")  # the game then inspects the disks
     return {harm: (bounds[harm][0], charged[harm], bounds[harm][1]) for harm in {*bounds, *charged} - {*unread}}
+
+
+def _may_be_discarded(update, reigns):
+    """Return whether the last leader began after the update, or is another node than the one that acknowledged it."""
+    return len(reigns) > 1 and (update.at < reigns[-1].at or update.node != reigns[-1].node)
 
 
 def disagreements(run, **options):

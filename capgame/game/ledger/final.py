@@ -10,8 +10,9 @@ diverged, and c is lost. If the player has fenced the first primary, only the se
 
 Rules:
 1. An update is lost if no judged replica ends with it, and diverged if only some judged sides do.
-2. A write that a later write replaced is kept. The exception is a write that only one side of a lasting fork ever had,
-   if that side was shut out or gave way to the other (`game/forks.py`).
+2. Under a leader, an update that the surviving log lacks is lost, even if a later one hides that (`discards.py`).
+   Without a leader, a write that a later write replaced is kept, unless only one side of a lasting fork ever had it,
+   and that side was shut out or gave way to the other (`game/forks.py`).
 3. An update whose outcome the client never learned has no fate.
 4. A report can reveal a loss, but can't excuse one that the history and the values prove.
 5. A sale that ends without a seat is lost, if the level charges for that.
@@ -27,6 +28,7 @@ from types import MappingProxyType
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, is_disagreement
+from capgame.game.ledger.discards import discarded_updates
 from capgame.game.ledger.divergence import divergences, stranded_updates, unreadable_updates
 from capgame.game.ledger.earlier import as_earlier_divergence, hidden_surplus
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
@@ -106,7 +108,7 @@ def _find_harm(
     disputed = _disputed_by_key(records, sides, lost)
     anomalies = reader.with_losses(ending, proven, lost, disputed, is_reported=bool(records.copies.reports))
     blamed = set(reader.blamed_losses(ending, anomalies))
-    for find in (unreadable_updates, stranded_updates, divergences, destroyed_removals):
+    for find in (unreadable_updates, discarded_updates, stranded_updates, divergences, destroyed_removals):
         for anomaly in find(reader, ending, records, sides, blamed):
             blamed.add(anomaly.operations[0])  # the finders are generators, and skip this update from now on
             anomalies.append(anomaly)
@@ -161,18 +163,26 @@ def _is_exact(reader: CopyReader, records: ClusterRecords) -> bool:
     can_identify_updates = reader.shows_updates or (reader.is_sum and copies.reports)
     if copies.unreadable or not can_identify_updates:
         return False
-    if reader.overwrites and _may_hide_replaced_writes(records):
+    if reader.overwrites and _has_unknown_copy(records) and _has_undone_updates(reader, records):
         return False
     if copies.reports:
         return True
+    if copies.may_have_discarded and _has_undone_updates(reader, records):
+        return False
     # Without reports, a replica that lags looks like one that has forked.
     may_hide_fork = any(reader.differ(copies.values[key].values()) for key in copies.may_lag)
     return not (records.estimated or may_hide_fork)
 
 
-def _may_hide_replaced_writes(records: ClusterRecords) -> bool:
-    """Return whether a key has several writes, and it is unknown which of them a forked or excluded node had."""
+def _has_undone_updates(reader: CopyReader, records: ClusterRecords) -> bool:
+    """Return whether any update may have been overwritten or removed, so that the values don't show it."""
+    if reader.overwrites:
+        return any(len(updates) > 1 for updates in records.updates.values())
+    return any(reader.removes(op) for updates in records.updates.values() for op in updates)
+
+
+def _has_unknown_copy(records: ClusterRecords) -> bool:
+    """Return whether it is unknown which updates a forked or excluded node had."""
     copies = records.copies
     has_unknown_side = any(ids is None or not copies.reports for ids in copies.forked.values())
-    has_unknown_copy = has_unknown_side or any(node not in records.replicas for node in copies.outside)
-    return has_unknown_copy and any(len(updates) > 1 for updates in records.updates.values())
+    return has_unknown_side or any(node not in records.replicas for node in copies.outside)

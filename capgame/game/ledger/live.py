@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from types import MappingProxyType
 
+from capgame.game.ledger.discards import find_discarded
 from capgame.game.ledger.entries import NO_REPORT, LiveLedger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.seats import Booking, find_bookings
@@ -39,11 +40,11 @@ def live_ledger(
     is_known = reader.shows_updates or (reader.is_sum and bool(records.copies.reports))
     harmed: dict[int, UpdateState] = {}
     for nodes in replicas.contenders:
-        harmed |= _missing(records, nodes, UpdateState.AT_RISK)
+        harmed |= dict.fromkeys(_missing(reader, records, nodes), UpdateState.AT_RISK)
         if counts_seats:
             harmed |= _overbooked(find_bookings(reader.limit, records.updates, records.values_of(nodes)).values())
     if harmed and replicas.is_complete and is_known:
-        harmed |= _missing(records, records.replicas, UpdateState.LOST)
+        harmed |= dict.fromkeys(_missing(reader, records, records.replicas), UpdateState.LOST)
     harmed |= {op_id: UpdateState.WAITING for op_id in report.discarded if op_id in harmed}
     states = enter_updates(reader.updates(operations), UpdateState.SAFE, harmed, report.replayed, refunds)
     exact = not states or (is_known and all(records.copies.values.values()))
@@ -51,8 +52,10 @@ def live_ledger(
     return LiveLedger(states, exact, bookings, count_sales(reader.limit, records.updates, states, bookings))
 
 
-def _missing(records: ClusterRecords, nodes: Collection[str], state: UpdateState) -> dict[int, UpdateState]:
-    return {op_id: state for ids in records.missing_from_all(nodes).values() for op_id in ids}
+def _missing(reader: CopyReader, records: ClusterRecords, nodes: Collection[str]) -> list[int]:
+    """Return the ids of the acknowledged updates that none of these replicas has."""
+    missing = [op_id for ids in records.missing_from_all(nodes).values() for op_id in ids]
+    return missing + [op.id for op in find_discarded(reader, records, nodes)]
 
 
 def _overbooked(bookings: Iterable[Booking]) -> dict[int, UpdateState]:

@@ -22,10 +22,11 @@ NodesByKey = Mapping[str, Collection[str]]
 
 @dataclass(frozen=True, slots=True)
 class Copies:
-    """What was read from the replicas at one moment. The fields after `reports` matter only after the shift."""
+    """What was read from the replicas at one moment. The fields from `followers` on matter only after the shift."""
 
     values: FinalValues
     reports: Reports = field(default_factory=dict)  # one for each value, or none at all
+    may_have_discarded: bool = False  # the replicas follow a leader, and one has restarted or been replaced
     followers: Set[str] = frozenset()  # nodes that only copy a leader
     fenced: Set[str] = frozenset()  # nodes that the player left fenced
     outside: Set[str] = frozenset()  # silent nodes that the cluster goes on without

@@ -3,7 +3,7 @@
 This is a lower bound on the final charges, so it may stay silent about a hopeless run. It counts an update only if:
 
 1. no replica has it, or it is a sale that is known to have no seat;
-2. no later request can make up for it, as a cancellation or a newer write to the same key can;
+2. no later request can make up for it, as a cancellation can, or a newer write under last-writer-wins;
 3. no replay that the player can still afford would save it. If a refund is affordable, it costs at most that.
 """
 
@@ -76,6 +76,8 @@ def _waiting_everywhere(service: Service) -> set[int]:
 def _requests_can_heal(service: Service) -> bool:
     """Return whether a later request might make up for a lost update, as a cancellation or a newer write can."""
     workload = service.workload
+    if service.cluster.reigns and workload.reader.overwrites:  # a leader's log still lacks an overwritten write
+        return False
     if service.level.requests:
         return True
     if limit := workload.reader.limit:

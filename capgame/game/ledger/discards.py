@@ -1,0 +1,76 @@
+"""Finds the acknowledged updates that a leader's log has lost, including those that later updates hide.
+
+Suppose that n1 acknowledges x = 1, a failover discards that write, and n2 then acknowledges x = 2. The final values are
+the same as if nothing had been lost. But replicas that follow a leader apply all of its updates, so their reports show
+that x = 1 is gone. Without a leader the same reports prove nothing: under last-writer-wins a replica may skip a write
+that another one has replaced.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Container, Iterator, Sequence
+
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
+from capgame.checkers.events import took_effect
+from capgame.checkers.final_state import FinalState, superseding_promotion
+from capgame.checkers.messages import phrases
+from capgame.checkers.messages.timed_text import tr
+from capgame.game.ledger.records import ClusterRecords
+from capgame.game.ledger.sides import Sides
+from capgame.history.operation import Operation
+from capgame.workloads.copies import CopyReader, UpdateReport
+
+
+def find_discarded(reader: CopyReader, records: ClusterRecords, nodes: Collection[str]) -> Iterator[Operation]:
+    """Yield the acknowledged updates that none of these replicas has stored, if a leader may have discarded any.
+
+    Sums are left out, because no update of a sum hides another.
+    """
+    if not (records.copies.may_have_discarded and reader.shows_updates):
+        return
+    for key, by_node in records.copies.reports.items():
+        reports = [report for node, report in by_node.items() if node in nodes]
+        if not reports:
+            continue
+        updates = records.updates.get(key, ())
+        absent = [op for op in updates if took_effect(op) and not _is_stored(op, reports)]
+        if absent and not reader.overwrites:
+            absent = _without_undone(reader, absent, updates, reports)
+        yield from absent
+
+
+def discarded_updates(
+    reader: CopyReader, ending: FinalState, records: ClusterRecords, sides: Sides, blamed: Container[int]
+) -> Iterator[Anomaly]:
+    """Yield an anomaly for each discarded update that is not yet `blamed`."""
+    for op in find_discarded(reader, records, sides.judged):
+        if op.id not in blamed:
+            yield _discard_anomaly(reader, op, ending)
+
+
+def _is_stored(update: Operation, reports: Sequence[UpdateReport]) -> bool:
+    return any(report.includes(update.id) for report in reports)
+
+
+def _without_undone(
+    reader: CopyReader, absent: Sequence[Operation], updates: Sequence[Operation], reports: Sequence[UpdateReport]
+) -> list[Operation]:
+    """Leave out each add of a set that is absent together with its removal, such as a sale that was refunded.
+
+    The two undo each other, so nobody is missing an item, and no item has come back.
+    """
+    added = {op.value for op in updates if not reader.removes(op) and _is_stored(op, reports)}
+    removed = {op.value for op in absent if reader.removes(op)}
+    return [op for op in absent if op.value in added or op.value not in removed]
+
+
+def _discard_anomaly(reader: CopyReader, update: Operation, ending: FinalState) -> Anomaly:
+    """Name the loss as the final checker would if nothing hid it: a replaced leader's write has diverged."""
+    kind = reader.loss_kind(update, update.key)
+    message = tr("ledger.left-no-trace", update=reader.describe(update))
+    promotion = superseding_promotion(update, ending.promotions)
+    if reader.overwrites and promotion is not None:
+        kind = AnomalyKind.DIVERGED_WRITE
+        _, leader = promotion
+        message = tr("ledger.after-takeover", update=reader.describe(update), node=leader)
+    return make_anomaly(kind, phrases.with_node_context(message, update, ending.context), update, at=ending.at)
