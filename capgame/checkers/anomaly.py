@@ -113,11 +113,17 @@ class Anomaly:
     answer: str = ""
     # the blamed operation's other harms, of which a level charges the dearest
     also: tuple[Anomaly, ...] = field(default=(), compare=False, repr=False)
+    # the anomalies of other operations that the same completion revealed; each is charged separately
+    others: tuple[Anomaly, ...] = field(default=(), compare=False, repr=False)
 
     @property
     def harms(self) -> tuple[Anomaly, ...]:
         """This anomaly, and then those in `also`."""
         return self, *self.also
+
+    def split(self) -> tuple[Anomaly, ...]:
+        """Return one anomaly for each blamed operation: this one without its `others`, and then those."""
+        return (replace(self, others=()), *self.others) if self.others else (self,)
 
 
 def combine_anomalies(*anomalies: Anomaly | None) -> Anomaly | None:
@@ -129,6 +135,18 @@ def combine_anomalies(*anomalies: Anomaly | None) -> Anomaly | None:
         elif anomaly is not None and anomaly.operations[0] == first.operations[0]:
             first = replace(first, also=first.also + anomaly.harms)
     return first
+
+
+def gather_anomalies(*anomalies: Anomaly | None) -> Anomaly | None:
+    """Like `combine_anomalies`, but keep those that blame other operations too, in `others`."""
+    if not any(anomalies):
+        return None
+    by_operation: dict[int, list[Anomaly]] = {}
+    for anomaly in filter(None, anomalies):
+        for part in anomaly.split():
+            by_operation.setdefault(part.operations[0], []).append(part)
+    first, *others = filter(None, (combine_anomalies(*parts) for parts in by_operation.values()))
+    return replace(first, others=tuple(others)) if others else first
 
 
 @aliased

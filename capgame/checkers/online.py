@@ -4,7 +4,8 @@ Running the same checker during and after a run guarantees that both agree. Ever
 
 1. It receives each invocation and each completion in event order, and nothing else.
 2. At an invocation it must not look at the outcome, which an operation from a recorded history already carries.
-3. A completion blames at most one operation. Checking then continues without that operation.
+3. A completion blames at most one operation, except that a fresh read may expose several stale ones
+   (`Anomaly.others`). Checking then continues without the blamed operations.
 4. An `ok` operation took effect, a failed one did not, and a pending or `info` one may have. An operation with a
    negative response (`no`) had no effect, but rules out some states.
 """
@@ -15,7 +16,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Protocol
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.events import iter_events
 from capgame.checkers.verdict import CheckResult, Verdict
@@ -57,7 +58,7 @@ class CombinedChecker:
         if extra is None:
             return anomaly
         wanted = [replace(harm, also=()) for harm in extra.harms if harm.kind is self._kind]
-        return combine_anomalies(*wanted, anomaly)
+        return gather_anomalies(*wanted, anomaly)
 
 
 class FallbackChecker:
@@ -72,7 +73,7 @@ class FallbackChecker:
         self._weaker.invoke(op)
 
     def complete(self, op: Operation) -> Anomaly | None:
-        return combine_anomalies(self._main.complete(op), self._weaker.complete(op))
+        return gather_anomalies(self._main.complete(op), self._weaker.complete(op))
 
 
 def replay_anomalies(referee: OnlineChecker, operations: Iterable[Operation], budget: CheckBudget) -> Iterator[Anomaly]:
@@ -82,8 +83,9 @@ def replay_anomalies(referee: OnlineChecker, operations: Iterable[Operation], bu
         if called:
             referee.invoke(op)
         elif anomaly := referee.complete(op):
-            # keep only the plain string, to save memory: there may be a million anomalies
-            yield replace(anomaly, sentence=str(anomaly.sentence), also=())
+            for part in anomaly.split():
+                # keep only the plain string, to save memory: there may be a million anomalies
+                yield replace(part, sentence=str(part.sentence), also=())
 
 
 def run_online_checker(referee: PartialOnlineChecker, recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:

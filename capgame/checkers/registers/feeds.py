@@ -15,7 +15,7 @@ from dataclasses import fields, replace
 from operator import attrgetter
 from typing import Any
 
-from capgame.checkers.anomaly import Anomaly, combine_anomalies
+from capgame.checkers.anomaly import Anomaly, gather_anomalies
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.final_state import FinalValues
 from capgame.checkers.online import OnlineChecker
@@ -56,7 +56,7 @@ class FeedChecker:
         for read in to_checked_operations(op, at_once=self._at_once):
             self._checker.invoke(read)
             anomalies.append(self._checker.complete(read))
-        return combine_anomalies(*anomalies)
+        return gather_anomalies(*anomalies)
 
 
 def to_register_operations(op: Operation) -> tuple[Operation, ...]:

@@ -29,7 +29,7 @@ from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies, make_anomaly
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS, NO_LOST_WRITES
 from capgame.checkers.events import had_no_effect
 from capgame.checkers.final_state import FinalState, FinalValues, Promotions
@@ -166,7 +166,8 @@ class Judge:
         if op.id in self.ticket_refunds and not had_no_effect(op):
             self._charge_on_top(refund_anomaly(op))
         elif anomaly is not None:
-            self._charge_dearest(anomaly)
+            for part in anomaly.split():
+                self._charge_dearest(part)
 
     def _read_result(self, read: Operation, value: object) -> object:
         """Return the value to record for a read, or None if it has the wrong type. The checkers skip None."""
@@ -189,6 +190,8 @@ class Judge:
         """
         if anomaly is None and self.free_declines:
             anomaly = self.free_declines.pop()
+        if anomaly and anomaly.others:
+            return gather_anomalies(*map(self._as_false_decline, anomaly.split()))
         if anomaly and anomaly.kind is AnomalyKind.STALE_READ and self._parent_operation(anomaly.operations[0]).no:
             return replace(anomaly, kind=AnomalyKind.FALSE_DECLINE, also=())
         return anomaly
