@@ -93,6 +93,7 @@ class Service:
             seat=config.strategy.seat,
         )
         self.cluster.stocks = self.workload.stocks
+        self.cluster.write_order = self.workload.write_order
         self.cluster.clients_retry = self.level.workload.retry > 0
         self.final_values: FinalValues = {}  # each replica's answers in the settle phase
         self.silent_nodes: dict[str, tuple[str, ...]] = {}  # by key: the replicas that were read and gave no answer

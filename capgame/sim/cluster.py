@@ -19,6 +19,7 @@ from capgame.sim.requests import CLIENT_PREFIX
 from capgame.sim.timeline import Timeline
 from capgame.values.rejection import Rejection
 from capgame.values.sequential import Register, SequentialSpec
+from capgame.values.write_order import WriteOrder
 
 T = TypeVar("T")
 
@@ -89,6 +90,7 @@ class Cluster:
         # What the run records, and the hooks of those who watch it.
         self.reached: Counter[str] = Counter()  # coverage probe counts for fuzzing; never affects a run
         self.evidence = Evidence()  # for debriefs and the ledger
+        self.write_order: WriteOrder | None = None  # for the checkers, if the keys are registers
         self.recovery = RecoveryRecord(set(), set())
         self.observer: NodeObserver | None = None
         # A tracer calls it with the node, the sender and the message, just before the node handles that message.

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from capgame.sim.disk import Disk
 from capgame.sim.node import Node
+from capgame.sim.requests import Write
 from capgame.values.log import LogEntry, TermLog
 from capgame.values.vector import Dot, VersionVector
 
@@ -82,6 +83,16 @@ def open_log(node: Node) -> TermLog:
 
     start, start_term = node.disk.get("start", (0, 0))
     return TermLog(node.disk.log("log"), start, start_term, on_cut=note_truncation)
+
+
+def record_applied(node: Node, log: TermLog, after: int, upto: int) -> None:
+    """Tell the run's `WriteOrder`, if it has one, that the node applies the entries from `after` + 1 to `upto`."""
+    order = node.cluster.write_order
+    if order is None:
+        return
+    for index, entry in enumerate(log.after(after, upto - after), after + 1):
+        if type(entry.command) is Write:
+            order.record(log, index, entry.command, node.cluster.timeline.now)
 
 
 def stored_log(log: TermLog, committed: int | None, confirmer: str = "") -> Log:

@@ -25,6 +25,7 @@ from capgame.i18n import tr_term
 from capgame.sim.group import Arrival
 from capgame.values.sequential import SequentialSpec
 from capgame.values.units import WHOLE_PPM
+from capgame.values.write_order import WriteOrder
 from capgame.workloads.arrivals import DRAW_RANGE
 from capgame.workloads.copies import CopyReader, reader_for
 
@@ -114,6 +115,7 @@ class Workload:
 
     sequential: SequentialSpec
     hold_us: int = 0  # how long a request keeps its client busy, apart from the network
+    write_order: WriteOrder | None = None  # only for registers; it stays empty unless a leader's log fills it
 
     def __init__(self, demand: WorkloadConfig) -> None:
         self.demand = demand

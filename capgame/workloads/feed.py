@@ -16,6 +16,7 @@ from capgame.checkers.online import FallbackChecker, OnlineChecker
 from capgame.i18n import tr_lazy
 from capgame.sim.group import Arrival
 from capgame.values.sequential import FEED_READ, POST, SET_ACL, Feed
+from capgame.values.write_order import WriteOrder
 from capgame.workloads.base import ArgumentKind, Workload, WorkloadConfig, WorkloadParameter, WorkloadVocabulary
 from capgame.workloads.register import RegisterWorkload
 from capgame.workloads.register_checks import create_register_checker, final_register_anomalies
@@ -65,6 +66,7 @@ class FeedWorkload(Workload):
         ] = {}  # by process: the user whose list it changed and has not yet posted for
         self._model = self.models[0]
         self._checker: OnlineChecker | None = None
+        self.write_order = WriteOrder(self.sequential)
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
         key = self.pick(arrival.draw, group)
@@ -88,7 +90,7 @@ class FeedWorkload(Workload):
         from capgame.checkers.registers.feeds import FeedChecker
 
         self._model = model
-        self._checker = create_register_checker(model, context, plain=True)
+        self._checker = create_register_checker(model, context, plain=True, order=self.write_order)
         checker = FeedChecker(self._checker, at_once=model == "transactional-causal")
         if model == "linearizable":  # a slow read can leak, although each of its two registers is linearizable
             return FallbackChecker(checker, FeedChecker(create_register_checker("causal", context), at_once=True))
@@ -98,4 +100,5 @@ class FeedWorkload(Workload):
         from capgame.checkers.registers.feeds import feed_history_as_registers, final_feeds_as_registers
 
         writes, finals = feed_history_as_registers(ending.operations), final_feeds_as_registers(ending.finals)
-        return final_register_anomalies(ending._replace(operations=writes, finals=finals), self._model, self._checker)
+        registers = ending._replace(operations=writes, finals=finals)
+        return final_register_anomalies(registers, self._model, self._checker, self.write_order)

@@ -19,6 +19,7 @@ from capgame.history.operation import OK, Operation
 from capgame.i18n import tr_lazy
 from capgame.sim.group import Arrival
 from capgame.values.sequential import CAS, INITIAL_VALUE, READ, WRITE, Register
+from capgame.values.write_order import WriteOrder
 from capgame.workloads.base import ArgumentKind, Workload, WorkloadConfig, WorkloadParameter, WorkloadVocabulary
 from capgame.workloads.register_checks import create_register_checker, final_register_anomalies
 
@@ -58,6 +59,7 @@ class RegisterWorkload(Workload):
         self._model = self.models[0]
         self._checker: OnlineChecker | None = None
         self._acknowledged: list[str] = []
+        self.write_order = WriteOrder(self.sequential)
         self._seen: dict[str, int] = {}  # the latest value that any client has seen for each key
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
@@ -87,7 +89,7 @@ class RegisterWorkload(Workload):
 
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         self._model = model
-        self._checker = create_register_checker(model, context, plain=not self.expects(CAS))
+        self._checker = create_register_checker(model, context, plain=not self.expects(CAS), order=self.write_order)
         if model not in ("linearizable", "eventual") and self.expects(CAS):  # their checkers skip a key with a cas
             return CombinedChecker(
                 self._checker, create_register_checker("eventual", context), AnomalyKind.PHANTOM_READ
@@ -95,7 +97,7 @@ class RegisterWorkload(Workload):
         return self._checker
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
-        return final_register_anomalies(ending, self._model, self._checker)
+        return final_register_anomalies(ending, self._model, self._checker, self.write_order)
 
 
 class ConfigWorkload(RegisterWorkload):

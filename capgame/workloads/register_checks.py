@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from importlib import import_module
 from typing import Any
 
@@ -14,6 +14,7 @@ from capgame.checkers.online import OnlineChecker
 from capgame.checkers.registers import durability
 from capgame.checkers.registers.linearizable import RegisterChecker
 from capgame.history.operation import Operation
+from capgame.values.write_order import WriteOrder
 
 CHECKER_PATHS = {  # imported on demand: a run needs only one
     "linearizable": "registers.cas:CasRegisterChecker",
@@ -28,22 +29,24 @@ TOTAL_ORDER_MODELS = ("linearizable", "sequential")  # models under which the la
 SETTLE_SEARCH_STEPS = 80_000  # search budget for the final sequential check: about a second
 
 
-def final_register_anomalies(ending: FinalState, model: str, referee: object) -> list[Anomaly]:
+def final_register_anomalies(
+    ending: FinalState, model: str, referee: object, order: WriteOrder | None = None
+) -> list[Anomaly]:
     """Return the anomalies in the registers' final state. `referee` is the checker that was used during the run."""
     lost = durability.lost_writes(ending)
     if lost and model not in TOTAL_ORDER_MODELS:
         lost = _definite_losses(lost, ending)
     diverged = durability.register_divergences(ending)  # writes that some replica still has, so none is also lost
-    return (_sequential_anomalies(ending, referee) if model == "sequential" else []) + lost + diverged
+    return (_sequential_anomalies(ending, referee, order) if model == "sequential" else []) + lost + diverged
 
 
-def _sequential_anomalies(final_state: FinalState, checker: object) -> list[Anomaly]:
+def _sequential_anomalies(final_state: FinalState, checker: object, order: WriteOrder | None) -> list[Anomaly]:
     """Return the answers that fit no total order, other than those already charged during the run."""
     from capgame.checkers.registers import sequential  # imported late: only this model needs it
 
     assert isinstance(checker, sequential.SequentialChecker)
     return sequential.sequential_final_anomalies(
-        final_state.operations, checker.charged, CheckBudget(SETTLE_SEARCH_STEPS), final_state.context
+        final_state.operations, checker.charged, CheckBudget(SETTLE_SEARCH_STEPS), final_state.context, order
     )
 
 
@@ -67,10 +70,15 @@ def _definite_losses(lost: Sequence[Anomaly], final_state: FinalState) -> list[A
     ]
 
 
-def create_register_checker(model: str, context: NodeContext, *, plain: bool = False) -> OnlineChecker:
-    """Return the online checker for a model. `plain` registers have no cas, which allows a faster checker."""
+def create_register_checker(
+    model: str, context: NodeContext, *, plain: bool = False, order: WriteOrder | None = None
+) -> OnlineChecker:
+    """Return the online checker for a model. `plain` registers have no cas, which allows a faster checker.
+
+    Only `linearizable` needs the leader's `order`: the other checkers never guess an order for concurrent writes.
+    """
     if plain and model == "linearizable":
-        return RegisterChecker(context)
+        return RegisterChecker(context, order=order)
     module, _, name = CHECKER_PATHS[model].partition(":")
-    checker: OnlineChecker = getattr(import_module(f"capgame.checkers.{module}"), name)(context)
-    return checker
+    create: Callable[..., OnlineChecker] = getattr(import_module(f"capgame.checkers.{module}"), name)
+    return create(context, order=order) if model == "linearizable" else create(context)

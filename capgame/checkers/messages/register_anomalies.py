@@ -56,6 +56,13 @@ def indirect_inversion_message(
     )
 
 
+def missed_write_message(op: Operation, value: Any, applied_at: int, context: NodeContext) -> AnomalyMessage:
+    """Describe a read, or a declined cas, that began after the leader's log had applied `value`, and missed it."""
+    id_ = "judge.newest-since" if op.no else "judge.newer-applied"
+    evidence = tr(id_, value=format_register_value(value, op), at=format_instant(op, applied_at))
+    return with_node_context(although(describe_action_and_time(op), evidence), op, context)
+
+
 def unwritten_value_message(read: Operation, context: NodeContext) -> AnomalyMessage:
     return _read_despite(read, tr("judge.unwritten", value=format_own_value(read), key=format_key(read.key)), context)
 

@@ -17,19 +17,25 @@ enumerated, and if there are few, the earlier operations are forgotten. Of two c
 1. An impossible response is blamed and excluded, as in `search/blame.py`. If an update fails after its effect was
    observed, the first observer is blamed.
 2. If one search needs more than `SEARCH_STEPS` steps, the key is no longer checked.
+3. If the leader's order is known, and a response is impossible only because of earlier answers that are stale by that
+   order, those are blamed instead of it. No checkpoint is taken while such an answer rules out the leader's value.
 """
 
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from functools import partial
 from typing import Any
 
-from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies, make_anomaly
 from capgame.checkers.events import iter_events
+from capgame.checkers.messages import register_anomalies
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.registers import diagnosis, linearizable
 from capgame.checkers.registers.search_spec import register_hints, register_step, required_value, resulting_value
+from capgame.checkers.registers.staleness import is_stale, rank_of_answer
+from capgame.checkers.registers.zones import has_conflicting_zones
 from capgame.checkers.search.blame import with_unknown_outcome
 from capgame.checkers.search.calls import calls_known_at
 from capgame.checkers.search.order_search import OrderSearch, PruningHints, SearchRoot
@@ -38,16 +44,20 @@ from capgame.errors import Undecided
 from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr
 from capgame.values.sequential import CAS, INITIAL_VALUE, READ, WRITE
+from capgame.values.write_order import WriteOrder
 
 
 class CasRegisterChecker:
     """Checks each key by zones, and switches it to a search at its first cas or repeated value."""
 
-    def __init__(self, context: NodeContext = no_context, initial: Any = INITIAL_VALUE) -> None:
+    def __init__(
+        self, context: NodeContext = no_context, initial: Any = INITIAL_VALUE, order: WriteOrder | None = None
+    ) -> None:
         self.unjudged: dict[str, str] = {}  # key -> why it is no longer checked
         self._context = context
         self._initial = initial
-        self._zones = linearizable.RegisterChecker(context, initial)
+        self._order = order
+        self._zones = linearizable.RegisterChecker(context, initial, order)
         # all operations on the keys still checked by zones, including blamed ones
         self._zone_operations: dict[str, list[Operation]] = {}
         self._blamed: set[int] = set()
@@ -71,7 +81,7 @@ class CasRegisterChecker:
         if search is None:
             anomaly = self._zones.complete(op)
             if anomaly is not None:
-                self._blamed.add(anomaly.operations[0])
+                self._blamed.update(part.operations[0] for part in anomaly.split())
             return anomaly
         anomaly = search.complete(op)
         if search.spent and op.key not in self.unjudged:
@@ -80,7 +90,7 @@ class CasRegisterChecker:
 
     def _switch_to_search(self, op: Operation) -> IncrementalKeySearch:
         """Switch a key to the search, replaying its earlier operations."""
-        search = self._searches[op.key] = IncrementalKeySearch(self._initial, self._context)
+        search = self._searches[op.key] = IncrementalKeySearch(self._initial, self._context, self._order)
         operations = [other for other in self._zone_operations.pop(op.key, []) if other.id not in self._blamed]
         for called, other in iter_events(operations, op.called):
             if called:
@@ -102,8 +112,9 @@ RECENT_OPERATIONS = 200  # kept after a checkpoint, as evidence for messages
 class IncrementalKeySearch:
     """The online search for one key. It receives the key's invocations and completions in order."""
 
-    def __init__(self, initial: Any, context: NodeContext) -> None:
+    def __init__(self, initial: Any, context: NodeContext, order: WriteOrder | None = None) -> None:
         self.spent = False
+        self._order = order
         self._initial = initial
         self._context = context
         self._roots: list[SearchRoot] = [(initial, frozenset())]
@@ -136,7 +147,9 @@ class IncrementalKeySearch:
         if verdict is Verdict.VALID:
             self._checkpoint(op)
         self.spent = verdict is None
-        return self._blame(op) if verdict is Verdict.INVALID else None
+        if verdict is not Verdict.INVALID:
+            return None
+        return self._blame_earlier_answers(op) or self._blame(op)
 
     def _constrains_order(self, op: Operation) -> bool:
         """Return whether the completion constrains the order. A failure does only if the order used that update."""
@@ -163,11 +176,60 @@ class IncrementalKeySearch:
         """Search for another order. Return None if the search runs out of steps."""
         assert op.returned is not None
         calls = list(calls_known_at(self._history.values(), self._initial, op.returned))
+        if has_conflicting_zones(calls, self._is_written_once):  # the search may run out of steps to prove this
+            return Verdict.INVALID
         search = OrderSearch(calls, register_step, self._roots, register_hints(calls))
         verdict = search.run(SEARCH_STEPS)  # the new order may use a different set of unacknowledged updates
         if verdict is Verdict.VALID:
             self._value, self._used = search.found()
         return verdict
+
+    def _is_written_once(self, value: Any) -> bool:
+        return len(self._updates.get(value, ())) + int(value == self._initial) == 1
+
+    def _blame_earlier_answers(self, op: Operation) -> Anomaly | None:
+        """Accept `op`, and blame the stale answers that contradict it. Return None if others contradict it too."""
+        suspects = self._suspects(op)
+        if not suspects:
+            return None
+        history = dict(self._history)
+        for suspect in suspects:
+            del self._history[suspect.id]
+        if self._search_again(op) is not Verdict.VALID:
+            self._history = history
+            return None
+        blamed = []
+        for suspect in suspects:
+            self._history[suspect.id] = suspect
+            if self._search_again(op) is not Verdict.VALID:
+                del self._history[suspect.id]
+                self._excluded[suspect.id] = None
+                blamed.append(suspect)
+        blamed.sort(key=lambda stale: stale.id)
+        return gather_anomalies(*(self._stale_anomaly(stale, op) for stale in blamed))
+
+    def _suspects(self, op: Operation) -> list[Operation]:
+        """Return the accepted answers that are stale, and staler than `op`, with the newest values first."""
+        if self._order is None:
+            return []
+        rank = partial(rank_of_answer, self._order)
+        suspects = [other for other in self._history.values() if other is not op and self._is_stale(other)]
+        if self._is_stale(op):
+            suspects = [suspect for suspect in suspects if rank(suspect) < rank(op)]
+        return sorted(suspects, key=rank, reverse=True)
+
+    def _is_stale(self, op: Operation) -> bool:
+        """Return whether the operation has completed, and the leader's order shows that its answer was stale."""
+        return self._order is not None and op.id not in self._open and is_stale(self._order, op)
+
+    def _stale_anomaly(self, stale: Operation, op: Operation) -> Anomaly:
+        """Build the anomaly for a stale answer that the later response of `op` contradicts."""
+        assert self._order is not None
+        newest = self._order.newest(stale.key, stale.at)
+        writes = self._updates.get(newest.value, ())
+        kind = AnomalyKind.STALE_READ if stale.no else AnomalyKind.NEW_OLD_INVERSION
+        message = register_anomalies.missed_write_message(stale, newest.value, newest.at, self._context)
+        return make_anomaly(kind, message, stale, *writes, op, at=op.ended)
 
     def _blame(self, op: Operation) -> Anomaly:
         anomaly = diagnosis.diagnose_operation(op, self._evidence(op), self._initial, self._context)
@@ -193,16 +255,36 @@ class IncrementalKeySearch:
         assert op.returned is not None
         cut = min(self._open.values(), default=op.returned + 1)
         before = [other for other in self._history.values() if other.called < cut]
-        search = OrderSearch(
-            calls_known_at(before, self._initial, op.returned), register_step, self._roots, CHECKPOINT_HINTS, cut
-        )
-        if search.run(CHECKPOINT_STEPS) is Verdict.VALID:
-            roots = _undominated_roots(
-                search.ends, {other.id for other in before if other.completion is Completion.INFO}
-            )
-            if len(roots) <= MAX_ROOTS:
-                self._forget(before, cut, roots)
+        roots = self._roots_at(cut, before, op.returned)
+        if 0 < len(roots) <= MAX_ROOTS and not self._rests_on_stale_answers(roots, cut, before, op):
+            self._forget(before, cut, roots)
         self._next_checkpoint_size = max(MIN_CHECKPOINT_OPERATIONS, 2 * len(self._history))
+
+    def _roots_at(self, cut: int, before: Sequence[Operation], now: int) -> list[SearchRoot]:
+        """Return the configurations that these operations allow at event `cut`; none if that takes too many steps."""
+        calls = calls_known_at(before, self._initial, now)
+        search = OrderSearch(calls, register_step, self._roots, CHECKPOINT_HINTS, cut)
+        if search.run(CHECKPOINT_STEPS) is not Verdict.VALID:
+            return []
+        return _undominated_roots(search.ends, {op.id for op in before if op.completion is Completion.INFO})
+
+    def _rests_on_stale_answers(
+        self, roots: Sequence[SearchRoot], cut: int, before: Sequence[Operation], op: Operation
+    ) -> bool:
+        """Return whether stale answers keep the leader's value out of the roots, and so must not be forgotten yet."""
+        if self._order is None:
+            return False
+        assert op.returned is not None
+        assert op.ended is not None
+        cut_at = min((self._history[op_id].at for op_id in self._open), default=op.ended)
+        current = self._order.newest(op.key, cut_at).value
+        if any(value == current for value, _ in roots):
+            return False
+        trusted = [other for other in before if not self._is_stale(other)]
+        if len(trusted) == len(before):
+            return False
+        trusted_roots = self._roots_at(cut, trusted, op.returned)
+        return not trusted_roots or any(value == current for value, _ in trusted_roots)
 
     def _forget(self, before: Iterable[Operation], cut: int, roots: list[SearchRoot]) -> None:
         """Drop the operations that completed before the checkpoint, or that every root has used."""

@@ -8,9 +8,10 @@ it uses the search (`search/order_search.py`).
 
 1. A read is blamed at its completion if no order of the operations accepted so far explains it. It is then excluded.
 2. A write is never blamed, because its response says nothing about the state.
-3. A completion yields at most one anomaly. If a write fails after it was read, its first reader is blamed and the
-   others are excluded too.
+3. If a write fails after it was read, its first reader is blamed and the others are excluded too.
 4. Blame is greedy, not minimal: undoing one choice would change later ones.
+5. The first read that shows an order for two overlapping writes may come from a lagging replica. So if the leader's
+   order is known, and a read conflicts only with earlier reads that it proves stale, those are blamed instead of it.
 """
 
 from __future__ import annotations
@@ -19,12 +20,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget, unlimited_budget
 from capgame.checkers.events import NEVER, group_by_key
 from capgame.checkers.messages import phrases, register_anomalies
 from capgame.checkers.online import replay_anomalies
 from capgame.checkers.registers.pruning import prune_key
+from capgame.checkers.registers.staleness import outdates
 from capgame.checkers.registers.zones import KeyZones, ValueZone, build_offline_zones
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import Undecided
@@ -32,6 +34,7 @@ from capgame.history.operation import FAIL, OK, Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import INITIAL_VALUE, READ, WRITE
+from capgame.values.write_order import WriteOrder
 
 FEW_OPERATIONS_PER_KEY = 8  # below this average, many keys are likely to be write-only
 
@@ -39,10 +42,16 @@ FEW_OPERATIONS_PER_KEY = 8  # below this average, many keys are likely to be wri
 class RegisterChecker:
     """An online checker for linearizable registers. `invoke` raises Undecided if a value is written twice."""
 
-    def __init__(self, context: phrases.NodeContext = phrases.no_context, initial: Any = INITIAL_VALUE) -> None:
+    def __init__(
+        self,
+        context: phrases.NodeContext = phrases.no_context,
+        initial: Any = INITIAL_VALUE,
+        order: WriteOrder | None = None,
+    ) -> None:
         self._keys: dict[str, KeyZones] = {}
         self._context = context
         self._initial = initial
+        self._order = order
 
     def invoke(self, op: Operation) -> None:
         if op.f != WRITE:
@@ -71,7 +80,32 @@ class RegisterChecker:
         zone = zones.values.get(read.value)
         if zone is None or zone.failed:
             return self._phantom(read, zone)
-        return None if zones.fits(zone, read) else self._outdated(read, zones, zone)
+        if zones.fits(zone, read):
+            return None
+        rivals = list(zones.newer(zone, read.called))
+        newer = [rival for rival in rivals if not self._was_read_too_late(rival, zone, read)]
+        if newer:
+            return self._outdated(read, zone, newer)
+        return self._blame_earlier_reads(read, zones, zone, rivals)
+
+    def _was_read_too_late(self, rival: ValueZone, zone: ValueZone, read: Operation) -> bool:
+        """Return whether `rival` looks newer than the value of `read` only because of stale reads of it."""
+        order = self._order
+        assert rival.write is not None  # the initial value is never the newer one
+        if order is None or rival.write.called > zone.first_return or outdates(order, rival.write.value, read):
+            return False
+        return all(outdates(order, read.value, other) for other in rival.reads if other.called > zone.first_return)
+
+    def _blame_earlier_reads(
+        self, fresh: Operation, zones: KeyZones, zone: ValueZone, rivals: Sequence[ValueZone]
+    ) -> Anomaly | None:
+        """Accept a fresh read, and blame the reads of `rivals` that began after its value had first been returned."""
+        stale = [read for rival in rivals for read in rival.withdraw_reads(zone.first_return)]
+        is_accepted = zones.fits(zone, fresh)
+        assert is_accepted, "only the withdrawn reads contradict this one"
+        assert fresh.ended is not None
+        stale.sort(key=lambda read: read.id)
+        return gather_anomalies(*(replace(self._inverted(read, zone), at=fresh.ended) for read in stale))
 
     def _write(self, write: Operation) -> Anomaly | None:
         zones = self._keys[write.key]
@@ -105,9 +139,8 @@ class RegisterChecker:
         message = register_anomalies.failed_write_message(zone.first, write, self._context)
         return make_anomaly(AnomalyKind.PHANTOM_READ, message, zone.first, write, at=write.ended)
 
-    def _outdated(self, read: Operation, zones: KeyZones, zone: ValueZone) -> Anomaly:
+    def _outdated(self, read: Operation, zone: ValueZone, rivals: Sequence[ValueZone]) -> Anomaly:
         """Build the anomaly for a read of an old value. The evidence is an acknowledged write, or else another read."""
-        rivals = list(zones.newer(zone, read.called))
         for rival in rivals:
             write = rival.write
             assert write is not None  # the initial value is never the newer one

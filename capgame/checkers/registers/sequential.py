@@ -47,6 +47,7 @@ from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import INITIAL_VALUE, READ, READ_OPERATIONS, WRITE
+from capgame.values.write_order import WriteOrder
 
 MAX_SATURATED_OPERATIONS = 20_000  # the forced order needs one bit per pair of operations: 50 MB at this size
 BUDGET_EXHAUSTED_MESSAGE = tr_lazy("checkers.spent-before-order")
@@ -95,15 +96,17 @@ def sequential_final_anomalies(
     charged: Collection[int],
     budget: CheckBudget,
     context: phrases.NodeContext = phrases.no_context,
+    order: WriteOrder | None = None,
 ) -> list[Anomaly]:
     """Return the anomalies other than those already `charged` online, as far as the budget allows.
 
     The history is sequential without the answers that are not linearizable, so only those are blamed. Otherwise one
-    stale read that is let pass could put every later, correct read in the wrong.
+    stale read that is let pass could put every later, correct read in the wrong. The leader's `order`, if known,
+    says which answers those are.
     """
     anomalies: list[Anomaly] = []
-    real_time = replay_anomalies(CasRegisterChecker(), operations, unlimited_budget())
-    suspects = {anomaly.operations[0] for anomaly in real_time}
+    real_time = replay_anomalies(CasRegisterChecker(order=order), operations, unlimited_budget())
+    suspects = {(anomaly.operations[0], anomaly.key) for anomaly in real_time}  # a feed read shows two keys
     _collect_anomalies(operations, INITIAL_VALUE, set(charged), anomalies, budget, context, suspects)
     return anomalies
 
@@ -133,7 +136,7 @@ def _collect_anomalies(
     anomalies: list[Anomaly],
     budget: CheckBudget,
     context: phrases.NodeContext,
-    suspects: Collection[int] = (),
+    suspects: Collection[tuple[int, str]] = (),
 ) -> Verdict:
     """Blame and exclude operations until an order exists or the budget runs out. Return the last verdict."""
     while True:
@@ -158,10 +161,11 @@ def _without_excluded(operations: Sequence[Operation], excluded: Collection[int]
 
 
 def _first_impossible_suspect(
-    operations: Sequence[Operation], suspects: Collection[int], initial: Any, budget: CheckBudget
+    operations: Sequence[Operation], suspects: Collection[tuple[int, str]], initial: Any, budget: CheckBudget
 ) -> Operation | None:
     """Return the first suspect that leaves no order, even without the later ones; None if the others leave none."""
-    candidates = [op for op in {op.id: op for op in operations}.values() if op.id in suspects and _has_response(op)]
+    by_id = {op.id: op for op in operations if (op.id, op.key) in suspects and _has_response(op)}
+    candidates = list(by_id.values())
 
     def is_impossible(count: int) -> bool:
         kept = list(_without_excluded(operations, {op.id for op in candidates[count:]}))

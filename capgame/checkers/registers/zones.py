@@ -21,20 +21,24 @@ from __future__ import annotations
 
 from array import array
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from operator import attrgetter
+from typing import TYPE_CHECKING, Any
 
 from capgame.checkers.events import NEVER
 from capgame.checkers.verdict import Verdict
 from capgame.compat.members import aliased
 from capgame.history.operation import FAIL, OK, Operation
-from capgame.values.sequential import INITIAL_VALUE, READ, WRITE
+from capgame.values.sequential import CAS, INITIAL_VALUE, READ, WRITE
+
+if TYPE_CHECKING:
+    from capgame.checkers.search.calls import SearchCall
 
 
 class ValueZone:
     """The zone of one value. `write` is None for the initial value; `first` and `last` set the two indexes."""
 
-    __slots__ = ("failed", "first", "first_return", "last", "last_call", "write")
+    __slots__ = ("failed", "first", "first_return", "last", "last_call", "reads", "write")
 
     def __init__(self, write: Operation | None) -> None:
         self.write = write
@@ -43,6 +47,16 @@ class ValueZone:
         self.last = write
         self.first_return = NEVER
         self.last_call = -1 if write is None else write.called
+        self.reads: list[Operation] = []  # the accepted ones
+
+    def withdraw_reads(self, after: int) -> list[Operation]:
+        """Remove and return the accepted reads that were invoked after this event. `first_return` stays."""
+        assert self.write is not None
+        withdrawn = [read for read in self.reads if read.called > after]
+        self.reads = [read for read in self.reads if read.called <= after]
+        self.last = max([self.write, *self.reads], key=attrgetter("called"))
+        self.last_call = self.last.called
+        return withdrawn
 
 
 class KeyZones:
@@ -66,6 +80,7 @@ class KeyZones:
         if read.called > zone.last_call:
             zone.last_call = read.called
             zone.last = read
+        zone.reads.append(read)
         return True
 
     def newer(self, zone: ValueZone, called: int) -> Iterator[ValueZone]:
@@ -171,6 +186,26 @@ def build_offline_zones(operations: Iterable[Operation], initial: Any) -> dict[s
         else:
             zones.is_applicable = False
     return by_key
+
+
+def has_conflicting_zones(calls: Iterable[SearchCall], is_written_once: Callable[[Any], bool]) -> bool:
+    """Return whether two values that are each written once precede each other. False proves nothing.
+
+    A successful cas is in the zones of both its values. Declined and unacknowledged calls are ignored.
+    """
+    first: dict[Any, int] = {}
+    last: dict[Any, int] = {}
+    for call in calls:
+        if call.no or call.returned == NEVER:
+            continue
+        values = call.argument if call.f == CAS else (call.argument,)
+        for value in values:
+            first[value] = min(call.returned, first.get(value, NEVER))
+            last[value] = max(call.called, last.get(value, -1))
+    unique = list(filter(is_written_once, first))
+    if not unique:
+        return False
+    return not _zones_are_compatible([first[value] for value in unique], [last[value] for value in unique])
 
 
 def _zones_are_compatible(first: Sequence[int], last: Sequence[int]) -> bool:

@@ -11,7 +11,7 @@ from capgame.sim.node import Node
 from capgame.sim.requests import Read
 from capgame.sim.waiting import Watermark
 from capgame.strategies.state_machine import StateMachine, StateSnapshot
-from capgame.strategies.stored import open_log
+from capgame.strategies.stored import open_log, record_applied
 from capgame.values.log import LogEntry
 
 
@@ -56,6 +56,7 @@ class CommittedLog:
         if index <= self.commit:
             return
         assert index <= self.entries.last, "a committed entry must be in this node's log"
+        record_applied(self.node, self.entries, self.commit, index)
         self.state_machine.follow(self.entries.after(self.commit, index - self.commit))
         self.commit = self.node.disk["commit"] = index
         self.node.signal()

@@ -27,7 +27,7 @@ from capgame.strategies.primary_backup.messages import (
 )
 from capgame.strategies.primary_backup.persistence import LogPersistence
 from capgame.strategies.state_machine import StateMachine
-from capgame.strategies.stored import open_log
+from capgame.strategies.stored import open_log, record_applied
 from capgame.strategies.strategy import Strategy
 from capgame.values.log import LogEntry
 
@@ -187,6 +187,7 @@ class AppliedLog:
     def apply(self, index: int) -> None:
         """Apply the log up to `index`, and signal the waiting tasks."""
         if index > self.applied:
+            record_applied(self.node, self.entries, self.applied, index)
             self.state_machine.follow(self.entries.after(self.applied, index - self.applied))
             self.applied = index
         self.node.signal()

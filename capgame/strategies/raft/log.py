@@ -13,7 +13,7 @@ from capgame.strategies.raft.knobs import SNAPSHOT_EVERY
 from capgame.strategies.raft.membership import MembershipHistory
 from capgame.strategies.raft.messages import RaftSnapshot
 from capgame.strategies.state_machine import StateMachine
-from capgame.strategies.stored import open_log
+from capgame.strategies.stored import open_log, record_applied
 from capgame.strategies.strategy import Strategy
 from capgame.values.log import LogEntry
 from capgame.values.quorum import Membership
@@ -82,6 +82,7 @@ class ReplicatedLog:
 
     def advance(self, index: int, *, compact: bool) -> None:
         """Commit and apply the entries up to `index`. With `compact`, take a snapshot if one is due."""
+        record_applied(self.node, self.entries, self.commit, index)
         self.state_machine.follow(self.entries.after(self.commit, index - self.commit))
         self.commit = index
         every = self.node.knob(SNAPSHOT_EVERY)
