@@ -84,6 +84,8 @@ def expected_prices(level: Level) -> dict[str, Decimal]:
     if AnomalyKind.STALE_READ in _main_harms(level):
         kinds.append(AnomalyKind.STALE_READ)
     prices = {kind: possible[kind] for kind in kinds if possible.get(kind) and kind not in forbidden}
+    if prices.get(AnomalyKind.DIVERGED_WRITE, ZERO) < possible.get(AnomalyKind.LOST_WRITE, ZERO):
+        prices.pop(AnomalyKind.DIVERGED_WRITE, None)  # such a write usually ends lost, and then costs the higher price
     if all(price == ONE for price in prices.values()):
         return {ANY_KIND: ONE}
     return dict(sorted(prices.items(), key=lambda item: -item[1]))

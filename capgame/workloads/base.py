@@ -34,7 +34,10 @@ OBJECT_MODELS = (*REAL_TIME_MODELS, "sessions", "eventual")  # for objects other
 # For each model that does not depend on real time, the next weaker one.
 WEAKER_MODEL = {"sequential": "causal", "transactional-causal": "causal", "causal": "sessions"}
 SESSION_ANOMALIES = frozenset((AnomalyKind.LOST_OWN_WRITE, AnomalyKind.WENT_BACK))
-OUTDATED_READ_KINDS = SESSION_ANOMALIES | {AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.LEAK}
+# What an outdated read is called by the real-time models, and by the weaker ones that forbid it.
+REAL_TIME_READ_KINDS = frozenset((AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION))
+BROKEN_GUARANTEE_KINDS = SESSION_ANOMALIES | {AnomalyKind.LEAK}
+OUTDATED_READ_KINDS = REAL_TIME_READ_KINDS | BROKEN_GUARANTEE_KINDS
 
 
 class ArgumentKind(Enum):

@@ -121,7 +121,7 @@ def test_a_wipe_does_not_restore_no_split_brain(late):
 
 
 @pytest.mark.sampled
-@pytest.mark.parametrize(("prices", "price"), [("diverged-write: 9", 9), ("diverged-write: 2, lost-write: 9", 2)])
+@pytest.mark.parametrize(("prices", "price"), [("diverged-write: 9", 9), ("diverged-write: 2, lost-write: 9", 9)])
 @pytest.mark.parametrize("node", ["n1", "n2"])
 def test_a_write_of_a_split_brain_has_one_price_whichever_side_is_promoted_last(node, prices, price):
     change = ("diverged-write: 9", prices)

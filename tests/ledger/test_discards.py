@@ -54,6 +54,19 @@ def test_a_hidden_write_of_a_replaced_leader_has_the_name_that_it_has_if_nothing
     assert fates(hidden) == fates(plain) == (1, 0, 0, 1, 0)
 
 
+@pytest.mark.parametrize("second_key", ["x", "y"], ids=["hidden", "plain"])
+@pytest.mark.parametrize(("listed", "price"), [(1, 2), (3, 3)])
+def test_a_write_that_is_lost_in_a_split_brain_costs_at_least_a_lost_write(listed, price, second_key):
+    run = play(
+        "hidden-loss",
+        PROMOTE,
+        first=("at: 2s", "at: 7s"),
+        second=("key: x, value: 2", f"key: {second_key}, value: 2"),
+        score=("contracts: [no-lost-writes]", f"prices: {{lost-write: 2, diverged-write: {listed}}}"),
+    )
+    assert [(wrong.kind, wrong.price) for wrong in run.result.anomalies] == [("diverged-write", price)]
+
+
 def test_a_write_that_a_wiped_primary_never_shipped_is_lost():
     crash = ("faults: [", "faults: [{at: 3s, for: 2s, crash: n1, disk: wipe}, ")
     assert blamed(play("hidden-loss", PROMOTE, crash=crash)) == [(1, "lost-write")]
@@ -103,6 +116,15 @@ def test_without_reports_the_ledger_is_exact_only_if_no_loss_can_be_hidden(moves
     second = (SECOND, f"{{at: 13s, to: n2, op: write, key: {second_key}, value: 2}}")
     run = play("hidden-loss", *moves, strategy=("primary-backup:", "silent:"), second=second)
     assert run.result.ledger.exact == is_exact
+
+
+@pytest.mark.slow
+def test_a_write_lost_in_the_split_brain_of_a_shipped_level_has_the_price_of_any_lost_write():
+    level = find_level("shoot-the-other-node")
+    result = capgame.run(level)
+    losses = [wrong.price for wrong in result.anomalies if wrong.kind in ("lost-write", "diverged-write")]
+    assert (len(losses), set(losses)) == (result.ledger.lost, {2})
+    assert losses
 
 
 @pytest.mark.slow

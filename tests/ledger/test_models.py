@@ -48,6 +48,19 @@ def test_a_stale_read_costs_the_dearest_of_its_names_that_has_a_price(workload, 
     assert blamed(result) == [(2, *charge)]
 
 
+@pytest.mark.parametrize("model", ["linearizable", "sequential", "causal", "sessions"])
+def test_a_low_price_for_stale_reads_is_also_that_of_an_unpriced_session_guarantee(model):
+    run = play("cheap-own-write", model=("model: linearizable", f"model: {model}"))
+    assert [wrong.price for wrong in run.result.anomalies] == [0.1]
+    assert run.service.level.warnings == ()
+
+
+@pytest.mark.parametrize("model", ["linearizable", "sequential", "causal", "sessions"])
+def test_a_session_guarantee_with_a_price_of_its_own_costs_that_under_every_model(model):
+    changes = {"model": ("model: linearizable", f"model: {model}"), "price": ("0.1}", "0.1, lost-own-write: 1}")}
+    assert blamed(play("cheap-own-write", **changes).result) == [(2, "lost-own-write", 1)]
+
+
 @pytest.mark.parametrize(("price", "is_used"), [(3, True), (1, False)])
 def test_a_price_for_a_session_guarantee_has_an_effect_on_registers_if_it_is_the_higher_one(price, is_used):
     level = make_level("register", "crdt", score=f"prices: {{stale-read: 2, went-back: {price}}}")

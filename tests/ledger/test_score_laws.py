@@ -2,7 +2,6 @@
 
 import random
 from collections import Counter
-from dataclasses import replace
 from decimal import Decimal
 from itertools import combinations
 
@@ -75,12 +74,6 @@ def accounts(op):
     return (op.key, op.value[0]) if op.f == "transfer" else (op.key,)
 
 
-def with_weak_prices(case):
-    """List a price for each kind of the weaker models. Without one, a stale read costs what `stale-read` does."""
-    kinds = (kind for kind in WEAK_KINDS if kind not in case.prices)
-    return replace(case, text=case.text.replace("prices: {", "prices: {" + "".join(f"{kind}: 1, " for kind in kinds)))
-
-
 @pytest.mark.parametrize("numbers", samples(44, 600, plain=13))
 def test_a_stronger_model_blames_every_answer_that_a_weaker_one_does(numbers):
     check_stronger_models(numbers, unconfirmed_case)
@@ -95,18 +88,13 @@ def check_stronger_models(numbers, generate):
     blaming, broken = 0, []
     for number in numbers:
         case = generate(number)
-        is_priced = number % 2 == 0
-        case = with_weak_prices(case) if is_priced else case
         runs = {model: case.run(model=model) for model in STRONGEST_FIRST if model in WORKLOADS[case.workload].models}
         blamed = {model: {wrong.operations[0] for wrong in run.result.anomalies} for model, run in runs.items()}
         blaming += any(kind in WEAK_KINDS for run in runs.values() for kind in run.result.counts)
         for strong, weak in combinations(runs, 2):
             if (strong, weak) == ("sequential", "transactional-causal"):  # neither implies the other
                 continue
-            # `sequential` has no inversions. It calls those stale reads, which may be dearer.
-            is_renamed = weak == "sequential" and "new-old-inversion" in runs[strong].result.counts
-            is_comparable = is_priced and not is_renamed
-            if not blamed[weak] <= blamed[strong] or (is_comparable and spent(runs[strong]) < spent(runs[weak])):
+            if not blamed[weak] <= blamed[strong] or spent(runs[strong]) < spent(runs[weak]):
                 broken.append((number, strong, weak))
     assert broken == []
     assert blaming > 0

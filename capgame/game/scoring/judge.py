@@ -32,7 +32,7 @@ from decimal import Decimal
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies, make_anomaly
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS, NO_LOST_WRITES
 from capgame.checkers.events import had_no_effect
-from capgame.checkers.final_state import FinalState, FinalValues, Promotions
+from capgame.checkers.final_state import FinalState, FinalValues, Promotions, is_disagreement
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import OnlineChecker
 from capgame.checkers.split_brain import SplitBrainChecker
@@ -216,7 +216,7 @@ class Judge:
 
     def _charge_dearest(self, anomaly: Anomaly) -> None:
         """Charge for the dearest of the anomaly's harms, and break the contracts against any of them."""
-        harms = [anomaly, *filter(self._is_priced, anomaly.also)]
+        harms = list(anomaly.harms)
         if allows_overbooking(self.prices, self.meters.tally.contracts):
             harms = [harm for harm in harms if harm.kind is not AnomalyKind.OVERSOLD]
         if not harms:
@@ -230,14 +230,6 @@ class Judge:
     def _is_forbidden(self, harm: Anomaly) -> bool:
         """Return whether the harm's kind breaks one of the level's contracts."""
         return any(harm.kind in CONTRACTS[name] for name in self.meters.tally.contracts)
-
-    def _is_priced(self, harm: Anomaly) -> bool:
-        """Return whether a further harm of an answer counts: the level prices it, or the level's model reports it.
-
-        A stale read may also be a `went-back`, which is a weaker model's name for it. If the level lists only a cheap
-        `stale-read`, that read must not cost the default price of a `went-back`.
-        """
-        return harm.kind in self.prices or harm.kind in self.workload.possible_anomalies(self.model)
 
     def _charge(self, anomaly: Anomaly, price: Decimal) -> None:
         """Charge an anomaly to the operation that it blames, and mark the contracts that it breaks.
@@ -449,7 +441,11 @@ class Judge:
     def _price(self, anomaly: Anomaly) -> Decimal:
         """Return the level's price for an anomaly. An overdraft costs that for each `OVERDRAFT_UNIT`, rounded up."""
         if anomaly.kind is AnomalyKind.DIVERGED_WRITE:
-            return price_of(self.prices, anomaly.kind, self._loss_kind(anomaly))
+            loss = self._loss_kind(anomaly)
+            price = price_of(self.prices, anomaly.kind, loss)
+            if loss is None or is_disagreement(anomaly):
+                return price
+            return max(price, price_of(self.prices, loss))  # it diverged, and was then lost
         price = price_of(self.prices, anomaly.kind)
         if anomaly.kind is AnomalyKind.OVERDRAFT:
             price *= -(-anomaly.amount // OVERDRAFT_UNIT)

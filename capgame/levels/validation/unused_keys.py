@@ -35,6 +35,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import CANCEL
 from capgame.values.units import WHOLE_PPM, format_duration, parse_instant
 from capgame.workloads import WORKLOADS
+from capgame.workloads.base import BROKEN_GUARANTEE_KINDS, REAL_TIME_READ_KINDS
 from capgame.workloads.lock import LockWorkload
 
 
@@ -151,8 +152,10 @@ def _unused_in_score(product: Product, *, has_refunds: bool) -> Iterator[UnusedK
         reason = tr("unused.model", model=score.model, kind=workload.id, checked=model, models=models)
         yield UnusedKey(("score", "model"), reason)
     possible = possible_anomalies(product)
-    for kind, _ in score.prices:
-        if kind not in possible:
+    unpriced = (possible & BROKEN_GUARANTEE_KINDS).difference(dict(score.prices))
+    for kind, price in score.prices:
+        lowers_default = kind in REAL_TIME_READ_KINDS and Decimal(price) < 1 and unpriced
+        if kind not in possible and not lowers_default:
             reason = tr("unused.price", anomaly=kind, kind=workload.id, model=model)
             advice = tr("unused.price-advice", kinds=join_names(sorted(possible)))
             yield UnusedKey(("score", "prices", kind), reason, advice=advice)
