@@ -19,6 +19,7 @@ from capgame.game.ledger.earlier import EarlierHarms, Surplus
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import survives_wipe, update_open_removals
+from capgame.game.ledger.seats import allows_overbooking
 from capgame.game.ledger.sides import find_sides
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.replica_snapshots import ReplicaSnapshots
@@ -238,6 +239,8 @@ def _minds_surplus(service: ServiceState) -> bool:
     if AnomalyKind.OVERSOLD in kinds and "no-oversell" in service.judge.meters.tally.contracts:
         return True
     prices = service.judge.prices
+    if prices.get(AnomalyKind.NO_SEAT) and not allows_overbooking(prices, service.judge.meters.tally.contracts):
+        return True  # the two prices add up, and may then exceed that of a loss
     return any(price_of(prices, kind) > price_of(prices, SURPLUS_KINDS[kind]) for kind in kinds)
 
 

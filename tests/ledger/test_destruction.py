@@ -167,6 +167,43 @@ score: {{uptime: 50%, correctness: 10%, model: eventual, prices: {{{kind}: 9, lo
     assert {op_id: charge for op_id, charge in wiped.items() if charge[1] != 1} == plain
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("strategy", "moves", "prices"),
+    [
+        ("crdt: {}", [], "oversold: 3, no-seat: 4"),
+        ("primary-backup: {old-primary: stays}", ["2s promote n2"], "no-seat: 4"),
+    ],
+    ids=["oversold", "diverged"],
+)
+def test_losing_a_sale_that_has_no_seat_and_another_harm_does_not_lower_its_price(strategy, moves, prices):
+    text = f"""
+capgame: 1
+id: two-harms
+cluster:
+  regions:
+    us: {{nodes: n1, clients: 0/s}}
+    eu: {{nodes: n2 n3, clients: 0/s}}
+strategies: {{{strategy}}}
+workload: {{kind: tickets, seats: 1, reserve: 100%}}
+duration: 30s
+faults: [{{at: 1s, for: 8s, cut: us | eu}}]
+requests:
+  - {{at: 6s, to: n1, op: reserve, key: e0, value: 1}}
+  - {{at: 7s, to: n2, op: reserve, key: e0, value: 2}}
+moves: {{budget: 20, allow: [replace{", promote" * len(moves)}]}}
+score: {{uptime: 50%, correctness: 10%, prices: {{{prices}, lost-seat: 5}}}}
+"""
+    level = parse_level(text.encode(), "two-harms.yaml")
+    kept, wiped = (run_level(level, moves=moves + late, traced=False).result for late in ([], wipe()))
+
+    def cost_of_second_sale(result):
+        return sum(wrong.price for wrong in result.anomalies if wrong.operations[0] == 2)
+
+    assert wiped.ledger.lost == 2
+    assert cost_of_second_sale(wiped) == cost_of_second_sale(kept) == (5 if moves else 7)
+
+
 @pytest.mark.parametrize("kind", ["money-lost", "money-made"])
 def test_a_lost_transfer_costs_the_dearer_of_its_two_halves(kind):
     transfer = ("op: deposit, key: k0, value: 10", "op: transfer, key: k0, value: [k1, 10]")

@@ -19,7 +19,7 @@ Rules:
 4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end. The price of a
    lost, doubled or diverged update also covers the reads that showed it, whose charges are *waived* (`waiver.py`).
 5. The operator's refunds of tickets are checked like other operations, but don't count towards uptime. A refund and a
-   sale without a seat are not wrong answers, so their prices come on top of any other.
+   sale without a seat are not wrong answers, so their prices come on top of that for overselling.
 """
 
 from __future__ import annotations
@@ -216,9 +216,7 @@ class Judge:
 
     def _charge_dearest(self, anomaly: Anomaly) -> None:
         """Charge for the dearest of the anomaly's harms, and break the contracts against any of them."""
-        harms = list(anomaly.harms)
-        if allows_overbooking(self.prices, self.meters.tally.contracts):
-            harms = [harm for harm in harms if harm.kind is not AnomalyKind.OVERSOLD]
+        harms = self._chargeable_harms(anomaly)
         if not harms:
             return
         dearest = anomaly
@@ -226,6 +224,12 @@ class Judge:
             dearest = max(harms, key=lambda harm: (self._price(harm), self._is_forbidden(harm)))
             dearest = replace(dearest, also=tuple(harm for harm in harms if harm is not dearest))
         self._charge(dearest, self._price(dearest))
+
+    def _chargeable_harms(self, anomaly: Anomaly) -> list[Anomaly]:
+        """Return the anomaly's harms, except a sale beyond the seats in a level that allows overbooking."""
+        if allows_overbooking(self.prices, self.meters.tally.contracts):
+            return [harm for harm in anomaly.harms if harm.kind is not AnomalyKind.OVERSOLD]
+        return list(anomaly.harms)
 
     def _is_forbidden(self, harm: Anomaly) -> bool:
         """Return whether the harm's kind breaks one of the level's contracts."""
@@ -388,12 +392,41 @@ class Judge:
                 revealed[anomaly.key, anomaly.kind] -= 1
                 self._break_contracts(anomaly)
             elif anomaly.kind is AnomalyKind.NO_SEAT:
-                self._charge_on_top(anomaly)
+                self._charge_no_seat(anomaly)
             else:
                 self._charge_dearest(anomaly)
         for anomaly in self.ledger.hidden:
-            self._charge_dearest(anomaly)
+            if anomaly.kind is AnomalyKind.NO_SEAT:
+                self._charge(anomaly, self._price_with_overselling(anomaly))
+            else:
+                self._charge_dearest(anomaly)
         self._waive_reads(range(first_added, len(self.charges)))
+
+    def _charge_no_seat(self, anomaly: Anomaly) -> None:
+        """Charge for a sale that ends without a seat (rule 5). If it has also diverged, only the dearer fate costs."""
+        sale = self._parent_operation(anomaly.operations[0])
+        if sale.id not in self.ledger.missing:
+            self._charge_on_top(anomaly)
+            return
+        price = self._price_with_overselling(anomaly)
+        if price > sum(charge.price for charge in self._charges_of(sale.id)):
+            self._charge(anomaly, price)
+        else:
+            self._append(sale, Charge(anomaly, ZERO))
+
+    def _price_with_overselling(self, no_seat: Anomaly) -> Decimal:
+        """Return what a sale without a seat would cost if every replica had kept it."""
+        sale_id = no_seat.operations[0]
+        others = [charge.anomaly for charge in self._charges_of(sale_id)]
+        others += [hidden for hidden in self.ledger.hidden if hidden.operations[0] == sale_id]
+        kinds = {harm.kind for other in others for harm in self._chargeable_harms(other)}
+        price = self._price(no_seat)
+        if AnomalyKind.OVERSOLD in kinds:
+            return DECIMAL_CONTEXT.add(price, price_of(self.prices, AnomalyKind.OVERSOLD))
+        return price
+
+    def _charges_of(self, op_id: int) -> list[Charge]:
+        return [self.charges[index] for index in self._charges_by_operation.get(op_id, ())]
 
     def _waive_reads(self, added: range) -> None:
         """Waive the charges for outdated reads that the final check's charges, at the indexes `added`, cover."""
