@@ -153,9 +153,8 @@ class Workload:
             kinds.add(AnomalyKind.DIVERGED_WRITE)
         if model in REAL_TIME_MODELS:
             return frozenset(kinds - SESSION_ANOMALIES - {AnomalyKind.LEAK})
-        kinds.discard(AnomalyKind.NEW_OLD_INVERSION)
-        if model != "sequential":  # its checker reports a read that fits no total order as stale
-            kinds.discard(AnomalyKind.STALE_READ)
+        if model != "sequential":  # its checker gives a read that fits no total order its real-time name
+            kinds -= REAL_TIME_READ_KINDS
         if model == "eventual":
             return frozenset(kinds - SESSION_ANOMALIES - {AnomalyKind.LEAK})
         return frozenset((kinds - {AnomalyKind.LEAK} if model == "sessions" else kinds) | SESSION_ANOMALIES)

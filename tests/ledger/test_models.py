@@ -4,7 +4,7 @@ import pytest
 
 from capgame.history.operation import INFO, OK, Operation
 from capgame.sim.requests import Ok
-from tests.ledger.fed_judge import judged
+from tests.ledger.fed_judge import charges, judged
 from tests.ledger.scripted_requests import blamed, scripted
 from tests.recount.recount_runs import make_level
 from tests.support.ledger_cases import play
@@ -96,3 +96,17 @@ def test_a_weak_model_objects_to_an_unknown_ticket_only_if_its_sale_was_confirme
         judge.invoke(op)
         judge.complete(op, completion, answer, "")
     assert [charge.anomaly.kind for charge in judge.charges] == kinds
+
+
+@pytest.mark.parametrize("model", ["linearizable", "sequential"])
+def test_an_inversion_has_one_price_under_both_total_orders(model):
+    """Two writes are unconfirmed. Each of two readers sees a different one of them, and then misses the other."""
+    judge = judged("register", f"model: {model}, prices: {{stale-read: 5, new-old-inversion: 0.5}}")
+    steps = [(1, "write", "x", 1), (2, "write", "y", 2)]
+    steps += [(3, "read", "x", 1), (3, "read", "y", 0), (4, "read", "y", 2), (4, "read", "x", 0)]
+    for number, (client, f, key, value) in enumerate(steps, 1):
+        op = Operation(number, client, "a", f, key, value if f == "write" else None, 0, -1)
+        judge.invoke(op)
+        judge.complete(op, INFO if f == "write" else OK, Ok(value, "n1"), "")
+    judge.settle({"x": {"n1": 1}, "y": {"n1": 2}}, ())
+    assert charges(judge) == [("new-old-inversion", 6, 0.5, False)]

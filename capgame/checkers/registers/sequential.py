@@ -20,8 +20,9 @@ That is too expensive during a run. `SequentialChecker` reports causal violation
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import pairwise
+from types import MappingProxyType
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
@@ -102,11 +103,11 @@ def sequential_final_anomalies(
 
     The history is sequential without the answers that are not linearizable, so only those are blamed. Otherwise one
     stale read that is let pass could put every later, correct read in the wrong. The leader's `order`, if known,
-    says which answers those are.
+    says which answers those are. An inversion keeps that name, and so the price that it has under `linearizable`.
     """
     anomalies: list[Anomaly] = []
     real_time = replay_anomalies(CasRegisterChecker(order=order), operations, unlimited_budget())
-    suspects = {(anomaly.operations[0], anomaly.key) for anomaly in real_time}  # a feed read shows two keys
+    suspects = {(anomaly.operations[0], anomaly.key): anomaly.kind for anomaly in real_time}  # a feed has two keys
     _collect_anomalies(operations, INITIAL_VALUE, set(charged), anomalies, budget, context, suspects)
     return anomalies
 
@@ -136,7 +137,7 @@ def _collect_anomalies(
     anomalies: list[Anomaly],
     budget: CheckBudget,
     context: phrases.NodeContext,
-    suspects: Collection[tuple[int, str]] = (),
+    suspects: Mapping[tuple[int, str], AnomalyKind] = MappingProxyType({}),
 ) -> Verdict:
     """Blame and exclude operations until an order exists or the budget runs out. Return the last verdict."""
     while True:
@@ -147,7 +148,10 @@ def _collect_anomalies(
         blamed = _first_impossible_suspect(kept, suspects, initial, budget)
         blamed = blamed or _first_impossible_operation(kept, initial, budget)
         message = register_anomalies.no_interleaving_message(blamed, context)
-        anomalies.append(make_anomaly(AnomalyKind.STALE_READ, message, blamed))
+        kind = AnomalyKind.STALE_READ
+        if suspects.get((blamed.id, blamed.key)) is AnomalyKind.NEW_OLD_INVERSION:
+            kind = AnomalyKind.NEW_OLD_INVERSION
+        anomalies.append(make_anomaly(kind, message, blamed))
         excluded.add(blamed.id)
 
 
