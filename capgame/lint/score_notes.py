@@ -13,6 +13,8 @@ from capgame.levels.level import Hazards, Level
 from capgame.levels.validation.unused_keys import possible_anomalies
 from capgame.lint.findings import SCHEMA_RULE, LintFinding
 from capgame.lint.promises import THIRD_STAR_MIN
+from capgame.strategies import STRATEGIES
+from capgame.strategies.inspector import LogInspector
 from capgame.values.sequential import BLIND_UPDATES
 
 
@@ -23,7 +25,8 @@ def score_notes(level: Level) -> Iterator[LintFinding]:
         overwrites = part.workload.keys is not None and any(
             f in BLIND_UPDATES and ppm for f, ppm in part.workload.shares
         )
-        if overwrites and NO_LOST_WRITES in part.score.contracts:
+        have_logs = all(issubclass(STRATEGIES[offer.strategy].inspector_class, LogInspector) for offer in part.offers)
+        if overwrites and not have_logs and NO_LOST_WRITES in part.score.contracts:
             yield LintFinding(SCHEMA_RULE, level.path, "score.contracts", tr("unused.overwrites"), is_note=True)
     if not level.products:
         yield from _price_notes(level, "score.prices")

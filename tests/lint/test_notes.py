@@ -100,8 +100,10 @@ def test_lint_notes_lost_writes_that_the_score_would_miss():
     def noted(level):
         return [note.tried for note in score_notes(level)]
 
-    assert noted(case("lone-primary")) == ["score.contracts"]
-    assert noted(case("lone-primary", "reads: 50%", "keys: fresh")) == []
+    with_crdt = case("lone-primary", "strategies:", "strategies:\n  crdt: {}")
+    assert noted(with_crdt) == ["score.contracts"]
+    assert noted(load_text(with_crdt.source.replace("reads: 50%", "keys: fresh"))) == []
+    assert noted(case("lone-primary")) == []
     assert noted(find_level("two-rooms")) == []
 
 
