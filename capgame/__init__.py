@@ -7,7 +7,7 @@ docs/architecture.md has the map of the code, and the files to read first.
 
 from capgame.compat import hooks, lazy
 
-__version__ = "0.10.0"
+__version__ = "0.11.0"
 
 TYPE_CHECKING = False  # importing `typing` would double the time that this module takes
 if TYPE_CHECKING:

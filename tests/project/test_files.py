@@ -98,7 +98,7 @@ def test_every_development_tool_is_pinned_within_its_supported_range() -> None:
 def test_package_version_rises_with_the_rules_version() -> None:
     """Add a row when `RULES_VERSION` changes: a replay's rules must identify the releases that can verify it."""
     first_version_of_rules = {11: (0, 1), 12: (0, 2), 13: (0, 3), 14: (0, 4), 15: (0, 5), 16: (0, 6), 17: (0, 7)}
-    first_version_of_rules |= {18: (0, 8), 19: (0, 9), 20: (0, 10)}
+    first_version_of_rules |= {18: (0, 8), 19: (0, 9), 20: (0, 10), 21: (0, 11)}
     assert tuple(map(int, capgame.__version__.split(".")[:2])) >= first_version_of_rules[RULES_VERSION]
     assert len(set(first_version_of_rules.values())) == len(first_version_of_rules)
 

@@ -26,7 +26,7 @@ from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import UNSTORED, wire
 
 RESULT_FORMAT = "capgame-result-1"
-RULES_VERSION = 20  # covers everything that decides a score; older replays cannot be verified after a change
+RULES_VERSION = 21  # covers everything that decides a score; older replays cannot be verified after a change
 
 Number: TypeAlias = int | float  # an int if the value is integral
 
