@@ -7,7 +7,7 @@ from capgame.lint.findings import CRASH_RULE, SCHEMA_RULE, LintFinding
 from capgame.lint.report import LintReport
 
 _KEY_OF_RULE = {
-    SCHEMA_RULE: "score",  # its other findings have their own positions
+    SCHEMA_RULE: "score",  # unless the finding has a position or a key of its own
     CRASH_RULE: "strategies",
     "left-alone": "score",
     "tricks": "score",
@@ -29,5 +29,7 @@ def locate_finding(finding: LintFinding, report: LintReport) -> str:
     if level is None or where != level.path:
         return where
     key = "chair" if level.is_puzzle else _KEY_OF_RULE.get(finding.rule, "plays")
-    mark = read_level_tree(level.source.encode(), level.path).key_marks.get(key)
+    marks = read_level_tree(level.source.encode(), level.path).key_marks
+    own_key = finding.tried.partition(".")[0]  # a note on the file names a path, such as `cluster.monitor.quorum`
+    mark = marks.get(own_key if finding.rule == SCHEMA_RULE and own_key in marks else key)
     return f"{where}:{mark.line}:{mark.column}" if mark else f"{where}:1:1"

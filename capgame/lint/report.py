@@ -9,6 +9,7 @@ from typing import Any
 from capgame.errors import BadInput
 from capgame.levels.level import Level
 from capgame.lint.findings import SCHEMA_RULE, LintFinding, schema_findings
+from capgame.lint.monitor_notes import monitor_notes
 from capgame.lint.pack_rules import StrategyRecord, pack_warnings, strategy_standings
 from capgame.lint.placement_notes import placement_notes
 from capgame.lint.play_names import play_name_notes
@@ -18,6 +19,15 @@ from capgame.lint.score_notes import score_notes
 from capgame.lint.word_notes import missing_noun_notes, people_notes, unit_notes
 
 REPORT_FORMAT = "capgame-lint-1"
+NOTE_SOURCES = (
+    score_notes,
+    unit_notes,
+    people_notes,
+    missing_noun_notes,
+    play_name_notes,
+    placement_notes,
+    monitor_notes,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,8 +58,7 @@ def unused_key_findings(level: Level) -> tuple[LintFinding, ...]:
         LintFinding(SCHEMA_RULE, warning.where, warning.thing, warning.complaint, is_note=True, advice=warning.advice)
         for warning in level.warnings
     )
-    sources = (score_notes, unit_notes, people_notes, missing_noun_notes, play_name_notes, placement_notes)
-    return (*unused, *(note for notes in sources for note in notes(level)))
+    return (*unused, *(note for notes in NOTE_SOURCES for note in notes(level)))
 
 
 def schema_only_report(level: Level) -> LintReport:

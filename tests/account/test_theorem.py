@@ -26,7 +26,8 @@ def theorem(level, offer, *moves, **how):
         ({"model": "eventual"}, "crdt", (), ""),
         ({"model": "eventual"}, "raft", (), REFUSED),
         ({"model": "eventual"}, "raft", ("3s reads n3 stale",), REFUSED),
-        ({"fault": NODES_ONLY}, "raft", ("3s route eu n1",), REFUSED),  # until the route
+        ({"fault": NODES_ONLY}, "raft", ("3s route eu n1",), ""),  # the customers could always reach the majority
+        ({"fault": NODES_ONLY}, "pb", (), ""),
         ({}, "raft", ("3s route eu n1",), ""),  # this cut stops the customers too
         ({"fault": f"{CUT}, {{at: 1s, for: 10s, crash: n2}}"}, "crdt", (), ANSWERED),
         ({"fault": "{at: 2s, for: 8s, cut: n2 | n3}"}, "raft", (), ""),
@@ -69,12 +70,20 @@ def test_a_run_that_was_left_before_the_cut_had_no_partition():
         ("home-crowd", "escrow", ["page 1 + 1s rebalance n1 n3 180"], "TEVO4", REFUSED),
         ("home-crowd", "escrow", [], "TEVO4", REFUSED),
         ("one-cart-two-phones", "siblings", [], "RAMO6", ANSWERED),
-        ("not-for-the-boss", "eventual", [], "DEDE5", ANSWERED),
     ],
 )
 @pytest.mark.slow
 def test_an_empty_share_or_a_bad_merge_that_needed_the_cut_cites_the_theorem(name, offer, moves, seed, sentence):
     assert theorem(find_level(name), offer, *moves, seed=seed) == sentence
+
+
+@pytest.mark.slow
+def test_a_cut_that_keeps_nobody_from_the_majority_does_not_cite_the_theorem():
+    run = run_level(find_level("not-for-the-boss"), strategy="eventual", seed="DEDE5", traced=False)
+    views = views_of(run)
+    assert any(cause.is_partition for cause in views[0].item.causes)
+    assert run.result.uptime.ceilings.majority == 1
+    assert not describe_theorem(views)
 
 
 @pytest.mark.slow

@@ -73,8 +73,7 @@ def promoted_nobody(item, night):
             yield f"{name} was never {value}"
 
 
-def failed_over(item, night):
-    change = item.failover
+def failed_over(change, item, night):
     reigns = Truth(night.run.judged).service(item.product).cluster.reigns
     if (change.at_us, change.node) not in [(reign.at, reign.node) for reign in reigns]:
         yield "it did not begin to lead then"

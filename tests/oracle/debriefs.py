@@ -30,6 +30,10 @@ from tests.oracle.accounts import CAUSE_CHECKS, ChangedNights, adds_up
 from tests.oracle.causes import dirty_reads_behind, failed_over, promoted_nobody
 from tests.oracle.facts import differs
 from tests.oracle.mechanisms import mechanism_at_work
+from tests.oracle.named_nodes import did_as_said
+from tests.oracle.reasons import failed_as_said
+from tests.oracle.replay import WatchedNight
+from tests.oracle.theorem import was_obstacle
 from tests.oracle.truth import Truth
 from tests.support.quotes import QuotableText, quote
 
@@ -61,8 +65,9 @@ def check_debrief(level, run, report):
 
 
 def check_account(account, night, report):
-    """Check the sums of all items, the causes of those that a result shows, and the first of their mechanisms."""
+    """Check the sums and reasons of all items, the causes of those that a result shows, and their first mechanism."""
     _check_observations(account, night, report)
+    check_reasons(account, night, report)
     shown = leading_items(result_items(night.level, night.result, account))
     for view in shown:
         if check := CAUSE_CHECKS.get(view.item.basis):
@@ -70,6 +75,18 @@ def check_account(account, night, report):
     explained = [view for view in shown if isinstance(view.item.reason, reasons.MechanismSeen)]
     for view in explained[:1]:
         report.add("MechanismAtWork", view.text, mechanism_at_work(view.item, night))
+
+
+def check_reasons(account, night, report):
+    """Check what every item's reason says of its nodes, and each mention of the theorem, in a watched replay."""
+    for view in result_items(night.level, night.result, account):
+        item = view.item
+        if item.reason:
+            check = did_as_said if item.anomalies else failed_as_said
+            name = item.reason.name if isinstance(item.reason, reasons.MechanismSeen) else type(item.reason).__name__
+            report.add(f"reason: {name}", view.text, check(item, night))
+        if item.needs_partition:
+            report.add("theorem", view.text, was_obstacle(item, night))
 
 
 def _check_observations(account, night, report):
@@ -81,8 +98,9 @@ def _check_observations(account, night, report):
             report.add("DirtyReadsBehind", view.text, dirty_reads_behind(item, night))
         if isinstance(item.failover, reasons.NoFailover):
             report.add("PromotedNobody", view.text, promoted_nobody(item, night))
-        elif item.failover:
-            report.add("FailedOver", view.text, failed_over(item, night))
+        change = item.failover.earlier if isinstance(item.failover, reasons.NoFailover) else item.failover
+        if change:
+            report.add("FailedOver", view.text, failed_over(change, item, night))
 
 
 def _check_lines(lines, night, report):
@@ -104,6 +122,10 @@ class Night:
     @cached_property
     def changed(self):
         return ChangedNights(self)
+
+    @cached_property
+    def watched(self):
+        return WatchedNight(self)
 
     def replay(self, choices):
         """Return the same night played with these choices."""

@@ -37,8 +37,7 @@ class Agreement:
         self._named = item.causes
         self._suspects = suspects
         self._calm_symptoms = calm_symptoms
-        # An omission's item doesn't name what led up to it.
-        self._names_all = bool(self._named) and not item.needs_more and item.omission is None
+        self._names_all = item.names_all_causes
 
     def accept(self, reason: Reason, op: Operation) -> Reason | None:
         """Return a request's reason without what the reruns have cleared, or None if nothing is left of it."""

@@ -66,6 +66,8 @@ def attribute(
     for family in _split_by_family(unexplained(harms, findings)):
         findings += _find_needed(family, _plausible(singles, family[0]))
 
+    budget.require_in_place(_steady_harms(harms, singles))
+
     # The budget goes to the largest harms first. So step 5 comes early for a finding that outweighs the next search.
     rest = unexplained(harms, findings)
     large, waiting = _split_by_weight(findings, weight(rest))
@@ -130,6 +132,16 @@ def _leave_each_out(questions: Iterable[tuple[Cause, int]], budget: RerunBudget)
         if comparison := budget.without((suspect,), until_us):
             singles[suspect] = comparison
     return singles
+
+
+def _steady_harms(harms: Harms, singles: Mapping[Cause, Comparison]) -> set[Harm]:
+    """Return the harms that befell the very same request in each rerun that got so far, as chance would not."""
+    steady = set()
+    for harm in harms:
+        reruns = [single for single in singles.values() if harm.decided_us <= single.until_us]
+        if reruns and not any(harm in single.spared for single in reruns):
+            steady.add(harm)
+    return steady
 
 
 def _plan_horizons(questions: Iterable[tuple[Cause, int]], budget: RerunBudget) -> dict[Cause, int]:

@@ -6,10 +6,11 @@ are no snapshots that takes time, but is still not counted.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Set
 
 from capgame.analyses.account.causes import Cause, Causes
 from capgame.analyses.account.comparison import Comparison
+from capgame.analyses.account.harms import Harm
 
 EVENT_BUDGET = 250_000  # 20 to 40 nights of most main levels, and a few seconds of waiting after the longest
 MAX_RERUNS = 40  # each costs at least `EVENT_BUDGET` divided by this
@@ -29,6 +30,11 @@ class RerunBudget:
         self._measure = measure
         self._events_by = events_by
         self._known: dict[frozenset[Cause], Comparison] = {}
+        self._steady: Set[Harm] = frozenset()
+
+    def require_in_place(self, steady: Set[Harm]) -> None:
+        """From now on, let these harms recur only at about their own time, because they are no matter of chance."""
+        self._steady = steady
 
     def estimate(self, causes: Causes, until_us: int) -> int:
         """Return the price of a rerun if it is as busy as the run itself."""
@@ -43,7 +49,7 @@ class RerunBudget:
         """
         known = self._known.get(frozenset(causes))
         if known and known.until_us >= until_us:
-            return known
+            return known.requiring_in_place(self._steady)
         if self.estimate(causes, until_us) > self.left:
             return None
         comparison = self._measure(causes, until_us)
@@ -52,7 +58,7 @@ class RerunBudget:
             return None
         self.left -= self._price(causes, comparison.events)
         self._known[frozenset(causes)] = comparison
-        return comparison
+        return comparison.requiring_in_place(self._steady)
 
     def _price(self, causes: Causes, events_at_end: int) -> int:
         """Return what a rerun costs: its events since the earliest of `causes`, but at least a minimum price."""

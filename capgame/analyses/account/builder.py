@@ -7,23 +7,18 @@ from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import replace
 
 from capgame.analyses.account import reasons
-from capgame.analyses.account.causes import Causes, FaultCause, MoveCause
+from capgame.analyses.account.causes import Causes, MoveCause
 from capgame.analyses.account.comparison import CHANCE_COUNT
 from capgame.analyses.account.evidence import RunEvidence
 from capgame.analyses.account.failovers import find_failover
 from capgame.analyses.account.findings import POOLED_PART, Finding, calm_until_us
 from capgame.analyses.account.harms import Harm, total_cost, total_share
 from capgame.analyses.account.items import Account, Basis, Item, Meter
-from capgame.analyses.account.obstacles import ObstacleKind
 from capgame.analyses.account.recording import Recording
+from capgame.analyses.account.theorem import is_due_to_theorem
 from capgame.analyses.account.wrong_answers import explain_wrong_answers
-from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.results.takeovers import list_takeovers
-from capgame.history.operation import OK
 from capgame.moves import MoveKind
-from capgame.strategies.mechanisms import FAILED_WRITES
-
-PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEERS)
 
 
 class AccountBuilder:
@@ -121,7 +116,7 @@ class AccountBuilder:
             tonight = [change for change in takeovers if change.at_us in shift]
             is_too_far = isinstance(item.reason, reasons.TooFar)
             item = replace(item, failover=find_failover(harms, item.causes, tonight, service, is_too_far=is_too_far))
-        return replace(item, needs_partition=_needs_partition(item, harms))
+        return replace(item, needs_partition=is_due_to_theorem(item, harms, self._recording.session, service))
 
     def _explain(self, item: Item, finding: Finding) -> reasons.Explanation | None:
         """Return why an item's requests failed or its answers were wrong, or None without enough evidence."""
@@ -131,7 +126,7 @@ class AccountBuilder:
             return self._recording.failures.explain(item, operations, self._suspects, finding.calm_errors)
         if item.product not in self._evidence:
             service = self._services[item.product]
-            self._evidence[item.product] = RunEvidence(self._recording.session, service, self._recording.shift.start)
+            self._evidence[item.product] = RunEvidence(self._recording.session, service, self._recording.shift)
         return explain_wrong_answers(self._evidence[item.product], item, harms)
 
 
@@ -174,42 +169,3 @@ def _is_from_forced_leader(item: Item) -> bool:
     """Return whether the wrong answers needed a leader that the player appointed. Elections beside it are no cause."""
     moves = [cause.move for cause in item.causes if isinstance(cause, MoveCause)]
     return item.meter is Meter.CORRECTNESS and any(move.verb in (MoveKind.FORCE, MoveKind.PROMOTE) for move in moves)
-
-
-def _needs_partition(item: Item, harms: Sequence[Harm]) -> bool:
-    """Return whether the CAP theorem bears on an item: it needed a cut, and most of it happened during one.
-
-    Late answers don't count.
-    """
-    cuts = _needed_cuts(item)
-    if not cuts or _is_outside_theorem(item):
-        return False
-    if isinstance(item.reason, reasons.NoReplicaInReach):  # no strategy could have answered
-        return False
-    not_late = [harm for harm in harms if harm.anomaly or harm.operation.completion is not OK]
-    during = [harm for harm in not_late if any(cut.at_us <= harm.key.sent_us < cut.until_us for cut in cuts)]
-    return 2 * len(during) > len(harms)
-
-
-def _needed_cuts(item: Item) -> list[FaultCause]:
-    """Return the item's cuts between replicas, or none if it may also come about without any."""
-    if not item.is_exhaustive or item.needs_more:
-        return []
-    cuts = [cause for cause in item.causes if isinstance(cause, FaultCause) and cause.is_partition]
-    for causes in item.alternatives:
-        if not any(cut in causes for cut in cuts):
-            return []
-    return cuts
-
-
-def _is_outside_theorem(item: Item) -> bool:
-    """Return whether the harm is not the price of refusing or of answering in a partition."""
-    if item.kind is AnomalyKind.REFUND:
-        return True
-    reason = item.reason
-    if isinstance(reason, reasons.ShortTimeout):
-        return True
-    if isinstance(reason, reasons.Blocked):
-        return reason.obstacle.kind not in PARTITION_OBSTACLES  # such as an election, or a customer's own link
-    # With failed writes the strategy refused, and was wrong all the same.
-    return isinstance(reason, reasons.MechanismSeen) and reason.name == FAILED_WRITES.name

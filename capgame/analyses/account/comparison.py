@@ -13,6 +13,9 @@ two events of the night.
    - They are at least 20% of a group that began while the cause was in force, and all such groups of the same product
      and family pass that test together.
 
+A substitute far in time from its group's harms counts only if it failed in the same way as one of them. Even then it
+stands in only for a harm that chance moves about, which `Comparison.requiring_in_place` lets a caller rule out.
+
 For example, in a lone group of 40 failed requests:
 
     spared   substitutes   recurring   absent   gone
@@ -26,15 +29,18 @@ import math
 from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from capgame.analyses.account.harms import FAILED, WHOLE_NIGHT_FAMILIES, Harm, HarmKey, total_share
+from capgame.i18n.reasons import reason_code
+from capgame.values.units import SECOND_US
 
 SIGNIFICANT_DEVIATIONS = 2.5
 CHANCE_COUNT = 6  # the most harms whose absence from a rerun is never significant
 NOTABLE_PART = 0.2  # of a group; less proves nothing even together with other groups
 NEARLY_ALL = 0.8  # leaves room for the requests that a shift in timing harms in any rerun
 AS_GOOD_AS_ALL = 0.95  # the rest of such a group is not worth a search of its own
+NEARBY_US = 3 * SECOND_US  # a substitute this near to a group's harms may be one of them, shifted in time
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +78,13 @@ class Comparison:
     events: int
     repeated_errors: frozenset[str]  # those that the same request got in both runs
     failure_counts: Counter[str]  # of the whole rerun, by product
+    spared: Set[Harm] = frozenset()  # the same request came to no such harm
+    displaced: Set[Harm] = frozenset()  # in a group that the rerun harms only at quite other times
+
+    def requiring_in_place(self, harms: Set[Harm]) -> Comparison:
+        """Return the comparison in which these harms are gone if they were displaced."""
+        gone = self.displaced & harms
+        return replace(self, gone=self.gone | gone, recurring=self.recurring - gone)
 
     def repeats_most(self, harms: Sequence[Harm]) -> bool:
         """Return whether more than half of these harms recur."""
@@ -86,6 +99,7 @@ class _Difference:
     spared: Sequence[Harm]
     substitutes: int  # requests that only the rerun harms
     absent: Sequence[Harm]
+    is_displaced: bool = False  # all of it was spared, and no substitute is nearby
 
     @classmethod
     def of(cls, group: Sequence[Harm], spared: Sequence[Harm], substitutes: int, errors: Counter[str]) -> _Difference:
@@ -117,8 +131,11 @@ class HarmGroups:
         differences = self._differences(rerun, decided, until_us)
         recurring = set(decided)
         spared_outright: set[Harm] = set()
+        displaced: set[Harm] = set()
         for difference in differences:
             recurring.difference_update(difference.absent)
+            if difference.is_displaced:
+                displaced.update(difference.group)
             if not difference.substitutes:
                 spared_outright.update(difference.spared)
         gone: set[Harm] = set()
@@ -135,6 +152,8 @@ class HarmGroups:
             events=rerun.events,
             repeated_errors=frozenset(harm.error for harm in decided if rerun.errors.get(harm.key) == harm.error),
             failure_counts=Counter(key.product for key, _ in rerun.harms if key.family == FAILED),
+            spared={harm for difference in differences for harm in difference.spared},
+            displaced=displaced,
         )
 
     def _differences(self, rerun: RerunHarms, decided: Sequence[Harm], until_us: int) -> list[_Difference]:
@@ -147,15 +166,20 @@ class HarmGroups:
             elif harm.decided_us <= until_us:
                 spared.append(harm)
         spared_by_group = self._by_group(spared)
-        substitutes = Counter(map(self._group_of, unmatched.elements()))
-        groups = self._by_group(decided)
+        newly_harmed = defaultdict[Hashable, list[HarmKey]](list)
+        for key in unmatched.elements():
+            newly_harmed[self._group_of(key)].append(key)
         errors = defaultdict[Hashable, Counter[str]](Counter)
         for key, _ in rerun.harms:
             errors[self._group_of(key)][rerun.errors.get(key, "")] += 1
-        return [
-            _Difference.of(group, spared_by_group[name], substitutes[name], errors[name])
-            for name, group in groups.items()
-        ]
+        differences = []
+        for name, group in self._by_group(decided).items():
+            substitutes = _substitutes(group, newly_harmed[name], rerun.errors)
+            difference = _Difference.of(group, spared_by_group[name], len(substitutes), errors[name])
+            if len(difference.spared) == len(group) and not any(_is_nearby(key, group) for key in substitutes):
+                difference = replace(difference, is_displaced=True)
+            differences.append(difference)
+        return differences
 
     def _by_group(self, harms: Iterable[Harm]) -> defaultdict[Hashable, list[Harm]]:
         groups = defaultdict[Hashable, list[Harm]](list)
@@ -168,6 +192,19 @@ class HarmGroups:
         if key.family in WHOLE_NIGHT_FAMILIES:
             return key.product, key.family
         return key.product, key.family, key.region, key.is_read, bisect_right(self._boundaries, key.sent_us)
+
+
+def _substitutes(group: Sequence[Harm], others: Sequence[HarmKey], errors: Mapping[HarmKey, str]) -> list[HarmKey]:
+    """Return those of a rerun's `others` that can stand in for a group's harms, by their time or by their error."""
+    codes = {reason_code(error) for error in {harm.error for harm in group}}
+    return [key for key in others if _is_nearby(key, group) or reason_code(errors.get(key, "")) in codes]
+
+
+def _is_nearby(key: HarmKey, group: Sequence[Harm]) -> bool:
+    """Return whether a request was sent at about the time of a group's harms, which are in the order of sending."""
+    if key.family in WHOLE_NIGHT_FAMILIES:
+        return True
+    return group[0].key.sent_us - NEARBY_US <= key.sent_us <= group[-1].key.sent_us + NEARBY_US
 
 
 def _choose_absent(group: Sequence[Harm], spared: Sequence[Harm], count: int, errors: Counter[str]) -> list[Harm]:

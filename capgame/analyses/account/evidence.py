@@ -6,15 +6,19 @@ the run reached that state, with the node, the key and the request. A mechanism 
 
 Most sightings are reported during the run, and `RunEvidence.reported` looks them up. The functions in `FINDERS` check
 those further, or infer a sighting from the history. Each returns None if it has no evidence for the anomaly.
+
+A sighting explains only what came after it. So one from the settling after the shift can explain the fate of an update,
+which is decided then, but never an answer that a customer got.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from functools import cached_property
 
 from capgame.analyses.account.fallbacks import find_fallbacks
+from capgame.analyses.account.harms import AFTER_SETTLING
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
@@ -33,10 +37,11 @@ from capgame.values.sequential import JOB, READ_OPERATIONS, TRANSFER
 
 
 class RunEvidence:
-    """What one service of a finished run is known to have gone through. A week's night counts from `since_us`."""
+    """What one service of a finished run is known to have gone through since the start of a `shift`."""
 
-    def __init__(self, session: Session, service: Service, since_us: int = 0) -> None:
+    def __init__(self, session: Session, service: Service, shift: range) -> None:
         self.service = service
+        self.shift = shift
         self.nemesis = session.nemesis
         self.operations = self.service.judge.history.operations
         self.is_sum = self.service.workload.reader.is_sum
@@ -48,7 +53,7 @@ class RunEvidence:
         self._by_identity: dict[tuple[str, int], Sighting] = {}
         self._by_key = defaultdict[tuple[str, str], list[Sighting]](list)
         for sighting in self.service.cluster.evidence.sightings:
-            if sighting.at < since_us:
+            if sighting.at < shift.start:
                 continue
             self._by_identity.setdefault((sighting.state, sighting.identity), sighting)
             self._by_key[sighting.state, sighting.key].append(sighting)
@@ -104,16 +109,30 @@ class RunEvidence:
         It is a sighting of `state` if that is given, and otherwise of the mechanism's own state.
         """
         state = state or mechanism.state
-        on_key = self._by_key[state, anomaly.key]
-        if mechanism.scope is Scope.KEY or (mechanism.scope is Scope.WRITE and self.is_sum):
-            return on_key[0] if on_key and on_key[0].at <= anomaly.at else None
+        until_us = self.happened_by(anomaly)
+        candidates = self._candidates(mechanism.scope, anomaly, state)
+        return next((sighting for sighting in candidates if sighting.at <= until_us), None)
+
+    def happened_by(self, anomaly: Anomaly) -> int:
+        """Return when a wrong answer was given, or `AFTER_SETTLING` for what became of an update in the end."""
+        charged = self.involved(anomaly)[0]
+        is_answer = charged.f in READ_OPERATIONS or anomaly.kind in OLD_ANSWERS
+        if is_answer and charged.ended is not None:
+            return charged.ended  # the final check may be the first to refute it
+        final_check_us, _ = self.service.timeline.recorded
+        return anomaly.at if anomaly.at < final_check_us else AFTER_SETTLING
+
+    def _candidates(self, scope: Scope, anomaly: Anomaly, state: RareState) -> Iterator[Sighting]:
+        """Yield the sightings within a scope of the anomaly, those of its own requests first."""
         operations = self.involved(anomaly)
-        if mechanism.scope is Scope.READ:
+        if scope is Scope.READ:
             operations = operations[:1]  # only the charged one
-        for op in operations:
-            if sighting := self._by_identity.get((state, op.id)) or self._sighting_without_identity(state, op):
-                return sighting
-        return None
+        if scope is not Scope.KEY:
+            for op in operations:
+                if sighting := self._by_identity.get((state, op.id)) or self._sighting_without_identity(state, op):
+                    yield sighting
+        if scope is Scope.KEY or (scope is Scope.WRITE and self.is_sum):
+            yield from self._by_key[state, anomaly.key]
 
     def count(self, state: RareState, key: str) -> int:
         """Return how often a state was sighted on a key."""
@@ -206,8 +225,9 @@ def _disk_lost(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) ->
     if anomaly.kind in OLD_ANSWERS and not evidence.promises_fresh_reads(charged.at):
         return None
     writes = [charged] if is_lost_update and not evidence.is_sum else evidence.updates[anomaly.key]
+    until_us = evidence.happened_by(anomaly)
     for loss in sorted(evidence.disk_losses, key=lambda loss: (loss.node not in anomaly.nodes, -loss.at)):
-        if loss.at <= anomaly.at and any(_was_lost_with(evidence, write, loss) for write in writes):
+        if loss.at <= until_us and any(_was_lost_with(evidence, write, loss) for write in writes):
             return Sighting(mechanism.state, loss.at, loss.node, anomaly.key)
     return None
 

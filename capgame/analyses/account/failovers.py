@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 
 from capgame.analyses.account.causes import Causes, FaultCause
 from capgame.analyses.account.harms import Harm
@@ -31,10 +32,20 @@ def find_failover(
     standing = earlier[-1] if earlier and earlier[-1].automatic else None
     if is_too_far:  # a distant leader makes answers late for as long as it leads
         return standing
+    decline = _main_decline(harms, service)
     past_faults = [cause for cause in causes if isinstance(cause, FaultCause) and cause.until_us < median_us]
-    if standing and any(_came_with(standing, fault) for fault in past_faults):
-        return standing  # it is how a fault that was over still did harm
-    return _main_decline(harms, service)
+    if standing is None or not any(_came_with(standing, fault) for fault in past_faults):
+        return decline
+    # The failover is how a fault that was over still did harm.
+    if decline is None or decline.first.at_us < standing.at_us or _kept_sound_primary(decline, causes):
+        return standing
+    return replace(decline, earlier=standing)
+
+
+def _kept_sound_primary(decline: NoFailover, causes: Causes) -> bool:
+    """Return whether too few sites missed a primary that no fault had struck, which adds nothing to a failover."""
+    struck = [node for cause in causes if isinstance(cause, FaultCause) for node in cause.nodes]
+    return decline.first.obstacle is FailoverObstacle.FEW_SITES and decline.first.primary not in struck
 
 
 def _came_with(takeover: Takeover, fault: FaultCause) -> bool:

@@ -20,6 +20,7 @@ from dataclasses import replace
 from capgame.analyses.account import reasons
 from capgame.analyses.account.agreement import SWITCHES, Agreement, likeness
 from capgame.analyses.account.causes import Causes
+from capgame.analyses.account.detours import common_detour, find_detour
 from capgame.analyses.account.findings import calm_until_us
 from capgame.analyses.account.items import Item
 from capgame.analyses.account.obstacles import (
@@ -57,6 +58,8 @@ class FailureLog:
     def __init__(self) -> None:
         self._reasons: dict[tuple[str, int], tuple[Reason, ...]] = {}  # by product and operation, the likeliest first
         self._states: dict[tuple[str, int], ClusterState] = {}  # when each was seen to have failed
+        self._detours: dict[tuple[str, int], reasons.MissedDetour | None] = {}
+        self._leaderless: dict[str, bool] = {}  # by product: whether the previous sample saw that it had no leader
         self._read = Counter[str]()  # how much of each product's history has been read
         self._open = defaultdict[str, list[Operation]](list)
 
@@ -64,10 +67,16 @@ class FailureLog:
         """Note the possible reasons of each request that has just failed, if it was sent from `since_us` on."""
         for service in session.services:
             failed = self._newly_failed(service, since_us)
+            was_leaderless = self._leaderless.pop(service.name, False)
             if not failed:
                 continue
             try:
-                self._note_reasons(service, read_cluster(service, session.nemesis), failed)
+                state = read_cluster(service, session.nemesis)
+                self._leaderless[service.name] = state.lacks_leader
+                # A leader may have stepped down only after a request had ended, as in a transfer.
+                since_previous = replace(state, lacks_leader=state.lacks_leader and was_leaderless)
+                self._note_reasons(service, state, [op for op in failed if op.completion is None])
+                self._note_reasons(service, since_previous, [op for op in failed if op.completion is not None])
             except Exception as error:  # the hooks of a user's strategy may raise, and a reason is optional
                 print_notice(tr("account.no-reasons", why=repr(error)))
 
@@ -93,7 +102,9 @@ class FailureLog:
         if not reasons.is_worth_naming(len(commonest), len(operations)):
             return None
         is_partial = reasons.is_partial(len(commonest), len(operations))
-        return Explanation(_typical(commonest, operations), tuple(commonest), is_partial)
+        reason = _typical(commonest, operations)
+        detours = [self._detours.get((item.product, op.id)) for op in operations]
+        return Explanation(reason, tuple(commonest), is_partial, common_detour(detours))
 
     def symptom(self, product: str, op: Operation) -> Hashable:
         """Return a key for a request's likeliest reason, which is equal for requests that failed in the same way."""
@@ -138,12 +149,15 @@ class FailureLog:
     def _note_reasons(self, service: Service, state: ClusterState, failed: Sequence[Operation]) -> None:
         """Store each failed request's possible reasons and the cluster's state. Like requests are examined once."""
         known: dict[Hashable, tuple[Reason, ...]] = {}
+        detours: dict[Hashable, reasons.MissedDetour | None] = {}
         for op in failed:
             stock = op.key if reason_code(op.why) is ReasonCode.NO_SHARE else ""
             situation = op.group, op.asked, op.f, op.completion, op.why, stock
             if situation not in known:
                 known[situation] = tuple(_find_reasons(service, state, op))
+                detours[situation] = find_detour(service, state, op)
             self._reasons[service.name, op.id] = known[situation]
+            self._detours[service.name, op.id] = detours[situation]
             self._states[service.name, op.id] = state
 
 
@@ -287,4 +301,13 @@ def _typical(alike: Mapping[int, Reason], operations: Sequence[Operation]) -> Re
         at_node = [share for share in shares if share.node == node]
         elsewhere = statistics.median_low(share.elsewhere for share in at_node)
         return replace(at_node[len(at_node) // 2], elsewhere=elsewhere)
+    if isinstance(reason, reasons.Blocked) and reason.obstacle.is_at_asked_node:
+        return replace(reason, obstacle=_with_all_asked_nodes(reason.obstacle, alike.values()))
     return reason
+
+
+def _with_all_asked_nodes(typical: Obstacle, alike: Iterable[Reason]) -> Obstacle:
+    """Return the obstacle with every troubled node that these requests went to, not only the commonest."""
+    obstacles = [reason.obstacle for reason in alike if isinstance(reason, reasons.Blocked)]
+    troubles = {obstacle.troubles[0] for obstacle in obstacles if obstacle.is_at_asked_node}
+    return replace(typical, troubles=tuple(sorted(troubles)))

@@ -54,7 +54,7 @@ class Item:
     broken_contracts: tuple[str, ...] = ()
     explanation: Explanation | None = None
     failover: Takeover | NoFailover | None = None  # what the cluster did by itself, or declined to do
-    needs_partition: bool = False  # replicas that were cut off from each other refused, or answered wrongly
+    needs_partition: bool = False  # the CAP theorem was the obstacle (`theorem.py`)
     first_operation: Operation | None = field(default=None, compare=False, repr=False)
     began_in_calm: bool = True  # before the night's first fault or move
 
@@ -70,6 +70,11 @@ class Item:
     def causes(self) -> Causes:
         """Every cause that the item names."""
         return tuple(dict.fromkeys(cause for causes in self.alternatives for cause in causes))
+
+    @property
+    def names_all_causes(self) -> bool:
+        """Whether the item's causes are all that it took. An omission's item doesn't name what led up to it."""
+        return bool(self.causes) and not self.needs_more and self.omission is None
 
     @property
     def omission(self) -> Omission | None:

@@ -59,6 +59,7 @@ class LevelNight:
         session = Session(self._config, traced=False)
         recording = Recording(session, self._shift)
         hooks: list[tuple[int, SessionHook]] = [(at, recording.sample) for at in recording.sample_times]
+        hooks += [(at - 1, recording.note_failures) for at in self._change_times()]
         hooks += [(at, self._checkpoints.take) for at in self._snapshot_times()]
         with Rerun(session, self._moves, hooks) as rerun:
             yield from rerun.advance_steps(self._shift.stop)
@@ -79,6 +80,14 @@ class LevelNight:
 
     def close(self) -> None:
         self._checkpoints.close()
+
+    def _change_times(self) -> list[int]:
+        """Return the times during the shift at which a fault is due to begin or end, or a move to take effect."""
+        faults = self._config.level.faults
+        times = [fault.at for fault in faults]
+        times += [fault.at + fault.for_us for fault in faults if fault.for_us]
+        times += [at + move.row.takes_us for at, move in self._moves]
+        return [at for at in times if 0 < at < self._shift.stop]
 
     def _snapshot_times(self) -> Iterator[int]:
         """Yield times just before a fault or a move, far enough apart for a snapshot to pay."""

@@ -64,6 +64,10 @@ class Obstacle:
     link_fault: int = 0  # for a degraded link: its index in `ClusterState.link_faults`
 
     @property
+    def is_at_asked_node(self) -> bool:
+        return self.kind is ObstacleKind.TROUBLED_NODE and len(self.path) == 1
+
+    @property
     def stops_only_writes(self) -> bool:
         if self.kind is ObstacleKind.TROUBLED_NODE:
             return all(trouble in STOPS_ONLY_WRITES for _, trouble in self.troubles)

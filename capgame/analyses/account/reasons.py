@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from capgame.analyses.account.obstacles import Obstacle
+from capgame.game.results.schema import Takeover
 from capgame.nemesis.faults import Fault
 from capgame.values.declined_failover import DeclinedFailover
 
@@ -109,6 +110,7 @@ class MechanismSeen:
     name: str
     nodes: tuple[str, ...]  # the commonest first
     details: tuple[tuple[str, object], ...] = ()
+    took_over_after_shift: bool = False  # the first of `nodes` did, while the cluster settled
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +129,7 @@ class NoSeatLeft:
 
 @dataclass(frozen=True, slots=True)
 class LastingFork:
-    """All of `nodes` still led when the run ended."""
+    """All of `nodes` still led when the cluster had settled."""
 
     nodes: tuple[str, ...]
 
@@ -152,6 +154,16 @@ Reason = (
 
 
 @dataclass(frozen=True, slots=True)
+class MissedDetour:
+    """The customers kept to `nodes`, which were cut off, although they could reach the side that could serve them."""
+
+    nodes: tuple[str, ...]
+    were_refused: bool  # and not left without an answer
+    leader: str = ""  # which they could reach; empty if it was a majority that `nodes` lacked
+    leader_role: str = "leader"
+
+
+@dataclass(frozen=True, slots=True)
 class Explanation:
     """A reason, and the ids of the operations for which it or one like it was seen.
 
@@ -162,6 +174,7 @@ class Explanation:
     reason: Reason
     operations: tuple[int, ...]
     is_partial: bool  # at least half of the examined operations have another reason, or none
+    detour: MissedDetour | None = None  # if that holds for most of the item
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +183,7 @@ class NoFailover:
 
     first: DeclinedFailover
     until_us: int
+    earlier: Takeover | None = None  # a failover that it had made before, if that bears on the item too
 
 
 def is_worth_naming(explained: int, total: int) -> bool:

@@ -36,6 +36,10 @@ class Recording:
         """Note the session's count of events, and the possible reasons of the requests that have just failed."""
         self._times.append(session.now)
         self._event_counts.append(session.timeline.events)
+        self.note_failures(session)
+
+    def note_failures(self, session: Session) -> None:
+        """Note only the reasons. Call this just before a change, which must not explain the failures before it."""
         self.failures.sample(session, self.shift.start)
 
     def history_digest(self, *, is_stopped: bool) -> str:

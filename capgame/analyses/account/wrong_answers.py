@@ -30,9 +30,11 @@ STATES_WITH_A_CAUSE = (
     RareState.DISK_LOST,
     RareState.RESTARTED_WITHOUT_WRITE,
     RareState.FAILED_WRITE_READ,
+    RareState.STAMPED_TOO_EARLY,
     RareState.SUPERSEDED_READ_WITH_DRIFT,
     RareState.TOLD_TO_READ_STALE,
 )
+TAKEOVER_STATES = (RareState.PROMOTED_WITHOUT_WRITE, RareState.FALLBACK_CHANGED)  # sighted as a node takes over
 
 
 def explain_wrong_answers(evidence: RunEvidence, item: Item, harms: Sequence[Harm]) -> Explanation | None:
@@ -49,7 +51,7 @@ def explain_wrong_answers(evidence: RunEvidence, item: Item, harms: Sequence[Har
     if not reasons.is_worth_naming(len(matches), len(sample)):
         return _lasting_fork(evidence, item)
     return Explanation(
-        _summarize(name, [sighting for _, sighting in matches]),
+        _summarize(name, [sighting for _, sighting in matches], evidence.shift),
         tuple(harm.operation.id for harm, _ in matches),
         reasons.is_partial(len(matches), len(sample)),
     )
@@ -100,9 +102,16 @@ def _ruled_out_states(item: Item) -> tuple[RareState, ...]:
     """Return the rare states that can't be an item's reason, because they need a cause that it doesn't have."""
     if item.basis is Basis.STRATEGY:
         return STATES_WITH_A_CAUSE
+    states = []
     if item.causes and not any(map(_may_lose_disk, item.causes)):
-        return (RareState.DISK_LOST,)
-    return ()
+        states.append(RareState.DISK_LOST)
+    if item.names_all_causes and not any(map(_is_clock_fault, item.causes)):
+        states.append(RareState.SUPERSEDED_READ_WITH_DRIFT)
+    return tuple(states)
+
+
+def _is_clock_fault(cause: Cause) -> bool:
+    return isinstance(cause, FaultCause) and cause.fault.word == FaultKind.CLOCK
 
 
 def _may_lose_disk(cause: Cause) -> bool:
@@ -111,7 +120,7 @@ def _may_lose_disk(cause: Cause) -> bool:
     return cause.move.row.wipes
 
 
-def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:
+def _summarize(name: str, sightings: Sequence[Sighting], shift: range) -> Reason:
     """Make one reason of all the sightings for `name`, with their main nodes."""
     nodes = _main_nodes(sighting.node for sighting in sightings)
     if name == DIRTY_READ:
@@ -124,8 +133,10 @@ def _summarize(name: str, sightings: Sequence[Sighting]) -> Reason:
         assert isinstance(ttl_us, int)
         return reasons.ExpiredLease(held_us, ttl_us)
     # The commonest details, since a knob may have been tuned on the way.
-    candidates = [tuple(sighting.details.items()) for sighting in sightings if sighting.node == nodes[0]]
-    return reasons.MechanismSeen(name, nodes, max(candidates, key=candidates.count))
+    at_main_node = [sighting for sighting in sightings if sighting.node == nodes[0]]
+    candidates = [tuple(sighting.details.items()) for sighting in at_main_node]
+    is_after_shift = all(sighting.state in TAKEOVER_STATES and sighting.at >= shift.stop for sighting in at_main_node)
+    return reasons.MechanismSeen(name, nodes, max(candidates, key=candidates.count), is_after_shift)
 
 
 def _main_nodes(nodes: Iterable[str]) -> tuple[str, ...]:

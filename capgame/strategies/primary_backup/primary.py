@@ -67,10 +67,15 @@ class Primary(Role):
             await node.sleep(HEARTBEAT_US)
 
     def sight_missing_writes(self) -> None:
-        """Report, for debriefs, each write that a primary has acknowledged and that this log lacks."""
+        """Report, for debriefs, each write that a primary has acknowledged and that this log lacks.
+
+        A primary that only restarts has not taken over from anybody, and answers for its own writes alone.
+        """
         node, acknowledged = self.node, self.node.cluster.evidence.acknowledged
+        takeover = node.cluster.takeovers[-1]
+        has_taken_over = (takeover.at, takeover.node) == (node.now, node.name)
         for (index, epoch), (write, by, at) in list(acknowledged.items()):
-            if not self.log.entries.matches(index, epoch):
+            if (has_taken_over or by == node.name) and not self.log.entries.matches(index, epoch):
                 state = RareState.RESTARTED_WITHOUT_WRITE if by == node.name else RareState.PROMOTED_WITHOUT_WRITE
                 sight(node, state, write.key, write.identity, acknowledger=by, at_us=at)
                 del acknowledged[index, epoch]

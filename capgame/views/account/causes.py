@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Container, Mapping, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from capgame.analyses.account.causes import Cause, FaultCause, MoveCause, Omission
@@ -28,17 +29,19 @@ class CauseText(NamedTuple):
 
 
 def describe_causes(item: Item, topology: Topology, start_us: int) -> CauseText:
-    """Return a phrase such as "n4 paused at 0:04, plus n1 down at 0:20". Its times count from `start_us`."""
+    """Return a phrase such as "n1 down at 0:20, plus n4 paused at 0:04". Its times count from `start_us`.
+
+    The causes that were in force come first, and then those that had only set the scene.
+    """
     if not item.alternatives:
         return CauseText(tr(_WITHOUT_CAUSES[item.basis]))
     names = _name_causes(item, topology, start_us)
-    # Slow links that begin together may share one label.
-    labelled = [tuple(dict.fromkeys(names[cause] for cause in causes)) for causes in item.alternatives]
-    sets = list(dict.fromkeys(labelled))
+    sets = _label_sets(item, names)
     if len(sets) == 1:
         cause = CauseText(_describe_one_set(item, sets[0]))
     else:
-        cause = _describe_alternatives(sets, are_enough=not item.needs_more)
+        past = [names[cause] for cause in item.causes if _time_since(cause, item)]
+        cause = _describe_alternatives(sets, past, are_enough=not item.needs_more)
     if item.needs_more:
         return cause._replace(text=tr("account.needs-more", causes=cause.text))
     return cause
@@ -58,6 +61,21 @@ def summarize_causes(item: Item, topology: Topology, start_us: int) -> str:
     return tr("account.faults-and-moves")
 
 
+def _label_sets(item: Item, names: Mapping[Cause, str]) -> list[tuple[str, ...]]:
+    """Return the names in each of an item's sets of causes. Sets and names that ended longer ago come later."""
+    time_since = partial(_time_since, item=item)
+    ordered = [sorted(causes, key=time_since) for causes in item.alternatives]
+    ordered.sort(key=lambda causes: time_since(causes[0]))
+    # Slow links that begin together may share one label.
+    labelled = [tuple(dict.fromkeys(names[cause] for cause in causes)) for causes in ordered]
+    return list(dict.fromkeys(labelled))
+
+
+def _time_since(cause: Cause, item: Item) -> int:
+    """Return for how long a cause had been over at the item's median request, or 0 if it was not over."""
+    return max(0, item.median_us - cause.until_us)
+
+
 def _describe_one_set(item: Item, names: Sequence[str]) -> str:
     if item.omission:  # "plus" would claim that either clean-up avoids the harm, where it takes them all
         return join_names(names)
@@ -70,7 +88,7 @@ def _describe_one_set(item: Item, names: Sequence[str]) -> str:
     return _join_needed(names)
 
 
-def _describe_alternatives(sets: Sequence[Sequence[str]], *, are_enough: bool) -> CauseText:
+def _describe_alternatives(sets: Sequence[Sequence[str]], past: Container[str], *, are_enough: bool) -> CauseText:
     """Word several sets of causes: "A or B", "A, plus either B or C", "any 2 of A, B and C" or "A or (B + C)"."""
     common = [name for name in sets[0] if all(name in names for names in sets)]
     rests = [_without(names, common) for names in sets]
@@ -80,13 +98,20 @@ def _describe_alternatives(sets: Sequence[Sequence[str]], *, are_enough: bool) -
     is_every_choice = _is_every_choice(rests, others)
     if is_every_choice and len(rests[0]) > 1:
         any_of = tr("account.any-of", number=len(rests[0]), causes=join_names(others))
-        return CauseText(_join_needed([*common, any_of]))
+        return CauseText(_join_with_choice(common, any_of, others, past))
     choice = join_names([_bracket(names) for names in rests], "or")
     if common:
-        choice = _join_needed([*common, tr("account.either", causes=choice)])
+        choice = _join_with_choice(common, tr("account.either", causes=choice), others, past)
     elif are_enough:
         choice = tr("account.each-enough", causes=choice)
     return CauseText(choice, is_formula=not is_every_choice)
+
+
+def _join_with_choice(common: Sequence[str], choice: str, options: Sequence[str], past: Container[str]) -> str:
+    """Join the `common` causes and a `choice` of `options`, which leads if only it has a cause that was in force."""
+    if all(name in past for name in common) and not all(name in past for name in options):
+        return _join_needed([choice, *common])
+    return _join_needed([*common, choice])
 
 
 def _is_every_choice(sets: Sequence[Sequence[str]], names: Sequence[str]) -> bool:

@@ -8,7 +8,7 @@ from capgame.analyses.account import reasons
 from capgame.analyses.account.obstacles import ObstacleKind, Trouble
 from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
 from capgame.game.results.schema import Takeover
-from capgame.i18n import join_clauses, join_names, region_name, tr, tr_reason, tr_term
+from capgame.i18n import join_clauses, join_names, join_sentences, region_name, tr, tr_reason, tr_term
 from capgame.nemesis.descriptions import describe_link_text
 from capgame.values.declined_failover import FailoverObstacle
 from capgame.values.sequential import READ, WRITE
@@ -27,7 +27,9 @@ def describe_explanation(explanation: Explanation | None, start_us: int) -> str:
     if explanation is None:
         return ""
     sentence = _describe_reason(explanation.reason, start_us)
-    return tr("account.in-part", sentence=sentence) if explanation.is_partial else sentence
+    if explanation.is_partial:
+        sentence = tr("account.in-part", sentence=sentence)
+    return join_sentences(sentence, _describe_detour(explanation.detour))
 
 
 def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> str:
@@ -41,7 +43,18 @@ def describe_failover(failover: Takeover | NoFailover | None, start_us: int) -> 
     detail = tr_reason(first.detail) if first.obstacle is FailoverObstacle.OTHER else first.detail
     why = tr(f"account.declined-{first.obstacle}", primary=first.primary, detail=detail)
     since = _clock(first.at_us - start_us)
-    return tr("account.declined", since=since, until=_clock(failover.until_us - start_us), why=why)
+    declined = tr("account.declined", since=since, until=_clock(failover.until_us - start_us), why=why)
+    return join_sentences(describe_failover(failover.earlier, start_us), declined)
+
+
+def _describe_detour(detour: reasons.MissedDetour | None) -> str:
+    if detour is None:
+        return ""
+    other = tr("account.the-majority")
+    if detour.leader:
+        other = tr("account.the-leader", leader=detour.leader, role=tr_term(detour.leader_role))
+    message_id = "account.stayed-refused" if detour.were_refused else "account.stayed-unserved"
+    return tr(message_id, nodes=join_names(detour.nodes), other=other)
 
 
 def _describe_reason(reason: Reason, start_us: int) -> str:
@@ -111,7 +124,7 @@ def _describe_obstacle(reason: reasons.Blocked) -> str:
             return tr("account.no-leader", role=role)
         case ObstacleKind.AWAITED_PEERS:
             return tr("account.waited", node=obstacle.path[-1], peers=_describe_peers(obstacle.troubles))
-        case ObstacleKind.TROUBLED_NODE if len(obstacle.path) == 1:
+        case ObstacleKind.TROUBLED_NODE if obstacle.is_at_asked_node:
             return tr("account.went-to", node=_describe_peers(obstacle.troubles))
         case _:
             # The remaining kinds name one troubled node. Two that name none never get here: `NO_MAJORITY` becomes
@@ -156,7 +169,8 @@ def _describe_mechanism(reason: reasons.MechanismSeen, start_us: int) -> str:
     details = dict(reason.details)
     if isinstance(at_us := details.pop("at_us", None), int):
         details["at"] = _clock(at_us - start_us)
-    return tr(f"mechanisms.{reason.name}", node=reason.nodes[0], by=name_nodes(reason.nodes), **details)
+    sentence = tr(f"mechanisms.{reason.name}", node=reason.nodes[0], by=name_nodes(reason.nodes), **details)
+    return join_sentences(sentence, tr("account.after-shift") if reason.took_over_after_shift else "")
 
 
 def _clock(at_us: int) -> str:

@@ -17,7 +17,7 @@ from capgame.i18n import capitalize, level_words, region_name, tr, tr_prose, tr_
 from capgame.levels.inflection import is_name, looks_plural, without_determiner
 from capgame.values import sequential as spec
 from capgame.values.sequential import READ_OPERATIONS, State
-from capgame.views.case.selection import Case, is_overtaken_list
+from capgame.views.case.selection import UNDONE_UPDATE_KINDS, Case, is_overtaken_list
 from capgame.views.case.sides import Side
 from capgame.views.replica_pair import ReplicaBox
 from capgame.views.wording.values import currency_sign, displayed_number, format_feed, format_value, value_subject
@@ -116,6 +116,8 @@ class CaseWording:
     def _conclusion_id(self, anomaly: Anomaly) -> str:
         """Return the id of the message that says what was wrong."""
         if anomaly.kind not in tuple(AnomalyKind):  # a user's checker may have kinds of its own
+            return "case.wrong-answer"
+        if not _suits_operation(anomaly.kind, self._case.focus):
             return "case.wrong-answer"
         if anomaly.kind is AnomalyKind.DIVERGED_WRITE and not is_disagreement(anomaly):
             return "case.wrong-lost-write"
@@ -424,6 +426,11 @@ def wording_for(service: Service, case: Case) -> CaseWording:
     if workload.demand.parameters[workload.words.keys] is None:
         return RecordWording(service, case)
     return WORDINGS.get(type(workload.sequential), PlainWording)(service, case)
+
+
+def _suits_operation(kind: AnomalyKind, op: Operation) -> bool:
+    """Return whether a kind's conclusion is true of an operation. That of a loss says that an update was confirmed."""
+    return op.f not in READ_OPERATIONS or kind not in UNDONE_UPDATE_KINDS
 
 
 def _presence_box(title: str, thing: str, *, is_present: bool, caption: str = "") -> ReplicaBox:

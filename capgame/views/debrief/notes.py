@@ -7,16 +7,22 @@ from collections import Counter
 from capgame.analyses.account.items import Account, Item
 from capgame.analyses.account.reasons import DirtyReads
 from capgame.analyses.correctness import ANY_KIND, result_correctness
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.config import build_workload
 from capgame.game.results.schema import RunResult, product_results, standing_anomalies
 from capgame.i18n import in_level_words, join_sentences, punctuate, tr
 from capgame.levels.layouts import as_placed
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
+from capgame.strategies.mechanisms import REPEATS
+from capgame.values.sequential import READ_OPERATIONS
 from capgame.views.account.items import ItemView, describe_counts, item_views
 from capgame.views.debrief.ending import describe_weights, level_of_product
 from capgame.views.wording.anomalies import can_quote_checker, describe_incident
 from capgame.views.wording.correctness import describe_free_harm
 from capgame.views.wording.dirty_reads import explain_wrong_answer, summarize_dirty_read
 from capgame.workloads import WORKLOADS
+
+IMBALANCE_KINDS = (*REPEATS, AnomalyKind.LOST_ADD, AnomalyKind.MONEY_LOST)
 
 
 @in_level_words
@@ -68,11 +74,16 @@ def describe_first_case(level: Level, result: RunResult, item: Item) -> str:
     if isinstance(item.reason, DirtyReads):  # the reason has said it
         return ""
     anomaly = item.anomalies[0]
-    for wrong in standing_anomalies(product_results(result)[item.product]):
+    part = product_results(result)[item.product]
+    for wrong in standing_anomalies(part):
         if wrong.dirty_read and wrong.operations == anomaly.operations:  # this customer's answer was correct
             return punctuate("{}.", tr("mechanisms.dirty-contradicted", example=summarize_dirty_read(wrong.dirty_read)))
-    workload = level_of_product(level, item.product).workload
-    return tr("causes.the-first", sentence=describe_incident(workload, anomaly, item.first_operation))
+    own_level = level_of_product(level, item.product)
+    sentence = describe_incident(own_level.workload, anomaly, item.first_operation)
+    # Without the replicas' reports, a wrong sum doesn't show which update is to blame.
+    is_blamed_for_sum = anomaly.kind in IMBALANCE_KINDS and item.first_operation.f not in READ_OPERATIONS
+    is_guess = is_blamed_for_sum and not part.ledger.exact and build_workload(own_level).reader.is_sum
+    return tr("causes.the-likeliest" if is_guess else "causes.the-first", sentence=sentence)
 
 
 def _quote_checker(result: RunResult, item: Item) -> str:

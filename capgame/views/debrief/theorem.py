@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from capgame.analyses.plays import PlayPoint
-from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.online import replay_anomalies
 from capgame.game.config import build_workload
@@ -13,10 +12,10 @@ from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.values.sequential import CAS, READ_OPERATIONS
 from capgame.views.account.items import ItemView, describe_theorem
+from capgame.views.wording.anomalies import STALE_KINDS
 from capgame.workloads.base import REAL_TIME_MODELS
 
 STRICT_MODEL = "linearizable"
-STALE_KINDS = (AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION)
 NEGLIGIBLE_SHARE = 0.1  # of the main item's count; so few failed requests don't look like its price
 
 

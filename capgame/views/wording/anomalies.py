@@ -10,6 +10,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.final_state import is_disagreement
 from capgame.game.requests import RequestReport
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -17,11 +19,25 @@ from capgame.history.operation import Operation
 from capgame.i18n import capitalize, join_names, level_words, punctuate, region_name, tr, tr_prose, tr_term
 from capgame.levels.inflection import without_determiner
 from capgame.levels.level import Level, WorkloadSpec
+from capgame.strategies.mechanisms import OLD_ANSWERS
 from capgame.values import sequential
 from capgame.views.wording.refusals import explain_refusal
 from capgame.views.wording.values import format_value, value_subject
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import WORK
+
+STALE_KINDS = (AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION)
+# The kinds whose `incident` tells of a read. That of the others tells of an update.
+READ_KINDS = (*OLD_ANSWERS, AnomalyKind.PHANTOM_READ, AnomalyKind.LEAK)
+# What a read saw, if it is charged for revealing the harm that an update did.
+SEEN_BY_READ = {
+    AnomalyKind.DOUBLE_ADD: "harm.double-add.seen",
+    AnomalyKind.DOUBLE_CHARGE: "harm.double-charge.seen",
+    AnomalyKind.MONEY_LOST: "harm.money-lost.seen",
+    AnomalyKind.MONEY_MADE: "harm.money-made.seen",
+    AnomalyKind.OVERSOLD: "harm.oversold.seen",
+}
+IMPOSSIBLE_ANSWER = "harm.impossible-answer"
 
 
 def anomaly_name(kind: str, count: int) -> str:
@@ -63,7 +79,7 @@ def describe_anomaly(service: Service, anomaly: Anomaly, *, for_script: bool = F
         because = service.shown_clauses.get(because, because)
     operation = service.judge.history.operations[anomaly.operations[0] - 1]
     stale_value = ""
-    is_stale_read = not ANOMALY_MESSAGES[anomaly.kind].incident and operation.f in sequential.READ_OPERATIONS
+    is_stale_read = anomaly.kind in STALE_KINDS and operation.f in sequential.READ_OPERATIONS
     if is_stale_read and value_subject(service) and not uses_fresh_keys(service):
         stale_value = _describe_stale_value(service, operation)
     return describe_incident(service.level.workload, anomaly, operation, because=because, effect=stale_value)
@@ -77,21 +93,61 @@ def describe_incident(
         "who": _describe_sender(workload, operation),
         "group": region_name(operation.group),
         "where": _describe_key(workload, operation),
-        "value": f"{operation.value:,}" if isinstance(operation.value, int) else "",
+        "value": _describe_number(operation),
         "amount": anomaly.amount,
     }
     if anomaly.kind is AnomalyKind.NEW_OLD_INVERSION and len(nodes := sorted({*anomaly.nodes})) > 1:
         # A history does not show which of two concurrent writes came last, so the charged read may be the correct one.
         return tr("trouble.disagreed", nodes=join_names(nodes), **params)
-    incident_id = ANOMALY_MESSAGES[anomaly.kind].incident
-    workload_id = WORKLOADS[workload.kind].words.old.get(operation.f)
-    description = capitalize(effect or tr(incident_id or workload_id or _stale_message_id(workload), **params))
+    if is_disagreement(anomaly):  # the update may never have been acknowledged, and no single node is to blame
+        return capitalize(tr("harm.diverged-write.did", **params))
+    description = capitalize(effect or tr(_incident_id(workload, anomaly, operation), **params))
     # A leak is not blamed on the fault: that only delays data, and showing it out of order is the strategy's choice.
     if because and anomaly.kind is not AnomalyKind.LEAK:
         return punctuate("{}: {}.", description, because)
     return (
         tr("trouble.did-at", did=description, node=operation.node) if operation.node else punctuate("{}.", description)
     )
+
+
+def _incident_id(workload: WorkloadSpec, anomaly: Anomaly, operation: Operation) -> str:
+    """Return the id of the message for an anomaly. One kind may befall a read or an update, and must be told so."""
+    if operation.f not in sequential.READ_OPERATIONS:
+        return _update_incident_id(anomaly, operation)
+    if anomaly.kind not in READ_KINDS:
+        return SEEN_BY_READ.get(anomaly.kind, IMPOSSIBLE_ANSWER)
+    workload_id = WORKLOADS[workload.kind].words.old.get(operation.f)
+    return ANOMALY_MESSAGES[anomaly.kind].incident or workload_id or _stale_message_id(workload)
+
+
+def _update_incident_id(anomaly: Anomaly, update: Operation) -> str:
+    if anomaly.kind in OLD_ANSWERS and update.no:
+        return ANOMALY_MESSAGES[AnomalyKind.FALSE_DECLINE].incident
+    if anomaly.kind in READ_KINDS:
+        return IMPOSSIBLE_ANSWER
+    if anomaly.kind in (AnomalyKind.MONEY_MADE, AnomalyKind.MONEY_LOST):
+        return _misbooking_id(anomaly, update)
+    return ANOMALY_MESSAGES[anomaly.kind].incident
+
+
+def _misbooking_id(anomaly: Anomaly, payment: Operation) -> str:
+    """Return the id of the message for a payment that left too much or too little money in an account."""
+    if had_no_effect(payment):
+        return "harm.payment-booked-anyway"
+    is_credit = payment.f == sequential.DEPOSIT or anomaly.key != payment.key
+    if anomaly.kind is AnomalyKind.MONEY_MADE and is_credit:
+        return "harm.payment-credited-twice"
+    if payment.f != sequential.TRANSFER:
+        return f"harm.{payment.f}-lost"
+    if not took_effect(payment):
+        return "harm.transfer-torn"
+    return "harm.transfer-credit-lost" if anomaly.kind is AnomalyKind.MONEY_LOST else "harm.transfer-debit-lost"
+
+
+def _describe_number(operation: Operation) -> str:
+    """Return the number that an operation read, wrote or paid, or "" if its value is no number."""
+    value = operation.value[1] if operation.f == sequential.TRANSFER else operation.value
+    return f"{value:,}" if isinstance(value, int) else ""
 
 
 def _describe_stale_value(service: Service, operation: Operation) -> str:
@@ -167,7 +223,7 @@ def _thing_of_keys(spec: WorkloadSpec) -> str:
 
 
 class AnomalyMessages(NamedTuple):
-    """The message ids for one anomaly kind. An empty id means that a generic message is used."""
+    """The message ids for one anomaly kind. An empty id means that the message depends on more than the kind."""
 
     incident: str  # one customer's experience; takes {group}, {where} (the key) and {amount}
     ongoing: str  # for the headline while it is happening; empty for merely stale answers
@@ -190,8 +246,8 @@ ANOMALY_MESSAGES: dict[AnomalyKind, AnomalyMessages] = {
     ),
     AnomalyKind.OVERSOLD: AnomalyMessages("harm.oversold.did", "harm.oversold.means", "harm.oversold.will"),
     AnomalyKind.OVERDRAFT: AnomalyMessages("harm.overdraft.did", "harm.overdraft.means", ""),
-    AnomalyKind.MONEY_MADE: AnomalyMessages("harm.money-made.did", "harm.money-made.means", "harm.books.will"),
-    AnomalyKind.MONEY_LOST: AnomalyMessages("harm.money-lost.did", "harm.money-lost.means", "harm.books.will"),
+    AnomalyKind.MONEY_MADE: AnomalyMessages("", "harm.money-made.means", "harm.books.will"),
+    AnomalyKind.MONEY_LOST: AnomalyMessages("", "harm.money-lost.means", "harm.books.will"),
     AnomalyKind.DOUBLE_CHARGE: AnomalyMessages(
         "harm.double-charge.did", "harm.double-charge.means", "harm.double-charge.will"
     ),

@@ -1,0 +1,183 @@
+"""Checks that each node which a reason for wrong answers names did what it says, and before those answers."""
+
+from __future__ import annotations
+
+import sys
+
+from capgame.analyses.account import reasons
+from capgame.history.operation import OK
+from capgame.values.sequential import JOB, READ_OPERATIONS
+from tests.oracle.replay import LOOK_EVERY_US
+from tests.oracle.truth import Truth
+
+
+class WrongAnswers:
+    """The charged requests that an item's reason is about."""
+
+    def __init__(self, item, night):
+        self.product = item.product
+        self.watched = night.watched
+        self.session = night.run.judged
+        self.service = Truth(self.session).service(item.product)
+        self.history = self.service.judge.history.operations
+        self.explained = [self.history[number - 1] for number in item.explanation.operations]
+        self.cited = {number for anomaly in item.anomalies for number in anomaly.operations}
+        is_answer = [op.f in READ_OPERATIONS or bool(op.no) for op in self.explained]
+        # An update may be lost at any time, but an answer is wrong when it is given.
+        self.until_us = max(op.ended for op in self.explained) if all(is_answer) else sys.maxsize
+
+    def acknowledged_by(self, node):
+        updates = [op for op in self.history if op.f not in READ_OPERATIONS and op.completion is OK]
+        return [op for op in updates if op.node == node and op.at <= self.until_us]
+
+    def takeovers_of(self, node):
+        """Return the looks at which the node had just taken over, in time to matter."""
+        takeovers = self.watched.takeovers(self.product)[1:]
+        return [at for at, name in takeovers if name == node and at - LOOK_EVERY_US <= self.until_us]
+
+
+def _took_over_without_updates(reason, answers):
+    node, acknowledger = reason.nodes[0], dict(reason.details)["acknowledger"]
+    times = answers.takeovers_of(node)
+    if reason.took_over_after_shift:
+        status = answers.service.statuses()[node]
+        if answers.until_us < answers.watched.end_us or not status.leads:
+            yield f"{node} did not take over after the shift, or that came after the answers"
+        times = [answers.watched.end_us]
+    if not times:
+        yield f"{node} had not taken over"
+    elif not any(_lacked_update(answers, node, acknowledger, at) for at in times):
+        yield f"every update that {acknowledger} had acknowledged had reached {node}"
+
+
+def _lacked_update(answers, node, acknowledger, at):
+    """An update that arrives out of order is dropped, so one that the charges cite may have arrived in the end."""
+    received = answers.watched.writes_received(answers.product, node, at - LOOK_EVERY_US)
+    updates = [op for op in answers.acknowledged_by(acknowledger) if op.at < at]
+    if any(op.id not in received for op in updates):
+        return True
+    cited = [op for op in updates if op.id in answers.cited]
+    return any(op.id not in answers.watched.writes_received(answers.product, node, op.ended) for op in cited)
+
+
+def _kept_acknowledging(reason, answers):
+    details = dict(reason.details)
+    if not any(abs(at - details["at_us"]) <= LOOK_EVERY_US for at in answers.takeovers_of(details["rival"])):
+        yield f"{details['rival']} did not take over then"
+    later = [op for op in answers.acknowledged_by(reason.nodes[0]) if op.ended >= details["at_us"]]
+    received = answers.watched.writes_received(answers.product, details["rival"], details["at_us"])
+    if all(op.id in received for op in later):
+        yield f"{reason.nodes[0]} acknowledged nothing after that which {details['rival']} lacked"
+
+
+def _read_when_deposed(reason, answers):
+    node = reason.nodes[0]
+    reads = [op for op in answers.explained if op.node == node]
+    if not any(_was_left_behind(answers, node, op) for op in reads):
+        yield f"{node} answered none of them after the others had moved on"
+    drifting = dict(reason.details).get("drifting")
+    clocks = [active for active in answers.session.nemesis.begun if active.began < answers.until_us]
+    if drifting and not any(drifting in active.machines and active.fault.amount("drift") for active in clocks):
+        yield f"{drifting}'s clock had not drifted"
+
+
+def _was_left_behind(answers, node, read):
+    moments = answers.watched.moments(answers.product, 0, read.ended + LOOK_EVERY_US)
+    statuses = [machine.status for _, moment in moments for machine in moment.machines.values() if machine.status]
+    _, before = answers.watched.moments(answers.product, read.at, read.at)[0]
+    own = before.machines[node].status
+    return own is None or any(status.epoch > own.epoch for status in statuses)
+
+
+def _answered(reason, answers):
+    for node in reason.nodes:
+        if not any(op.node == node for op in answers.explained):
+            yield f"{node} gave none of these answers"
+
+
+def _took_updates(reason, answers):
+    for node in reason.nodes:
+        if not any(node in (op.node, op.asked) for op in answers.history if op.f not in READ_OPERATIONS):
+            yield f"{node} took no update"
+
+
+def _crashed_after_acknowledging(reason, answers):
+    node = reason.nodes[0]
+    first_us = min((op.at for op in answers.acknowledged_by(node)), default=sys.maxsize)
+    moments = answers.watched.moments(answers.product, first_us, answers.until_us)
+    was_replaced = any(node in change.wiped for change in answers.session.nemesis.changes)
+    if not was_replaced and all(moment.machines[node].status for _, moment in moments):
+        yield f"{node} did not crash after it had acknowledged an update"
+
+
+def _lost_disks(reason, answers):
+    faults = [active for active in answers.session.nemesis.begun if active.began <= answers.until_us]
+    changes = [change for change in answers.session.nemesis.changes if change.at <= answers.until_us]
+    for node in reason.nodes:
+        was_wiped = any(node in change.wiped for change in changes)
+        lied = any(active.fault.word == "lose-sync" and node in active.machines for active in faults)
+        if not was_wiped and not (lied and any(node in change.stopped for change in changes)):
+            yield f"{node} had lost nothing from its disk"
+
+
+def _names_no_node(_reason, _answers):
+    return ()
+
+
+MECHANISM_CHECKS = {
+    "lossy-failover": _took_over_without_updates,
+    "async-fallback": _took_over_without_updates,
+    "two-leaders": _kept_acknowledging,
+    "deposed-reader": _read_when_deposed,
+    "outlived-lease": _read_when_deposed,
+    "own-copy": _answered,
+    "stale-mode": _answered,
+    "no-write-back": _answered,
+    "skewed-timestamps": _took_updates,
+    "overdrawn-share": _took_updates,
+    "not-persisted": _crashed_after_acknowledging,
+    "lost-disk": _lost_disks,
+    **dict.fromkeys(
+        (
+            "no-overlap",
+            "stand-ins",
+            "failed-writes",
+            "repeated-retry",
+            "overwritten",
+            "merged-siblings",
+            "uncoordinated",
+        ),
+        _names_no_node,
+    ),
+}
+
+
+def _mechanism(reason, answers):
+    return MECHANISM_CHECKS[reason.name](reason, answers)
+
+
+def _still_led(reason, answers):
+    for node in reason.nodes:
+        if not answers.service.cluster.machines[node].node.view().leads:
+            yield f"{node} did not lead in the end"
+
+
+def _outlived_lease(reason, answers):
+    grants = [op for op in answers.history if op.f != JOB and op.completion is OK]
+    jobs = [op for op in answers.history if op.f == JOB]
+    granted_us = {op.ended for op in grants}
+    if reason.held_us <= reason.ttl_us or not any(job.at - reason.held_us in granted_us for job in jobs):
+        yield "no job was sent so long after a grant"
+
+
+CHECKS = {
+    reasons.MechanismSeen: _mechanism,
+    reasons.NoSeatLeft: _answered,
+    reasons.LastingFork: _still_led,
+    reasons.ExpiredLease: _outlived_lease,
+    reasons.DirtyReads: _names_no_node,  # `causes.dirty_reads_behind` checks its nodes
+}
+
+
+def did_as_said(item, night):
+    return CHECKS[type(item.reason)](item.reason, WrongAnswers(item, night))

@@ -1,0 +1,98 @@
+"""The oracle notices a reason that names a node for what it didn't do, and a theorem that was no obstacle."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import get_args
+
+import pytest
+
+from capgame.analyses.account import builder, failures, reasons
+from capgame.analyses.account.evidence import RunEvidence
+from capgame.analyses.account.harms import AFTER_SETTLING
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.obstacles import Obstacle, ObstacleKind, Trouble
+from capgame.game.headless import run_level
+from capgame.levels.loader import load_text
+from tests.oracle import named_nodes
+from tests.oracle import reasons as failure_checks
+from tests.oracle.debriefs import Night, check_reasons
+from tests.oracle.mechanisms import CASES
+from tests.oracle.report import Report
+from tests.support.two_regions import CRASH, CUT, NODES_ONLY, small
+
+LATE_FAILOVER = """
+capgame: 1
+id: late-failover
+cluster: {regions: {a: {nodes: n1, clients: 4/s}, b: {nodes: n2, clients: 4/s}}}
+strategies: {primary-backup: {primary: n1, replication: async, reads: nearest}}
+workload: {kind: register, keys: 1, reads: 50%}
+duration: 8s
+faults: [{at: 1s, cut: a | b}, {at: 5s, crash: n1}]
+moves: {allow: [promote]}
+score: {uptime: 10%, correctness: 99%}
+"""
+
+
+def false_kinds(level, *moves, **choices):
+    run = run_level(level, moves=moves, traced=False, **choices)
+    report = Report()
+    check_reasons(account_of(run), Night(level, run), report)
+    assert report.checked
+    return {finding.kind for finding in report.findings}
+
+
+def test_every_reason_and_mechanism_has_a_check():
+    assert {*failure_checks.CHECKS, *named_nodes.CHECKS} == set(get_args(reasons.Reason))
+    assert set(named_nodes.MECHANISM_CHECKS) == set(CASES)
+
+
+@pytest.mark.slow
+def test_a_takeover_that_is_blamed_for_earlier_reads_is_caught(monkeypatch):
+    level = load_text(LATE_FAILOVER)
+    assert not false_kinds(level, "5.99s promote n2")
+    monkeypatch.setattr(RunEvidence, "happened_by", lambda *_: AFTER_SETTLING)
+    assert false_kinds(level, "5.99s promote n2") == {"reason: lossy-failover"}
+
+
+@pytest.mark.slow
+def test_a_local_copy_at_the_wrong_node_is_caught(monkeypatch):
+    explain = RunEvidence.explain
+
+    def blame_n2(*given):
+        mechanism, sighting = explain(*given)
+        return mechanism, replace(sighting, node="n2")
+
+    monkeypatch.setattr(RunEvidence, "explain", blame_n2)
+    level = small("{at: 2s, for: 8s, cut: us | eu}")
+    assert "reason: own-copy" in false_kinds(level, strategy="pb")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "reason",
+    [
+        reasons.Blocked(Obstacle(ObstacleKind.TROUBLED_NODE, ("n2",), (("n2", Trouble.DOWN),))),
+        reasons.Blocked(Obstacle(ObstacleKind.TROUBLED_NODE, ("n3",), (("n3", Trouble.PAUSED),))),
+        reasons.Blocked(Obstacle(ObstacleKind.UNREACHABLE_LEADER, ("n3", "n1"))),
+        reasons.Blocked(Obstacle(ObstacleKind.NO_LEADER, ("n3",))),
+        reasons.TooFewReplicas("n1", 1, 3, 2, "leader"),
+    ],
+    ids=["the wrong node", "the wrong trouble", "a cut", "no leader", "no majority"],
+)
+def test_a_false_reason_for_a_crash_is_caught(monkeypatch, reason):
+    monkeypatch.setattr(failures, "_find_reasons", lambda *_: [reason])
+    assert false_kinds(small(CRASH), strategy="raft") == {f"reason: {type(reason).__name__}"}
+
+
+@pytest.mark.slow
+def test_a_detour_that_the_customers_could_not_take_is_caught(monkeypatch):
+    monkeypatch.setattr(failures, "find_detour", lambda *_: reasons.MissedDetour(("n3",), were_refused=False))
+    assert false_kinds(small(CUT), strategy="raft") == {"reason: TooFewReplicas"}
+
+
+@pytest.mark.slow
+def test_the_theorem_is_caught_where_the_majority_was_in_reach(monkeypatch):
+    monkeypatch.setattr(builder, "is_due_to_theorem", lambda *_: True)
+    assert not false_kinds(small(CUT), strategy="raft")
+    assert false_kinds(small(NODES_ONLY), strategy="raft") == {"theorem"}
