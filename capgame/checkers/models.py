@@ -20,6 +20,7 @@ from capgame.checkers.sets import linearizable as sets
 from capgame.checkers.sets import set_full
 from capgame.checkers.source_models import ETCD_MODEL, VERSIONED_MODEL, with_etcd_support
 from capgame.checkers.specs.coverage import operations_matching
+from capgame.checkers.specs.guesses import register_doubt
 from capgame.checkers.specs.model import MODELS, InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ANY_TYPE, CAS_REGISTER_TYPE, REGISTER_TYPE, ObjectType, ValueSpec
 from capgame.checkers.transactions import long_fork, multi_register
@@ -42,6 +43,7 @@ REGISTER_MODEL = Model(
     things=(REGISTER_TYPE, FEED_TYPE),
     telling=REGISTER_OBSERVATIONS,
     begins=InitialValueSpec.KEY_BY_KEY,
+    doubt=register_doubt,
 )
 CAS_REGISTER_MODEL = Model(
     id="cas-register",
@@ -55,6 +57,7 @@ CAS_REGISTER_MODEL = Model(
     telling=REGISTER_OBSERVATIONS,
     workloads=("register", "config", "linearizable-register", "lin-kv"),
     begins=InitialValueSpec.KEY_BY_KEY,
+    doubt=register_doubt,
 )
 SEQUENTIAL_MODEL = Model(
     id="sequential",
@@ -67,6 +70,7 @@ SEQUENTIAL_MODEL = Model(
     things=(CAS_REGISTER_TYPE, FEED_TYPE),
     telling=REGISTER_OBSERVATIONS,
     begins=InitialValueSpec.KEY_BY_KEY,
+    doubt=register_doubt,
 )
 CAUSAL_MODEL = Model(
     id="causal",
@@ -79,6 +83,7 @@ CAUSAL_MODEL = Model(
     telling=REGISTER_OBSERVATIONS,
     workloads=("feed",),
     begins=InitialValueSpec.KEY_BY_KEY,
+    doubt=register_doubt,
 )
 TRANSACTIONAL_CAUSAL_MODEL = Model(
     id="transactional-causal",
@@ -100,6 +105,7 @@ CAUSAL_CONVERGENCE_MODEL = Model(
     things=(CAS_REGISTER_TYPE, FEED_TYPE),
     telling=REGISTER_OBSERVATIONS,
     begins=InitialValueSpec.KEY_BY_KEY,
+    doubt=register_doubt,
 )
 SESSIONS_MODEL = Model(
     id="sessions",
@@ -111,6 +117,7 @@ SESSIONS_MODEL = Model(
     things=(CAS_REGISTER_TYPE, FEED_TYPE),
     telling=REGISTER_OBSERVATIONS,
     begins=InitialValueSpec.KEY_BY_KEY,
+    doubt=register_doubt,
 )
 
 

@@ -6,7 +6,7 @@ A verdict is valid, invalid or unknown. Unknown never counts as valid.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import Any
 
@@ -37,6 +37,13 @@ class CheckResult:
 def result_from_anomalies(anomalies: list[Anomaly]) -> CheckResult:
     """Return an invalid result with these anomalies, or a valid one if there are none."""
     return CheckResult(Verdict.INVALID if anomalies else Verdict.VALID, tuple(anomalies))
+
+
+def with_explained_anomalies(result: CheckResult, anomalies: list[Anomaly]) -> CheckResult:
+    """Return a valid result, or an invalid one if a further check has found anomalies that explain themselves."""
+    if not anomalies:
+        return result
+    return replace(result, verdict=Verdict.INVALID, anomalies=tuple(anomalies), explained=True)
 
 
 CheckFunction = Callable[[RecordedHistory, CheckBudget], CheckResult]

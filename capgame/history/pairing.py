@@ -201,7 +201,7 @@ class EntryPairer:
             if op.f in NORMALIZED_OPERATIONS:
                 _normalize_update(op, dialect)
         if not dialect.sure and _initial_value_is_nil(operations):
-            dialect = replace(dialect, initial=None)
+            dialect = replace(dialect, initial=None, sure=True)  # a cas shows it
         silent = _discard_uninformative_reads(operations, dialect)
         self._skip_orphans()
         source = self._source
@@ -217,11 +217,13 @@ class EntryPairer:
             silent,
             (*notes, *interpreted.notes, *self._transaction_results.notes()),
             self._final_ids(operations),
-            skipped=(*source.skips.summary(), *self._nil_reads(interpreted, dialect)),
+            skipped=(*source.skips.summary(), *self._nil_reads(interpreted)),
             details={op.id: source.details[op.called] for op in operations} if source.details else {},
             copies=interpreted.copies,
             keys_apart=interpreted.keys_apart,
             quiet_from=source.quiet_from if in_line_order else 0,
+            guessed_initial=not (dialect.sure or dialect.nil_tells or self.about.workload),
+            guessed_values=keyed is None and not self.about.workload,
         )
 
     def _settle_order(self, *, by_lines: bool) -> list[str]:
@@ -240,12 +242,11 @@ class EntryPairer:
             notes.append(tr("formats.overlap"))
         return notes
 
-    def _nil_reads(self, interpreted: InterpretedOperations, dialect: HistoryDialect) -> Iterator[SkippedInput]:
-        """Report the reads of nil that were left out, with a doubt unless the source defines them as meaningless."""
+    def _nil_reads(self, interpreted: InterpretedOperations) -> Iterator[SkippedInput]:
+        """Report the reads of nil that were left out, with a doubt unless the history is capgame's own."""
         reads = [op for op in interpreted.operations if op.why == NIL_READ_REASON]
         if reads:
-            meaningless = bool(self.about.workload) or (dialect.for_knossos and not interpreted.keys_apart)
-            doubt = AffectedVerdicts.NONE if meaningless else AffectedVerdicts.VALID
+            doubt = AffectedVerdicts.NONE if self.about.workload else AffectedVerdicts.VALID
             yield SkippedInput(SkippedKind.FIELD, NIL_READS, len(reads), interpreted.lines[reads[0].id - 1], doubt)
 
     def _skip_orphans(self) -> None:

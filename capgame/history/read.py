@@ -49,30 +49,19 @@ class HistoryFormat:
     title: str
     entries: Callable[[HistorySource], Iterator[HistoryEntry]]
     dialect: Callable[[str], HistoryDialect]  # guesses the dialect from the start of the file
-    for_knossos: Callable[[str], bool] = lambda _head: False  # whether a file that begins like this is Knossos' input
-
-
-def _is_jepsen_json(head: str) -> bool:
-    """Return whether JSON looks like Jepsen's (it has an "index") or elle-cli's (an array)."""
-    return head.lstrip().startswith("[") or '"index"' in head
+    for_knossos: Callable[[str], bool] = lambda _head: False  # unused; released for scripts
 
 
 FORMATS = {
-    "jepsen-edn": HistoryFormat(
-        tr_lazy("formats.jepsen-edn"), jepsen_edn.read_entries, jepsen_edn.detect_dialect, lambda _: True
-    ),
-    "jepsen-log": HistoryFormat(
-        tr_lazy("formats.jepsen-log"), jepsen_log.read_entries, jepsen_log.detect_dialect, lambda _: True
-    ),
+    "jepsen-edn": HistoryFormat(tr_lazy("formats.jepsen-edn"), jepsen_edn.read_entries, jepsen_edn.detect_dialect),
+    "jepsen-log": HistoryFormat(tr_lazy("formats.jepsen-log"), jepsen_log.read_entries, jepsen_log.detect_dialect),
     "porcupine-kv": HistoryFormat(
         tr_lazy("formats.porcupine-kv"), porcupine.read_kv_entries, porcupine.detect_kv_dialect
     ),
     "porcupine-json": HistoryFormat(
         tr_lazy("formats.porcupine-json"), porcupine.read_entries, porcupine.detect_dialect
     ),
-    "json-lines": HistoryFormat(
-        tr_lazy("formats.json-lines"), json_lines.read_entries, json_lines.detect_dialect, _is_jepsen_json
-    ),
+    "json-lines": HistoryFormat(tr_lazy("formats.json-lines"), json_lines.read_entries, json_lines.detect_dialect),
 }
 HAS_KEY_FIELD = re.compile(r":key\s")
 HAS_KV_OPERATION = re.compile(r":f\s+:(?:get|put|append)\b")
@@ -141,7 +130,7 @@ def _read_file(
     if format_ == PORCUPINE_JSON and etcd.is_report(source.head()):
         return etcd.read_etcd_history([source], source.name, source.skips)
     chosen = FORMATS[format_]
-    dialect = replace(chosen.dialect(source.head()), for_knossos=chosen.for_knossos(source.head()))
+    dialect = chosen.dialect(source.head())
     if initial is not DEFAULT_INITIAL:
         dialect = replace(dialect, initial=initial, nil_tells=initial is None, sure=True)
     if differs is not None:

@@ -56,6 +56,8 @@ class RecordedHistory:
     copies: int = 0  # extra operations made by copying an update without a key to every key
     keys_apart: bool = False  # keys have a field of their own, and are never part of a value
     quiet_from: int = 0  # the first event after the last action of the nemesis
+    guessed_initial: bool = False  # neither the source nor the user has stated `initial`
+    guessed_values: bool = False  # nor whether the values contain keys
 
     @property
     def operations_read(self) -> int:

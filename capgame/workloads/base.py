@@ -23,7 +23,7 @@ from capgame.checkers.weak_models import ObjectModelChecker, SessionGuaranteeChe
 from capgame.history.operation import Operation
 from capgame.i18n import tr_term
 from capgame.sim.group import Arrival
-from capgame.values.sequential import SequentialSpec
+from capgame.values.sequential import SequentialSpec, Tickets
 from capgame.values.units import WHOLE_PPM
 from capgame.values.write_order import WriteOrder
 from capgame.workloads.arrivals import DRAW_RANGE
@@ -243,7 +243,7 @@ class Workload:
             return []
         from capgame.checkers.search.unexplained import ObjectRules, find_unexplained_answers
 
-        rules = ObjectRules(self.sequential, allows_overbooking, refunds)
+        rules = ObjectRules(self.sequential, allows_overbooking and isinstance(self.sequential, Tickets), refunds)
         return find_unexplained_answers(ending.operations, rules, anomalies, ending.context)
 
     def pick(self, draw: int, group: str) -> str:

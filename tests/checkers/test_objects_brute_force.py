@@ -18,6 +18,7 @@ from capgame.history.operation import Completion
 from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import Bank, Cart, Counter, Tickets
 from tests.checkers import definitions
+from tests.checkers.brute import linearizable
 from tests.checkers.random_service import Service
 from tests.support.object_histories import (
     bank_question,
@@ -29,6 +30,7 @@ from tests.support.sampling import seeds
 
 OPENING = 5
 SEATS = 2
+SPEC_WITH_LIMIT = {"bank": Bank(OPENING), "tickets": Tickets(SEATS)}
 CHUNK = 500
 PLAIN, ALL = 1, 40  # chunks
 
@@ -116,7 +118,10 @@ def differences(model, seeds):
         right = definition(operations)
         if model == "jobs":
             operations = [op for op in operations if op.no != "held"]  # judged by the test of locks
-        if judged(model, operations).verdict is not (Verdict.VALID if right else Verdict.INVALID):
+        result = judged(model, operations)
+        if result.explained:  # the answers prove that a limit was broken; see test_proven_limits.py
+            right = right and linearizable(SPEC_WITH_LIMIT[model], operations)
+        if result.verdict is not (Verdict.VALID if right else Verdict.INVALID):
             found.append(seed)
     return found
 
@@ -143,7 +148,8 @@ def test_online_and_offline_checks_charge_the_same_operations(model, numbers):
     for seed in numbers:
         feed = Feed(referee())
         operations = run(seed, feed)
-        assert list(judged(model, operations).anomalies) == feed.charges, seed
+        result = judged(model, operations)
+        assert ([] if result.explained else list(result.anomalies)) == feed.charges, seed
 
 
 @pytest.mark.sampled

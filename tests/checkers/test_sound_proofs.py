@@ -46,7 +46,7 @@ def test_the_proof_of_an_undercount_includes_the_other_negative_adds(tmp_path, c
 
 def test_the_proof_of_an_overdraft_includes_the_deposits(tmp_path, capsys):
     path = history(tmp_path, [("deposit", 10), ("deposit", 15), ("withdraw", 20), ("withdraw", 20)])
-    assert tr("check.witness-at-most", count=2, base=25) in report(capsys, path, "bank")
+    assert tr("check.witness-at-most", count=2, base=25) in report(capsys, path, "bank", "--parameter", "opening=0")
 
 
 def test_the_proof_of_an_oversold_seat_has_no_cancelled_reservation_without_its_cancellation():

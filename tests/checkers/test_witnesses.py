@@ -13,7 +13,8 @@ from capgame.checkers.explanation.explainer import explain_first_anomaly
 from capgame.checkers.explanation.walkthrough import WalkthroughKind
 from capgame.checkers.explanation.witness import EQUIVALENT_KINDS, operations_as_of
 from capgame.checkers.models import MODELS
-from capgame.checkers.verdict import Verdict
+from capgame.checkers.numeric.bank import BANK_UPDATES, postings, with_opening_as_initial
+from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.history.operation import Completion
 from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS, Register, apply_operation
@@ -32,7 +33,7 @@ def invalid(model):
     for seed in range(20_000):
         recorded = history(model, seed)
         judged = MODELS[model].judge(recorded, CheckBudget())
-        if judged.verdict is Verdict.INVALID:
+        if judged.verdict is Verdict.INVALID and not judged.explained:
             yield recorded, explain_first_anomaly(MODELS[model], recorded, judged)
 
 
@@ -44,11 +45,13 @@ def explained(request):
 
 
 def judged(model, recorded, operations):
-    return MODELS[model].judge(replace(recorded, operations=operations), CheckBudget())
+    """Check these operations, without the anomalies that explain themselves and so have no witness."""
+    result = MODELS[model].judge(replace(recorded, operations=operations), CheckBudget())
+    return CheckResult(Verdict.VALID) if result.explained else result
 
 
 def with_base(recorded, witness):
-    return recorded if witness.base is None else replace(recorded, initial=witness.base)
+    return recorded if witness.base is None else replace(with_opening_as_initial(recorded), initial=witness.base)
 
 
 def without(operations, left_out):
@@ -115,6 +118,10 @@ def test_a_witness_is_minimal(explained):
             histories = [start := with_base(recorded, explanation.witness)]
             if op.f == "add" and isinstance(start.initial, int):  # an add that may explain a sum still counts
                 histories.append(replace(start, initial=start.initial + op.value))
+            if op.f in BANK_UPDATES:  # and so does a payment
+                start = with_opening_as_initial(start)
+                amount = dict(postings(op)).get(explanation.anomaly.key, 0)
+                histories.append(replace(start, initial=start.initial + amount))
             firsts = (judged(model, it, rest).anomalies[: None if model in ENDINGS else 1] for it in histories)
             remains = all(any(as_wrong(model, explanation.anomaly, it) for it in first) for first in firsts)
             assert unfounded(rest) or not remains

@@ -155,9 +155,9 @@ def test_history_can_be_read_from_stdin(capsys, monkeypatch) -> None:
 
 
 def test_initial_option_sets_the_starting_value(at, capsys) -> None:
-    """By default a read of nil carries no information, as in Knossos; `--initial nil` makes it count."""
+    """A read of nil may be a missing key or a missing result; `--initial nil` makes it count."""
     nil = STALE.replace(":ok, :f :read, :value 0", ":ok, :f :read, :value nil")
-    assert run(["check", at(nil), "--model", "register"]) == 0
+    assert run(["check", at(nil), "--model", "register"]) == 3
     assert quote("check.silent", count=1) in QuotableText(capsys.readouterr().out)
     assert run(["check", at(nil), "--model", "register", "--initial", "nil"]) == 1
     nine = "{:process 2, :type :invoke, :f :read, :value nil}{:process 2, :type :ok, :f :read, :value 9}"

@@ -132,7 +132,7 @@ def test_nil_read_of_a_set_or_counter_does_not_count_as_a_read(check) -> None:
         code, output = check(ended(asked, "ok", "ok"), "--model", model)
         assert code == 3
         assert quote("checkers.untested-nil", name="read", line=quote("checkers.line", line=3)) in QuotableText(output)
-    assert check(ended(("write 1 1", "read nil nil"), "ok", "ok"), "--model", "register")[0] == 0
+    assert check(ended(("read nil nil", "write 1 1"), "ok", "ok"), "--model", "register")[0] == 0
 
 
 def test_operation_that_never_succeeded_gets_a_warning(check) -> None:

@@ -341,8 +341,9 @@ SEEN = [(2, "invoke", "read", None), (2, "ok", "read", 1)]
 @pytest.mark.parametrize(
     ("content", "options", "verdict"),
     [
-        (edn(WRITTEN + NIL_READ), "--model register", "valid"),
-        (json.dumps(objects(WRITTEN + NIL_READ)), "--model register", "valid"),
+        (edn(WRITTEN + NIL_READ), "--model register", "unknown"),
+        (edn(NIL_READ + WRITTEN), "--model register", "valid"),
+        (json.dumps(objects(WRITTEN + NIL_READ)), "--model register", "unknown"),
         (edn(WRITTEN + NIL_READ), "--workload lin-kv", "unknown"),
         (edn(NIL_READ + WRITTEN), "--workload lin-kv", "valid"),
         (objects(WRITTEN + NIL_READ, key="x"), "--model register", "unknown"),
@@ -359,7 +360,7 @@ SEEN = [(2, "invoke", "read", None), (2, "ok", "read", 1)]
     ],
     ids=lambda it: str(it)[:24],
 )
-def test_reads_of_nil_are_counted_and_decided_by_their_source(write, content, options, verdict) -> None:
+def test_reads_of_nil_are_counted_and_unknown_if_their_meaning_matters(write, content, options, verdict) -> None:
     paths = write(content)
     document = check(paths, options)
     assert (document["verdict"], [(it["name"], it["count"]) for it in document["skipped"]]) == (
@@ -370,10 +371,6 @@ def test_reads_of_nil_are_counted_and_decided_by_their_source(write, content, op
         assert document["why"] == tr("verdict.doubted-nil")
         assert check(paths, f"{options} --initial nil")["verdict"] == "invalid"
         assert check(paths, f"{options} --ignore-field value")["verdict"] == "valid"
-
-
-def test_a_lost_write_that_knossos_allows_gets_a_note(write) -> None:
-    assert check(write(edn(WRITTEN + NIL_READ)), "--model register")["notes"] == [tr("verdict.nil-would-violate")]
 
 
 TEXT_CODES = [({"Op": 2, "Value": "a"}, ""), ({"Op": 1, "Value": "b"}, ""), ({"Op": 2, "Value": "c"}, "")]

@@ -9,7 +9,6 @@ import pytest
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
-from capgame.checkers.specs.sensitivity import sensitivity_notes
 from capgame.history.read import read_history
 from capgame.history.recorded import RecordedHistory
 from tests.support.quotes import QuotableText, is_not, quote, refusal
@@ -77,11 +76,11 @@ def test_a_missing_key_is_taken_from_the_other_line_of_the_operation(
     assert quote("formats.key-missing", lines=line) in QuotableText(found.notes[0])
 
 
-def test_a_nil_result_without_a_key_is_ignored() -> None:
+def test_a_nil_result_without_a_key_proves_no_anomaly() -> None:
     """It could mean an unwritten key or a lost result, so no anomaly may rest on it."""
     text = edn(without(_5="nil"))
-    assert judged(history(text)) == "valid"
-    assert judged(read_history(io.BytesIO(text.encode()), "h", initial=None)) == "valid"
+    assert judged(history(text)) == "unknown"
+    assert judged(read_history(io.BytesIO(text.encode()), "h", initial=None)) == "unknown"
     assert judged(history(edn(without(_5="[6 3]")))) == "invalid"
 
 
@@ -134,16 +133,13 @@ def test_versions_that_appear_only_in_completions_are_stripped(version: str, key
 
 
 def test_pairs_are_values_unless_an_invocation_names_a_key() -> None:
-    """A note then suggests `--values`."""
+    """If only pairs explain the history, it is unknown until `--values` is given."""
     lines = [
         (who, type_, f, "nil" if (type_, f) == ("invoke", "read") else value) for who, type_, f, value in KEYED[:6]
     ]
     found, model = history(edn(lines)), MODELS["register"]
     result = model.check(found, CheckBudget())
-    assert result.verdict.value == "invalid"
-    assert any(
-        quote("checkers.other-values") in QuotableText(line)
-        for line in sensitivity_notes(model, found, result, frozenset())
-    )
-    assert not any("--values" in line for line in sensitivity_notes(model, found, result, frozenset({"--values"})))
+    assert result.verdict.value == "unknown"
+    assert quote("checkers.other-values") in QuotableText(result.why)
+    assert judged(history(edn(lines), keyed=False)) == "invalid"
     assert judged(history(edn(lines), keyed=True)) == "valid"

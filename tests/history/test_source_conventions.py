@@ -124,7 +124,8 @@ def test_line_numbers_are_right_for_every_line_ending(end: str, written: Callabl
 )
 def test_the_default_initial_value_depends_on_the_source(text: str, initial: int | None) -> None:
     assert history(text).initial == initial
-    assert judged(text) == ("invalid" if initial is None else "valid")
+    assert judged(text) == ("unknown" if initial is None else "valid")
+    assert judged(text, initial=None) == "invalid"
     assert judged(text, initial=0) == "valid"
 
 
@@ -135,15 +136,15 @@ def test_all_jepsen_output_files_default_to_a_nil_initial_value() -> None:
         f"{{:type :{type_}, :f :{f}, :value {value}, :process {who}, :time {place}}}\n"
         for place, (who, type_, f, value) in enumerate(lines)
     )
-    assert [judged(text) for text in (columns(lines), numbered, timed, f"[{timed}]")] == ["invalid"] * 4
+    assert [judged(text) for text in (columns(lines), numbered, timed, f"[{timed}]")] == ["unknown"] * 4
     assert [judged(text, initial=0) for text in (columns(lines), numbered, timed, f"[{timed}]")] == ["valid"] * 4
     bare = re.sub(", :time [0-9]+", "", timed)
     assert judged(bare) == "valid"  # a sample of Knossos'
 
 
-def test_a_nil_read_is_ignored_unless_the_initial_value_is_given_as_nil() -> None:
+def test_a_nil_read_after_a_write_is_unknown_unless_the_initial_value_is_given_as_nil() -> None:
     text = edn([*RUN[:2], (0, "invoke", "read", "nil"), (0, "ok", "read", "nil"), (1, "invoke", "cas", "[nil 2]")])
-    assert judged(text) == "valid"
+    assert judged(text) == "unknown"
     assert judged(text, initial=None) == "invalid"
 
 

@@ -30,7 +30,7 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import had_no_effect, took_effect
-from capgame.checkers.numeric.bank import transfer_target
+from capgame.checkers.numeric.bank import transfer_target, with_opening_as_initial
 from capgame.checkers.value_types import initial_sum, is_number
 from capgame.checkers.verdict import CheckFunction, CheckResult, Verdict
 from capgame.history.operation import Operation
@@ -72,7 +72,7 @@ def find_witness(
     recorded: RecordedHistory, check: CheckFunction, anomaly: Anomaly, work: int = DEFAULT_WITNESS_WORK
 ) -> Witness:
     """Return a minimal witness of the anomaly, checking at most about `work` operations in total."""
-    search = _WitnessSearch(recorded, check, anomaly, work)
+    search = _WitnessSearch(with_opening_as_initial(recorded), check, anomaly, work)
     candidate = (
         search.first_witness(MAX_UNFOLDED_ADDS)
         or search.fold_adds()
@@ -127,7 +127,8 @@ class _WitnessSearch:
         """Return whether these operations alone show the same anomaly, with no other anomaly before it."""
         if not ids or not self._keeps_writers(ids):
             return False
-        anomalies = self._check_subset(ids).anomalies
+        result = self._check_subset(ids)
+        anomalies = () if result.explained else result.anomalies  # such a proof may rest on what was left out
         return (
             any(map(self._is_same_anomaly, anomalies))
             if self._at_the_end

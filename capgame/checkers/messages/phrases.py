@@ -220,6 +220,8 @@ def describe_answer(op: Operation) -> str:
     if op.no:
         return tr("judge.declined", who=who, act=update_as_noun(op), no=op.no, when=from_node(op))
     if op.f in READ_OPERATIONS:
+        if not op.key:
+            return tr("judge.read", who=who, value=format_value(op.value), when=from_node(op))
         return tr("judge.session-read", who=who, value=format_value(op.value), key=op.key, when=from_node(op))
     return tr("judge.accepted", who=who, act=update_as_noun(op), when=by_node(op))
 

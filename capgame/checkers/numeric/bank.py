@@ -4,13 +4,14 @@ A history is valid if, for each account:
 
 1. Withdrawals are covered: at each acknowledgement, the acknowledged debits do not exceed the opening balance plus all
    invoked credits. This is exact for updates, because applying credits at their invocation and debits at their return
-   is the most favourable order.
+   is the most favourable order. In a recorded history, the debits that the answers prove count too (`overdrafts.py`),
+   and a bounded search looks for answers that only an overdraft explains.
 2. A balance lies between what must and what may have been applied, as in `counter.py`.
 3. "insufficient" is returned only if the balance may have been too low during the request (a necessary condition).
 
-A transfer is checked as a separate debit and credit. Whether one order explains all responses together is not checked;
-that is at least as hard as subset sum. Reads that return all balances are Jepsen's bank (`bank_snapshots.py`), and both
-kinds may be mixed.
+Otherwise a transfer is checked as a separate debit and credit. Whether one order explains all responses together is
+not checked; that is at least as hard as subset sum. Reads that return all balances are Jepsen's bank
+(`bank_snapshots.py`), and both kinds may be mixed.
 
     a withdrawal or outgoing transfer that cannot be covered              overdraft, with the amount
     a balance or "insufficient" that an older state explains              stale-read
@@ -26,32 +27,40 @@ Complexity: O(1) amortized per operation; see `ledger.py` for updates that fail.
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
-from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.events import had_no_effect, iter_events, took_effect
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.messages.timed_text import punctuate, tr
 from capgame.checkers.numeric.bank_snapshots import BankSnapshotChecker, parse_balances
-from capgame.checkers.numeric.decimals import with_decimal_arithmetic
+from capgame.checkers.numeric.decimals import to_decimal, with_decimal_arithmetic
 from capgame.checkers.numeric.ledger import AcknowledgedTotals, BrokenClaim, SumLedger
+from capgame.checkers.numeric.overdrafts import ProvenOverdraft, ShownSum, find_proven_overdrafts
 from capgame.checkers.online import run_online_checker
+from capgame.checkers.search.unexplained import find_uncovered_answers
 from capgame.checkers.specs.coverage import operations_matching
+from capgame.checkers.specs.guesses import Recheck
 from capgame.checkers.specs.model import Model
 from capgame.checkers.specs.object_types import ANY_TYPE, NUMBER, ObjectType, ValueSpec
 from capgame.checkers.value_types import is_map, is_number
-from capgame.checkers.verdict import CheckResult
+from capgame.checkers.verdict import CheckResult, Verdict, with_explained_anomalies
 from capgame.errors import Undecided
 from capgame.history.formats.kafka import is_pair
 from capgame.history.operation import Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
-from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW
+from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW, Bank
 
 READ = "read"
 BANK_UPDATES = (DEPOSIT, WITHDRAW, TRANSFER)
+MAX_SEARCHED_OPERATIONS = 10_000  # the search for overdrafts takes many times as long as the other checks
 
 
 def postings(op: Operation) -> list[tuple[str, Any]]:
@@ -342,12 +351,95 @@ def check_bank(recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
     parameters = recorded.parameters
     negative = bool(parameters.get("negative-balances"))
     checker = BankChecker(opening_balance(recorded), budget=budget, total=parameters.get("total"), negative=negative)
-    return run_online_checker(checker, recorded, budget)
+    result = run_online_checker(checker, recorded, budget)
+    if result.verdict is not Verdict.VALID or negative:
+        return result
+    anomalies = [
+        overdraft.as_anomaly(AnomalyKind.OVERDRAFT, tr("judge.was-overdrawn", account=_account_name(overdraft.key)))
+        for overdraft in _proven_overdrafts(_on_accounts(recorded), opening_balance(recorded))
+    ]
+    if not anomalies and len(recorded.operations) <= MAX_SEARCHED_OPERATIONS:
+        anomalies = _searched_overdrafts(_on_accounts(recorded), opening_balance(recorded))
+    return with_explained_anomalies(result, anomalies)
+
+
+def _proven_overdrafts(operations: Sequence[Operation], opening: Any) -> list[ProvenOverdraft]:
+    amounts = (amount for op in operations if op.f in BANK_UPDATES for _, amount in postings(op))
+    is_whole = all(isinstance(amount, int) for amount in (opening, *amounts))
+    return find_proven_overdrafts(operations, postings, partial(_shown_sum, 1 if is_whole else 0), opening)
+
+
+def _searched_overdrafts(operations: Sequence[Operation], opening: Any) -> list[Anomaly]:
+    """Return the overdrafts that depend on the order of overlapping operations, or on several accounts."""
+    balances = [replace(op, f=BALANCE) for op in operations if op.f in (BALANCE, READ) and is_number(op.value)]
+    updates = [op for op in operations if op.f in BANK_UPDATES and postings(op) and not (op.f == DEPOSIT and op.no)]
+    anomalies = []
+    for op in find_uncovered_answers([*balances, *updates], Bank(opening)):
+        message = tr("judge.answers-prove", answer=phrases.describe_answer(op), conclusion=tr("judge.some-overdrawn"))
+        anomalies.append(make_anomaly(AnomalyKind.OVERDRAFT, message, op))
+    return anomalies
+
+
+def _on_accounts(recorded: RecordedHistory) -> list[Operation]:
+    """Return the operations other than Jepsen's transfers, which only its snapshots can show."""
+    return [op for op in recorded.operations if not is_jepsen_transfer(op)]
+
+
+def _shown_sum(unit: int, op: Operation) -> ShownSum | None:
+    """Return what an answer says of the balance. A declined debit exceeds it by at least `unit`."""
+    if not op.no:
+        return ShownSum(op.value, is_exact=True) if is_number(op.value) else None
+    if op.f == DEPOSIT:
+        return None
+    return ShownSum(_requested_amount(op) - unit, is_exact=False)
+
+
+def opening_doubt(recorded: RecordedHistory, verdict: Verdict, recheck: Recheck) -> str:
+    """Return why an invalid verdict is a guess: no opening balance was given, and one explains the history."""
+    if verdict is not Verdict.INVALID or "opening" in recorded.parameters or not recorded.guessed_initial:
+        return ""
+    opening = _least_opening(_on_accounts(recorded))
+    if (
+        opening > 0
+        and recheck(replace(recorded, parameters={**recorded.parameters, "opening": opening})) is Verdict.VALID
+    ):
+        return tr("checkers.other-opening", opening=opening)
+    return ""
+
+
+def _least_opening(operations: Sequence[Operation]) -> Any:
+    """Return the lowest opening balance at which every debit may be covered, and no balance is too high."""
+    ledgers = defaultdict[str, SumLedger](lambda: SumLedger(0, unlimited_budget()))
+    least: Any = 0
+    for is_invocation, op in iter_events(operations):
+        ledger = ledgers[op.key]
+        if op.f in (BALANCE, READ):
+            if is_invocation:
+                ledger.ask(op)
+            elif took_effect(op) and is_number(op.value):
+                least = max(least, to_decimal(op.value) - ledger.high(ledger.asked(op)))
+            continue
+        for key, amount in postings(op):
+            if is_invocation and not had_no_effect(op):
+                ledgers[key].begin(op, to_decimal(amount))
+            elif not is_invocation and took_effect(op):
+                ledgers[key].happened(op)
+                least = max(least, -ledgers[key].high(ledgers[key].must))
+    return least if isinstance(least, int) else float(least)
 
 
 def opening_balance(recorded: RecordedHistory) -> Any:
     """Return each account's opening balance: the `opening` parameter, or else the history's initial value."""
     return recorded.parameters.get("opening", recorded.initial if is_number(recorded.initial) else 0)
+
+
+def with_opening_as_initial(recorded: RecordedHistory) -> RecordedHistory:
+    """Return the history with its `opening` parameter, if any, as its initial value, which a witness may change."""
+    if "opening" not in recorded.parameters:
+        return recorded
+    parameters = dict(recorded.parameters)
+    opening = parameters.pop("opening")
+    return replace(recorded, initial=opening, parameters=parameters)
 
 
 def _is_balance(value: Any) -> bool:
@@ -380,4 +472,5 @@ BANK_MODEL = Model(
     judge=with_decimal_arithmetic(check_bank),
     things=(BANK_TYPE,),
     telling=CHECKED_BANK_OPERATIONS,
+    doubt=opening_doubt,
 )

@@ -1,13 +1,14 @@
 """The box office: `reserve` a ticket, `cancel` it, and `list` the reserved ones. Each event has limited seats.
 
-A history is valid if each of these holds; they are checked independently:
+A history is valid if each of these holds:
 
-1. No more tickets are reserved at once than there are seats, and no ticket twice (`seats.py`).
+1. No more tickets are reserved at once than there are seats, and no ticket twice (`seats.py`). In a recorded history,
+   the reservations that a list or a "sold out" proves count too (`proven_sales.py`, `numeric/overdrafts.py`).
 2. Each ticket is a linearizable flag that a reservation sets and a cancellation clears. A list reads all flags, and a
    cancellation reads one (`sets/flags.py`).
 3. "sold out" is returned only if all seats may have been taken during the request (a necessary condition).
 
-The limit is the `seats` parameter; without it, only a ticket reserved twice is oversold. Online, reserving a cancelled
+The limit is the `seats` parameter; without it, a "sold out" can't be judged. Online, reserving a cancelled
 ticket again leaves its key undecided. In a recorded history each sale is checked (`resales.py`).
 
     a reservation with no seat left; a list with too many tickets, or one twice     oversold
@@ -25,25 +26,29 @@ Complexity: that of a set for a list, otherwise O(1) amortized; see `numeric/led
 from __future__ import annotations
 
 import sys
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
-from capgame.checkers.events import had_no_effect, precedes, took_effect
+from capgame.checkers.events import group_by_key, had_no_effect, iter_events, precedes, took_effect
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.messages.timed_text import punctuate, tr
+from capgame.checkers.numeric.overdrafts import ProvenOverdraft, ShownSum, find_proven_overdrafts
 from capgame.checkers.online import run_online_checker
+from capgame.checkers.reservations.proven_sales import proven_updates
 from capgame.checkers.reservations.resales import LIST_OPERATIONS, distinguish_resales
 from capgame.checkers.reservations.seats import SeatTracker
 from capgame.checkers.sets.flags import ElementViolation, SetElement, SetFlags, ViolationKind
 from capgame.checkers.sets.messages import describe_evidence, describe_membership, first_duplicate
 from capgame.checkers.specs.coverage import operations_named
+from capgame.checkers.specs.guesses import Recheck
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ANY_TYPE, ELEMENTS, WHOLE_NUMBER, ObjectType
-from capgame.checkers.verdict import CheckResult
+from capgame.checkers.verdict import CheckResult, Verdict, with_explained_anomalies
 from capgame.errors import Undecided
-from capgame.history.operation import Operation
+from capgame.history.operation import FAIL, Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE
@@ -310,8 +315,57 @@ def _describe_listing(op: Operation) -> str:
 
 
 def check_tickets(recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
-    renamed = replace(recorded, operations=distinguish_resales(recorded.operations))
-    return run_online_checker(TicketsChecker(seat_limit(recorded), budget=budget), renamed, budget)
+    seats = seat_limit(recorded)
+    operations = distinguish_resales(recorded.operations)
+    if seats == UNLIMITED_SEATS:  # nothing shows whether a "sold out" was true
+        operations = [replace(op, completion=FAIL, no="") if op.f == RESERVE and op.no else op for op in operations]
+    result = run_online_checker(TicketsChecker(seats, budget=budget), replace(recorded, operations=operations), budget)
+    if result.verdict is not Verdict.VALID or seats == UNLIMITED_SEATS:
+        return result
+    proofs = [
+        *find_proven_overdrafts(operations, _seat_postings, _free_seats, seats),
+        *_listed_excess(operations, seats),
+    ]
+    conclusion = tr("judge.were-oversold", seats=format_seats(seats))
+    proof_by_key = {proof.key: proof for proof in proofs}
+    anomalies = [proof.as_anomaly(AnomalyKind.OVERSOLD, conclusion) for proof in proof_by_key.values()]
+    return with_explained_anomalies(result, anomalies)
+
+
+def _seat_postings(op: Operation) -> list[tuple[str, int]]:
+    return [(op.key, -1 if op.f == RESERVE else 1)]
+
+
+def _free_seats(op: Operation) -> ShownSum | None:
+    """Return what a "sold out" says. A list is no count, because each of its tickets is read separately."""
+    return ShownSum(0, is_exact=False) if op.f == RESERVE else None
+
+
+def _listed_excess(operations: Sequence[Operation], seats: int) -> Iterator[ProvenOverdraft]:
+    """Yield, for each event, the first answer that proves more tickets to have been held at once than it has seats."""
+    for key, key_operations in group_by_key(operations).items():
+        tracker = SeatTracker(seats, unlimited_budget())
+        for is_invocation, op in iter_events(proven_updates(key_operations)):
+            if is_invocation and op.f == RESERVE:
+                tracker.invoke_acquire(op, op.value)
+            elif is_invocation:
+                tracker.invoke_release(op, op.value)
+            elif op.f == RESERVE and took_effect(op) and tracker.confirm_acquire(op, op.value):
+                yield _excess_at(op.returned or 0, key, key_operations)
+                break
+
+
+def _excess_at(event: int, key: str, operations: Sequence[Operation]) -> ProvenOverdraft:
+    answer = next(op for op in operations if op.returned == event)
+    lists = [op for op in operations if op.f in LIST_OPERATIONS and took_effect(op) and precedes(op, answer)]
+    return ProvenOverdraft(key, answer, 1, lists[-1] if lists else None)
+
+
+def seats_doubt(recorded: RecordedHistory, verdict: Verdict, _recheck: Recheck) -> str:
+    """Return why a valid verdict is a guess: a "sold out" shows that there is a limit, but none was given."""
+    if verdict is not Verdict.VALID or "seats" in recorded.parameters:
+        return ""
+    return tr("checkers.no-seats") if any(op.f == RESERVE and op.no for op in recorded.operations) else ""
 
 
 def seat_limit(recorded: RecordedHistory) -> int:
@@ -334,4 +388,5 @@ TICKETS_MODEL = Model(
     things=(TICKETS_TYPE,),
     telling=operations_named("list", "read", "reserve", "cancel"),
     begins=InitialValueSpec.EMPTY,
+    doubt=seats_doubt,
 )

@@ -17,6 +17,7 @@ import sys
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import NEVER
@@ -35,15 +36,27 @@ from capgame.values.sequential import (
     RESERVE,
     TRANSFER,
     WITHDRAW,
+    Bank,
     Feed,
     SequentialSpec,
     State,
+    StepResult,
     Tickets,
 )
 
 MIN_STEPS = 4_000
 STEPS_PER_CALL = 12  # a run without timeouts needs about 3
-UNLIMITED_TICKETS = Tickets(sys.maxsize)
+
+
+class _BankWithCredit(Bank):
+    """Accounts that may be overdrawn."""
+
+    def step(self, f: str, argument: Any, *states: State) -> tuple[tuple[State, ...], StepResult]:
+        if f not in (WITHDRAW, TRANSFER):
+            return super().step(f, argument, *states)
+        amount = argument[1] if f == TRANSFER else argument
+        source, *targets = states
+        return (source - amount, *(target + amount for target in targets)), StepResult(argument)
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +64,7 @@ class ObjectRules:
     """A sequential specification, and the departures from it that a level allows."""
 
     spec: SequentialSpec
-    allows_overbooking: bool = False  # a reservation may succeed although every seat is taken
+    ignores_limit: bool = False  # a reservation may succeed without a free seat, and a debit without the funds
     refunds: Container[int] = ()  # ids of the operator's cancellations, which succeed even if the sale is gone
 
 
@@ -71,7 +84,7 @@ def find_unexplained_answers(
         group = groups.pop()
         search = _search(group, rules)
         if search.verdict is Verdict.INVALID:
-            op = next(by_id[call.id] for call in group if call.returned == search.furthest)
+            op = by_id[_stuck_call(search, group).id]
             blamed.append(op)
             groups += _joined_groups(_without_keys(_keys_of(op), group))
         elif search.verdict is None and any(call.f == TRANSFER for call in group):
@@ -80,13 +93,26 @@ def find_unexplained_answers(
     return [_anomaly(op, context) for op in blamed]
 
 
+def find_uncovered_answers(operations: Sequence[Operation], bank: Bank) -> list[Operation]:
+    """Return an answer for each group of joined accounts whose history has an order only if they may be overdrawn."""
+    by_id = {op.id: op for op in operations}
+    blamed = []
+    for group in _joined_groups(list(_calls(operations))):
+        search = _search(group, ObjectRules(bank))
+        if search.verdict is not Verdict.INVALID:
+            continue
+        if _search(group, ObjectRules(bank, ignores_limit=True)).verdict is Verdict.VALID:
+            blamed.append(by_id[_stuck_call(search, group).id])
+    return blamed
+
+
 class _SingleKey:
     """The step function for calls that all touch the same stored key."""
 
     def __init__(self, rules: ObjectRules) -> None:
         self.initial = (rules.spec.initial,)
         self._spec = rules.spec
-        self._accepting_spec = UNLIMITED_TICKETS if rules.allows_overbooking else rules.spec
+        self._accepting_spec = _without_limit(rules.spec) if rules.ignores_limit else rules.spec
         self._refunds = rules.refunds
         self._is_set = isinstance(rules.spec.initial, tuple)
 
@@ -136,6 +162,15 @@ def _search(calls: Sequence[SearchCall], rules: ObjectRules) -> OrderSearch:
     search = OrderSearch(_without_unnoticed_updates(calls), stored.step, [(stored.initial, frozenset())])
     search.run(MIN_STEPS + STEPS_PER_CALL * len(calls))
     return search
+
+
+def _stuck_call(search: OrderSearch, calls: Iterable[SearchCall]) -> SearchCall:
+    """Return the call that no order of a failed search got past."""
+    return next(call for call in calls if call.returned == search.furthest)
+
+
+def _without_limit(spec: SequentialSpec) -> SequentialSpec:
+    return _BankWithCredit() if isinstance(spec, Bank) else Tickets(sys.maxsize)
 
 
 def _without_unnoticed_updates(calls: Sequence[SearchCall]) -> Sequence[SearchCall]:

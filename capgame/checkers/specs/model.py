@@ -8,6 +8,7 @@ from enum import Enum, auto
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.specs.coverage import ALL_REQUESTS, CheckedOperationsSelector, untested_reason
+from capgame.checkers.specs.guesses import Doubt, no_doubt
 from capgame.checkers.specs.object_types import ObjectType, TypeMismatch, ValueSpec, find_type_mismatch
 from capgame.checkers.specs.skipped_input import downgrade_if_input_skipped
 from capgame.checkers.verdict import CheckResult, Verdict
@@ -53,6 +54,7 @@ class Model:
     begins: InitialValueSpec = InitialValueSpec.ANYHOW
     late: tuple[str, ...] = ()  # ids of weaker models of the same object that allow stale reads
     reads_etcd: bool = False  # the check accepts every request of an etcd report (`source_models.py`)
+    doubt: Doubt = no_doubt  # says why a verdict of `judge` rests on a guess
 
     @property
     def parameters(self) -> dict[str, ValueSpec]:
@@ -72,7 +74,13 @@ class Model:
         mismatch = None if self.takes_requests(recorded) else find_type_mismatch(recorded, self.things)
         if mismatch is not None:
             raise BadInput(_describe_mismatch(self, recorded, mismatch))
-        return downgrade_if_input_skipped(self.judge(recorded, budget), recorded, self.judge, budget)
+        result = downgrade_if_input_skipped(self.judge(recorded, budget), recorded, self.judge, budget)
+
+        def recheck(other: RecordedHistory) -> Verdict:
+            return self.judge(other, replace(budget, verdict_only=True)).verdict
+
+        why = self.doubt(recorded, result.verdict, recheck)
+        return CheckResult(Verdict.UNKNOWN, why=why) if why else result
 
     def takes_requests(self, recorded: RecordedHistory) -> bool:
         """Whether the history is an etcd report that this model checks, whatever its operations are."""

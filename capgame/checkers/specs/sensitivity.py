@@ -1,8 +1,8 @@
 """Notes on the assumptions that a verdict depends on.
 
-History formats leave some things open, such as the initial value or the meaning of a failed cas, and the reader picks
-one interpretation. If another would reverse the verdict, a note says which option selects it. A note also names weaker
-models that allow the reported anomalies.
+The tool that wrote a file defines what a failed cas means, and a valid history bears out its initial value, so neither
+is a guess (`guesses.py`). If another tool's convention would reverse the verdict, a note says which option selects it.
+A note also names weaker models that allow the reported anomalies.
 
 Each alternative costs one more check, so histories above `MAX_RECHECKED_OPERATIONS` get no notes.
 """
@@ -14,16 +14,15 @@ from dataclasses import replace
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.specs.guesses import describe_other_initial_value, with_other_initial_value
 from capgame.checkers.specs.model import MODELS, Model
-from capgame.checkers.specs.nil_reads import is_key_value_history, nil_reads_as_initial_value
 from capgame.checkers.specs.object_types import find_type_mismatch
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.compat.members import aliased
-from capgame.history.formats.keyed_values import may_be_keyed
-from capgame.history.operation import Completion, Operation
+from capgame.history.operation import Completion
 from capgame.history.recorded import RecordedHistory
-from capgame.i18n import join_names, punctuate, tr
-from capgame.values.sequential import CAS, DIFFERS, READ, WRITE
+from capgame.i18n import join_names, tr
+from capgame.values.sequential import CAS, DIFFERS, WRITE
 
 MAX_RECHECKED_OPERATIONS = 100_000
 RECHECK_STEPS = 500_000
@@ -41,12 +40,9 @@ def sensitivity_notes(
     if model.id in REGISTER_MODEL_IDS and not recorded.workload:
         if "--initial" not in given_options:
             yield from _initial_value_notes(model, recorded, judged)
-            yield from _nil_read_notes(model, recorded, judged)
         if "--failed-cas" not in given_options:
             yield from _failed_cas_notes(model, recorded, judged)
     if judged.verdict is Verdict.INVALID:
-        if model.id in REGISTER_MODEL_IDS and "--values" not in given_options:
-            yield from _keyed_value_notes(model, recorded)
         yield from _type_confusion_notes(recorded, judged)
         if {anomaly.kind for anomaly in judged.anomalies} <= {AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION}:
             weaker_models = [MODELS[model_id] for model_id in model.late]
@@ -64,46 +60,10 @@ def _recheck(model: Model, recorded: RecordedHistory) -> Verdict:
 
 
 def _initial_value_notes(model: Model, recorded: RecordedHistory, judged: CheckResult) -> Iterator[str]:
-    """Try the other usual initial value: Knossos' samples start at 0, and Jepsen's keys at nil."""
-    assumed, other = ("nil", 0) if recorded.initial is None else ("0", None)
-    if recorded.initial in (None, 0) and any(_observed_value_is(op, 0) for op in recorded.operations):
-        verdict = _recheck(model, replace(recorded, initial=other))
-        if verdict not in (judged.verdict, Verdict.UNKNOWN):
-            other_text = "nil" if other is None else other
-            message = tr(
-                "checkers.other-beginning",
-                taken=assumed,
-                spelt=other_text,
-                verdict=tr(f"pages.verdict-{verdict.value}"),
-            )
-            yield punctuate("{}: {}", message, f"--initial {other_text}")
-
-
-def _nil_read_notes(model: Model, recorded: RecordedHistory, judged: CheckResult) -> Iterator[str]:
-    left_out = judged.verdict is Verdict.VALID and recorded.silent and is_key_value_history(recorded)
-    if left_out and _recheck(model, nil_reads_as_initial_value(recorded)) is Verdict.INVALID:
-        yield tr("verdict.nil-would-violate")
-
-
-def _observed_value_is(op: Operation, value: int) -> bool:
-    if op.completion is not Completion.OK:
-        return False
-    if op.f == READ:
-        return bool(op.value == value)
-    return op.f == CAS and bool(op.value[0] == value)
-
-
-def _keyed_value_notes(model: Model, recorded: RecordedHistory) -> Iterator[str]:
-    """Try reading values as (key, value) pairs, if no operation names a key."""
-    with_values = [op for op in recorded.operations if op.f == WRITE or op.completion is Completion.OK]
-    if any(op.key or not may_be_keyed(op.f, None, op.value) for op in with_values):
-        return
-    split = [replace(op, key=str(op.value[0]), value=op.value[1]) for op in with_values if len(op.value) == 2]
-    if (
-        len(split) == len(with_values)
-        and _recheck(model, replace(recorded, operations=split, initial=None)) is Verdict.VALID
-    ):
-        yield tr("checkers.other-values")
+    """Say that a valid history needs the initial value that was assumed."""
+    restarted = with_other_initial_value(recorded) if judged.verdict is Verdict.VALID else None
+    if restarted is not None and _recheck(model, restarted) is Verdict.INVALID:
+        yield describe_other_initial_value(recorded, Verdict.INVALID)
 
 
 def _failed_cas_notes(model: Model, recorded: RecordedHistory, judged: CheckResult) -> Iterator[str]:

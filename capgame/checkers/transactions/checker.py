@@ -6,10 +6,13 @@ All anomalies are found, whatever the level. Only those that violate the request
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+from functools import partial
 from typing import NamedTuple, TypeVar
 
 from capgame.checkers.anomaly import IsolationAnomalyKind, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.specs.guesses import register_doubt
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import BOOLEAN, ObjectType, ValueSpec
 from capgame.checkers.transactions import list_append_anomalies, rw_register_anomalies
@@ -39,7 +42,12 @@ from capgame.checkers.transactions.micro_operations import (
     format_edn,
     transaction_validator,
 )
-from capgame.checkers.transactions.rw_register_evidence import LINEARIZABLE_KEYS, SEQUENTIAL_KEYS, RwRegisterEvidence
+from capgame.checkers.transactions.rw_register_evidence import (
+    LINEARIZABLE_KEYS,
+    SEQUENTIAL_KEYS,
+    RwRegisterEvidence,
+    rewritten_initial_values,
+)
 from capgame.checkers.transactions.visibility import AtomicVisibilityChecker
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.history.operation import TXN, Completion, Operation
@@ -178,7 +186,21 @@ def check_list_append(recorded: RecordedHistory, budget: CheckBudget) -> CheckRe
 
 
 def check_rw_register(recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
-    return check_transactions(recorded, budget, RwRegisterEvidence, rw_register_anomalies.find_register_anomalies)
+    find = rw_register_anomalies.find_register_anomalies
+    result = check_transactions(recorded, budget, RwRegisterEvidence, find)
+    is_clean = result.verdict is Verdict.VALID and not result.facts["levels_ruled_out"]
+    rewritten = {} if is_clean else rewritten_initial_values(recorded)
+    if not rewritten:
+        return result
+    # The anomalies may come from taking a read of the initial state for a read of the later write.
+    certain = check_transactions(recorded, budget, partial(RwRegisterEvidence, skips_ambiguous_reads=True), find)
+    if certain.verdict is Verdict.INVALID:
+        return certain
+    if result.verdict is not Verdict.INVALID:
+        return replace(certain, verdict=result.verdict, why=result.why)
+    key, value = next(iter(rewritten))
+    why = tr("txn.initial-rewritten", key=format_edn(key), value=format_edn(value))
+    return replace(certain, verdict=Verdict.UNKNOWN, why=why)
 
 
 # `check_transactions` validates the value
@@ -217,4 +239,5 @@ RW_REGISTER_MODEL = Model(
     things=(RW_REGISTER_TYPE,),
     explains=True,
     workloads=("txn-rw-register",),
+    doubt=register_doubt,
 )

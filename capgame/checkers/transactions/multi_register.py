@@ -19,6 +19,7 @@ from capgame.checkers.search import linearizability
 from capgame.checkers.search.calls import SearchCall
 from capgame.checkers.search.order_search import ILLEGAL, OrderSearch
 from capgame.checkers.specs.coverage import operations_matching
+from capgame.checkers.specs.guesses import register_doubt
 from capgame.checkers.specs.model import Model
 from capgame.checkers.transactions.micro_operations import READ_NAMES, REGISTER_TRANSACTIONS_TYPE, format_transaction
 from capgame.checkers.verdict import CheckResult
@@ -68,6 +69,7 @@ MULTI_REGISTER_MODEL = Model(
     paper="Kingsbury, Knossos' multi-register; Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990",
     complexity="NP-complete; linear where the search need not guess",
     judge=check_multi_register,
+    doubt=register_doubt,
     things=(REGISTER_TRANSACTIONS_TYPE,),
     explains=True,
     telling=READING_TRANSACTIONS,

@@ -79,6 +79,6 @@ def _internal_anomalies(txn: int, evidence: RwRegisterEvidence) -> Iterator[NonC
             )
             yield NonCycleAnomaly(IsolationAnomalyKind.INTERNAL, message, (txn,))
             return
-        else:
+        elif not evidence.is_skipped(key, value):
             read.add((key, value))
         expected[key] = value

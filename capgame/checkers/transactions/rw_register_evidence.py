@@ -11,6 +11,9 @@ A read identifies its writer (wr), but reveals little about the version order. T
 4. Reads between transactions also order their other writes, and under serializability so does every edge
    (`saturation.py`).
 
+If a transaction writes the initial value again, a read of that value does not identify its writer. It is taken to have
+read that write, or with `skips_ambiguous_reads` it shows nothing.
+
 Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies from Experimental Observations, VLDB 14(3), 2020.
 """
 
@@ -92,8 +95,9 @@ class RwRegisterEvidence:
 
     orders_writes = False
 
-    def __init__(self, recorded: RecordedHistory) -> None:
+    def __init__(self, recorded: RecordedHistory, *, skips_ambiguous_reads: bool = False) -> None:
         self.recorded = recorded
+        self._skipped = rewritten_initial_values(recorded) if skips_ambiguous_reads else {}
         self.graph = DependencyGraph(len(recorded.operations))
         self.histories: dict[Any, RegisterHistory] = {}
         self.repeat_accessors: list[int] = []  # committed transactions that access a key more than once
@@ -129,7 +133,7 @@ class RwRegisterEvidence:
             repeats_key = repeats_key or not first
             if name is not READ and name not in READ_NAMES:
                 self._record_write(txn, history, value)
-            elif answered and first:
+            elif answered and first and not self.is_skipped(key, value):
                 history.readers.setdefault(value, []).append(txn)
                 history.last_reader, history.last_value_read = txn, value
         if repeats_key and answered:
@@ -142,6 +146,10 @@ class RwRegisterEvidence:
         elif history.last_reader == txn:
             history.overwriters.setdefault(history.last_value_read, []).append(txn)
         history.writers[value] = history.last_writer = txn
+
+    def is_skipped(self, key: Any, value: Any) -> bool:
+        """Return whether a read of this value is ignored, because it may have seen the initial state or a write."""
+        return (key, value) in self._skipped
 
     def is_initial(self, history: RegisterHistory, value: Any) -> bool:
         """Return whether a value is the key's initial one: nil or the history's initial value, and never written."""
@@ -265,7 +273,8 @@ class RwRegisterEvidence:
         steps = [tuple([step for step in op.value if step[1] in keys]) for op in operations]
         numbers = [txn for txn, kept in enumerate(steps) if kept]
         near = RwRegisterEvidence(
-            replace(self.recorded, operations=[replace(operations[txn], value=steps[txn]) for txn in numbers])
+            replace(self.recorded, operations=[replace(operations[txn], value=steps[txn]) for txn in numbers]),
+            skips_ambiguous_reads=bool(self._skipped),
         )
         near.graph.link_real_time(near.recorded.operations)
         near.graph.link_overlapping(near.recorded.operations)
@@ -357,6 +366,13 @@ class RwRegisterEvidence:
                         value=wrote,
                         writer=transaction_name(writer, self.recorded),
                     )
+
+
+def rewritten_initial_values(recorded: RecordedHistory) -> dict[tuple[Any, Any], None]:
+    """Return each (key, value) by which a transaction wrote, or tried to write, the initial value."""
+    initial_values = (None, recorded.initial)
+    steps = (step for op in recorded.operations for step in op.value)
+    return {(key, value): None for name, key, value in steps if name not in READ_NAMES and value in initial_values}
 
 
 def _visible_versions(history: RegisterHistory) -> list[RegisterVersion]:
