@@ -6,7 +6,7 @@ Clients request `work`. Lock workers perform it in three steps, each a separate 
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Container, Sequence
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
@@ -75,6 +75,17 @@ class LockWorkload(Workload):
     def _rules_under(self, model: str) -> Callable[[], LeaseRules] | None:
         """Only `linearizable` judges the grants. The `invariant` is about what happens at the resource."""
         return self.lease_rules if model == "linearizable" else None
+
+    def unexplained_answers(
+        self, ending: FinalState, anomalies: Sequence[Anomaly], *, allows_overbooking: bool, refunds: Container[int]
+    ) -> list[Anomaly]:
+        from capgame.checkers.reservations.lease_order import find_overlapping_leases
+
+        if self.lease_rules is None:
+            return []
+        refuted = {anomaly.key for anomaly in anomalies if anomaly.kind is AnomalyKind.DOUBLE_EXECUTION}
+        operations = [op for op in ending.operations if op.key not in refuted]
+        return find_overlapping_leases(operations, self.lease_rules(), ending.context)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         return []  # every job was checked when it completed

@@ -149,19 +149,18 @@ def has_legal_order(steps):
     return False
 
 
+@pytest.mark.parametrize(("returned", "wrong"), [(199, [3]), (200, [])])
+def test_three_slow_grants_need_two_whole_leases_between_them(returned, wrong):
+    steps = (1, "acquire", 1, 0, 150), (2, "acquire", 2, 1, 160), (3, "acquire", 3, 2, returned)
+    assert blamed(*steps, ttl_us=TTL) == wrong
+
+
 @pytest.mark.slow
-def test_the_verdict_is_that_of_a_search_through_every_order():
+@pytest.mark.parametrize("longest_acquire", [TTL - 1, 3 * TTL])
+def test_the_verdict_is_that_of_a_search_through_every_order(longest_acquire):
     verdicts = []
     for seed in range(1500):
-        steps = random_steps(Random(seed), longest_acquire=TTL - 1)
+        steps = random_steps(Random(seed), longest_acquire)
         verdicts.append(has_legal_order(steps))
         assert (not blamed(*steps, ttl_us=TTL)) == verdicts[-1], steps
-    assert 0.2 < sum(verdicts) / len(verdicts) < 0.8
-
-
-@pytest.mark.slow
-def test_with_acquires_that_outlast_a_lease_no_legal_history_is_blamed():
-    histories = [random_steps(Random(seed), longest_acquire=3 * TTL) for seed in range(1500)]
-    blamed_histories = [steps for steps in histories if blamed(*steps, ttl_us=TTL)]
-    assert len(blamed_histories) > 50
-    assert not any(map(has_legal_order, blamed_histories))
+    assert 0.2 < sum(verdicts) / len(verdicts) < 0.95

@@ -10,7 +10,9 @@ from capgame.checkers.events import iter_events, took_effect
 from capgame.checkers.online import replay_anomalies
 from capgame.checkers.reservations.lock import LockChecker
 from capgame.checkers.search.unexplained import ObjectRules, find_unexplained_answers
+from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.session import Session
 from capgame.history.events import History
 from capgame.history.operation import INFO, OK, Operation
 from capgame.sim.requests import Ok
@@ -396,12 +398,41 @@ def test_the_search_refutes_no_run_of_raft(kind, retry):
     assert find_unexplained_answers(judge.history.operations, ObjectRules(judge.workload.sequential)) == []
 
 
-def test_jobs_of_overlapping_grants_may_alternate_uncharged():
-    operations = history_of(("acquire", 1), ("acquire", 2), ("job", 1), ("job", 2), ("job", 1))
+def first_job_of_each_grant(operations):
+    """Return the history that the game's workers would make: they send one job for a grant, and never repeat it."""
+    kept, has_run = [], set()
     for op in operations:
-        op.process = op.value
-    assert charged_jobs(operations) == [5]
-    first, second = operations[:2]
-    first.returned, second.called = second.called, first.returned
-    assert not brute.linearizable(FencedResource(), operations)
-    assert charged_jobs(operations) == []
+        if op.f == "job" and op.value in has_run:
+            continue
+        if op.f == "job":
+            has_run.add(op.value)
+        kept.append(op)
+    return kept
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", SEEDS)
+def test_the_order_of_jobs_is_checked_exactly_if_each_grant_has_one_job(seeds):
+    wrong, found = [], []
+    for seed in seeds:
+        operations = first_job_of_each_grant(op for op in lock_run(seed, with_jobs=True) if not op.no)
+        if not brute.linearizable(FencedResource(), [op for op in operations if op.f != "release"]):
+            wrong.append(seed)
+        if charged_jobs(operations):
+            found.append(seed)
+    assert found == wrong != []
+
+
+@pytest.mark.parametrize(("last_ms", "expected"), [(190, [("double-execution", 3, 1, False)]), (210, [])])
+def test_three_grants_that_fit_only_two_at_a_time_cost_one_double_execution(last_ms, expected):
+    level = make_level("lock, locks: 1", "raft, ttl: 100ms", score="model: linearizable", rate=0)
+    judge = Session(configure_run(level)).judge
+    acquires = [Operation(number, number, "a", "acquire", "l0", number, 0, -1) for number in (1, 2, 3)]
+    for op in acquires:
+        judge.invoke(op)
+    for op, at_ms in zip(acquires, (150, 160, last_ms), strict=True):
+        judge.timeline.now = at_ms * 1_000
+        judge.complete(op, OK, Ok(op.id, "n1"), "")
+    assert charges(judge) == []
+    judge.settle({}, ())
+    assert charges(judge) == expected

@@ -6,7 +6,8 @@ that, unless it can have come first and run out before the other was made. That 
 paused while its reply was on the way. How long a holder *believes* in its lease doesn't matter here.
 
 Every such grant is a violation. None is missed as long as each acquire returns within one lease, because the order of
-the returns is then the only possible order. A slower acquire is compared with each other grant alone.
+the returns is then the only possible order. A slower acquire is compared with each other grant alone here, and
+with all of them by `lease_order.py`.
 
 Complexity: O(holders + changes of the rules) per grant.
 """

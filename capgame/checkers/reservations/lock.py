@@ -11,7 +11,8 @@ With the `job-tokens` parameter, a job's value is its fencing token. A job is th
 ran while its worker held the lock. Fencing prevents that too, and it needs no order of the grants, which two primaries
 don't have. A low token alone is no anomaly: a service that has lost count can still keep its holders apart.
 
-With the `ttl-us` parameter, a grant is wrong if another holder's lease is still running (`leases.py`).
+With the `ttl-us` parameter, a grant is wrong if another holder's lease is still running (`leases.py`), or if the
+grants fit in no order (`lease_order.py`).
 
 A history without jobs or `ttl-us` is checked by mutual exclusion: the intervals from an acquire's return to its
 release's invocation must be disjoint (`seats.py`, with one seat). This is exact if only the holder releases. A release
@@ -46,6 +47,7 @@ from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.messages.phrases import NodeContext, no_context, session_name
 from capgame.checkers.messages.timed_text import disambiguate_times, punctuate, tr
 from capgame.checkers.online import run_online_checker
+from capgame.checkers.reservations.lease_order import find_overlapping_leases
 from capgame.checkers.reservations.leases import NO_DRIFT, LeaseRules, LeaseTracker, as_schedule, is_schedule
 from capgame.checkers.reservations.mutex import check_mutex
 from capgame.checkers.reservations.seats import SeatTracker
@@ -53,7 +55,7 @@ from capgame.checkers.specs.coverage import CheckedOperations
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ANY_TYPE, BOOLEAN, ObjectType, ValueSpec
 from capgame.checkers.value_types import is_number
-from capgame.checkers.verdict import CheckResult, Verdict
+from capgame.checkers.verdict import CheckResult, Verdict, with_explained_anomalies
 from capgame.errors import BadInput, Problem, Undecided
 from capgame.history.edn import to_edn
 from capgame.history.operation import Operation
@@ -368,6 +370,8 @@ def check_lock(recorded: RecordedHistory, budget: CheckBudget) -> CheckResult:
         lease_rules=None if rules is None else lambda: rules,
     )
     result = run_online_checker(checker, recorded, budget)
+    if rules is not None and result.verdict is Verdict.VALID:
+        return with_explained_anomalies(result, find_overlapping_leases(recorded.operations, rules))
     plain = not jobs and not tokens and not leases and rules is None
     # A stray release may have freed the lock for an acquire that the online checker blamed before the release returned.
     return check_mutex(recorded, budget) if plain and checker.strays and result.verdict is not Verdict.VALID else result

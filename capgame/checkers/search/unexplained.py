@@ -24,7 +24,7 @@ from capgame.checkers.events import NEVER
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.search.calls import SearchCall, calls_known_at
-from capgame.checkers.search.order_search import ILLEGAL, OrderSearch
+from capgame.checkers.search.order_search import ILLEGAL, OrderSearch, StepFunction
 from capgame.checkers.verdict import Verdict
 from capgame.history.operation import FAIL, Operation
 from capgame.values.sequential import (
@@ -84,7 +84,7 @@ def find_unexplained_answers(
         group = groups.pop()
         search = _search(group, rules)
         if search.verdict is Verdict.INVALID:
-            op = by_id[_stuck_call(search, group).id]
+            op = by_id[stuck_call(search, group).id]
             blamed.append(op)
             groups += _joined_groups(_without_keys(_keys_of(op), group))
         elif search.verdict is None and any(call.f == TRANSFER for call in group):
@@ -102,8 +102,20 @@ def find_uncovered_answers(operations: Sequence[Operation], bank: Bank) -> list[
         if search.verdict is not Verdict.INVALID:
             continue
         if _search(group, ObjectRules(bank, ignores_limit=True)).verdict is Verdict.VALID:
-            blamed.append(by_id[_stuck_call(search, group).id])
+            blamed.append(by_id[stuck_call(search, group).id])
     return blamed
+
+
+def bounded_search(calls: Sequence[SearchCall], step: StepFunction, initial: State) -> OrderSearch:
+    """Search for an order of the calls. The verdict is None if the steps ran out."""
+    search = OrderSearch(calls, step, [(initial, frozenset())])
+    search.run(MIN_STEPS + STEPS_PER_CALL * len(calls))
+    return search
+
+
+def stuck_call(search: OrderSearch, calls: Iterable[SearchCall]) -> SearchCall:
+    """Return the call that no order of a failed search got past."""
+    return next(call for call in calls if call.returned == search.furthest)
 
 
 class _SingleKey:
@@ -159,14 +171,7 @@ class _SeveralKeys:
 def _search(calls: Sequence[SearchCall], rules: ObjectRules) -> OrderSearch:
     has_several_keys = isinstance(rules.spec, Feed) or any(call.f == TRANSFER for call in calls)
     stored = _SeveralKeys(calls, rules) if has_several_keys else _SingleKey(rules)
-    search = OrderSearch(_without_unnoticed_updates(calls), stored.step, [(stored.initial, frozenset())])
-    search.run(MIN_STEPS + STEPS_PER_CALL * len(calls))
-    return search
-
-
-def _stuck_call(search: OrderSearch, calls: Iterable[SearchCall]) -> SearchCall:
-    """Return the call that no order of a failed search got past."""
-    return next(call for call in calls if call.returned == search.furthest)
+    return bounded_search(_without_unnoticed_updates(calls), stored.step, stored.initial)
 
 
 def _without_limit(spec: SequentialSpec) -> SequentialSpec:
