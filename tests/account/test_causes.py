@@ -122,7 +122,7 @@ def test_failed_moves_are_reported_with_a_reason(later):
 @pytest.mark.parametrize(("price", "little"), [("0.001", True), ("0.2", False)])
 def test_many_cheap_anomalies_are_said_to_cost_little(price: str, little: bool):
     text = LIKES.replace("0.001", price).replace(", {at: 7s, for: 200ms, crash: n2, disk: wipe}", "")
-    view = main_view(load_text(text))
+    view = main_view(load_text(text.replace("lost-add: 1", "lost-own-write: 1")))  # so that the meter counts points
     assert view.item.kind == "stale-read"
     assert (view.item.share < 0.01) is little
     assert view.harm == quote("account.nearly-free" if little else "account.counted-as")

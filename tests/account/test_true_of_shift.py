@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.investigation import account_of, observed_account
 from capgame.analyses.account.items import Basis
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
@@ -12,7 +12,7 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
 from capgame.views.account.items import describe_theorem
-from capgame.views.debrief.notes import describe_first_case
+from capgame.views.debrief.notes import describe_first_case, describe_hidden_costs
 from tests.account.reading import items_of, main_view, mechanism, views_of
 from tests.oracle.debriefs import Night, check_reasons
 from tests.oracle.report import Report
@@ -144,3 +144,26 @@ def test_a_leader_that_steps_down_after_a_refusal_is_not_said_to_have_been_missi
     choices = RunChoices.of_play(resolve_play(level, play))
     views = checked_views(level, *choices.moves, strategy=choices.offer, knobs=dict(choices.knobs))
     assert any("transfer" in view.cause and view.why for view in views)
+
+
+@pytest.mark.slow
+def test_writes_that_a_split_brain_discarded_and_later_writes_hid_are_called_lost():
+    level = failovers("{at: 2s, for: 8s, cut: a | b c}")
+    run = run_level(level, moves=["3s promote n2"], traced=False)
+    views = views_of(run)
+    lost = run.result.ledger.lost
+    assert any(view.harm.endswith("diverged and lost writes") for view in views)
+    assert sum(view.item.count for view in views if "lost write" in view.harm) == lost
+    assert f"In all, {lost} acknowledged writes were lost." in describe_hidden_costs(level, run.result)
+    assert checked_views(level, "3s promote n2")
+
+
+@pytest.mark.slow
+def test_a_reason_that_names_one_node_explains_only_the_answers_of_that_node():
+    level = small("{at: 1s, for: 10s, link: n1 -> n2 n3, delay: 300ms}", deadline="2s")
+    run = run_level(level, strategy="raft", moves=["1s reads n2 stale", "1s reads n3 stale"], traced=False)
+    operations = run.service.judge.history.operations
+    items = [item for item in observed_account(run).items if item.anomalies]
+    (item,) = items
+    assert {operations[number - 1].node for number in item.operations} == {"n2", "n3"}
+    assert {operations[number - 1].node for number in item.explanation.operations} == {item.reason.nodes[0]}

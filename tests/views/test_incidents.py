@@ -1,8 +1,11 @@
 """An anomaly is told as what happened to the request that it blames, which may be a read or an update."""
 
+from dataclasses import replace
+
 import pytest
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.registers.diagnosis import no_order_anomaly
 from capgame.history.operation import FAIL, INFO, OK, Operation
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES, describe_incident
 from tests.support.level_files import case
@@ -50,6 +53,12 @@ def test_the_sentence_says_what_the_blamed_request_did(kind, f, value, completio
 @pytest.mark.parametrize("kind", ["stale-read", "went-back", "lost-own-write"])
 def test_an_update_that_was_declined_on_old_data_saw_nothing(kind):
     assert "was turned down because of an old copy" in incident(kind, "withdraw", 80, no="insufficient")
+
+
+def test_an_answer_that_only_fits_no_order_is_not_called_old():
+    read = Operation(1, 0, "us", "balance", "k1", 7, 0, 0, completion=OK, node="n1")
+    anomaly = no_order_anomaly(AnomalyKind.STALE_READ, "us0 read 7", replace(read, ended=1))
+    assert "the other requests rule out" in describe_incident(BANK, anomaly, read)
 
 
 def test_an_update_that_some_replicas_have_is_not_called_lost():

@@ -19,6 +19,7 @@ from capgame.analyses.account.theorem import is_due_to_theorem
 from capgame.analyses.account.wrong_answers import explain_wrong_answers
 from capgame.game.results.takeovers import list_takeovers
 from capgame.moves import MoveKind
+from capgame.strategies.mechanisms import LOSSES
 
 
 class AccountBuilder:
@@ -33,7 +34,7 @@ class AccountBuilder:
     def build(self, findings: Sequence[Finding]) -> Account:
         """Return the account of these findings, with like ones joined, small ones pooled, and the worst first."""
         joined = self._join(findings)
-        pooled = self._join(list(_pool_small(joined)))  # joining again makes one pool of a meter's small findings
+        pooled = self._join(list(_pool_small(joined)))  # joining again pools a meter's small findings
         ranked = sorted(pooled, key=self._rank, reverse=True)
         items = tuple(map(self._item, self._with_each_failure_first(ranked)))
         return Account(items, self._recording.shift.start)
@@ -61,7 +62,7 @@ class AccountBuilder:
     def _distinction(self, finding: Finding, harm: Harm) -> Hashable:
         """Return what tells a harm's item from the others of its meter and basis."""
         if finding.basis is Basis.POOLED:
-            return None
+            return harm.kind if harm.kind in LOSSES else None  # lost updates must not pass for a few wrong answers
         if finding.basis is Basis.UNKNOWN and harm.meter is Meter.UPTIME:
             return self._recording.failures.symptom(harm.key.product, harm.operation)
         return harm.kind, finding.alternatives, finding.is_exhaustive, finding.needs_more

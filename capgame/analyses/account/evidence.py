@@ -18,7 +18,7 @@ from collections.abc import Callable, Container, Iterator, Mapping
 from functools import cached_property
 
 from capgame.analyses.account.fallbacks import find_fallbacks
-from capgame.analyses.account.harms import AFTER_SETTLING
+from capgame.analyses.account.harms import AFTER_SETTLING, is_only_unordered
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
@@ -269,7 +269,7 @@ def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
     read = evidence.involved(anomaly)[0]
     leaders = [node for at, node in evidence.promotions if at <= read.at]
     asks_leader = leaders[-1:] == [read.node] or evidence.read_mode(read.node or "", read.at) == "strong"
-    return None if asks_leader else _observed(mechanism, read)
+    return None if asks_leader or is_only_unordered(anomaly) else _observed(mechanism, read)
 
 
 def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
@@ -286,7 +286,9 @@ def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Ano
 def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     """Return a sighting of the charged read if the player had set its node to stale reads."""
     read = evidence.involved(anomaly)[0]
-    if read.f not in READ_OPERATIONS or evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
+    if read.f not in READ_OPERATIONS or is_only_unordered(anomaly):
+        return None
+    if evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
         return None
     return _observed(mechanism, read)
 

@@ -18,6 +18,7 @@ from typing import NamedTuple
 
 from capgame.analyses.account.items import Meter
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.final_state import is_disagreement
 from capgame.game.scoring.budgets import lookup_amount, parse_amounts
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -90,6 +91,16 @@ def read_harms(session: Session, shift: range) -> list[Harm]:
     return sorted(harms, key=lambda harm: harm.key.sent_us)
 
 
+def is_only_unordered(anomaly: Anomaly) -> bool:
+    """Return whether all that is known of an answer is that no order explains it. It need not have been out of date."""
+    return bool(anomaly.answer)
+
+
+def is_lost_after_diverging(anomaly: Anomaly) -> bool:
+    """Return whether a write is charged as diverged although no replica has kept it, as after a split brain."""
+    return anomaly.kind is AnomalyKind.DIVERGED_WRITE and not is_disagreement(anomaly)
+
+
 def total_cost(harms: Iterable[Harm]) -> Decimal:
     return sum((harm.cost for harm in harms), Decimal(0))
 
@@ -141,7 +152,7 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
 
 def _decided_us(anomaly: Anomaly, shift: range) -> int:
     """Return how far a rerun must go to tell whether an anomaly recurs."""
-    if anomaly.at >= shift.stop:
+    if anomaly.at >= shift.stop or is_only_unordered(anomaly):  # the search for an order is part of the final check
         return AFTER_SETTLING
     if anomaly.kind in WHOLE_NIGHT_FAMILIES:
         return shift.stop + ANSWER_MARGIN_US

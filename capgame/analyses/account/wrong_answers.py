@@ -34,6 +34,17 @@ STATES_WITH_A_CAUSE = (
     RareState.SUPERSEDED_READ_WITH_DRIFT,
     RareState.TOLD_TO_READ_STALE,
 )
+# A mechanism's sentence tells of one node in these states, and so explains only the harms at that node.
+STATES_OF_ONE_NODE = (
+    RareState.ACKNOWLEDGED_AFTER_TAKEOVER,
+    RareState.FALLBACK_CHANGED,
+    RareState.PROMOTED_WITHOUT_WRITE,
+    RareState.RESTARTED_WITHOUT_WRITE,
+    RareState.SHARE_OVERDRAWN,
+    RareState.SUPERSEDED_READ,
+    RareState.SUPERSEDED_READ_WITH_DRIFT,
+    RareState.TOLD_TO_READ_STALE,
+)
 TAKEOVER_STATES = (RareState.PROMOTED_WITHOUT_WRITE, RareState.FALLBACK_CHANGED)  # sighted as a node takes over
 
 
@@ -50,6 +61,9 @@ def explain_wrong_answers(evidence: RunEvidence, item: Item, harms: Sequence[Har
     matches = by_name[name]
     if not reasons.is_worth_naming(len(matches), len(sample)):
         return _lasting_fork(evidence, item)
+    if matches[0][1].state in STATES_OF_ONE_NODE:
+        [(node, _)] = Counter(sighting.node for _, sighting in matches).most_common(1)
+        matches = [(harm, sighting) for harm, sighting in matches if sighting.node == node]
     return Explanation(
         _summarize(name, [sighting for _, sighting in matches], evidence.shift),
         tuple(harm.operation.id for harm, _ in matches),

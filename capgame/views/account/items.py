@@ -10,6 +10,7 @@ from types import MappingProxyType
 
 from capgame.analyses.account.agreement import SWITCHES
 from capgame.analyses.account.causes import FaultCause
+from capgame.analyses.account.harms import is_lost_after_diverging, is_only_unordered
 from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.analyses.account.reasons import Blocked, Refusal
 from capgame.analyses.correctness import ANY_KIND
@@ -144,6 +145,10 @@ def count_harm(item: Item) -> str:
     """Return "89 lost seats" or "45 failed requests"."""
     if item.meter is Meter.UPTIME:
         return describe_counts(item.count, {})
+    if item.anomalies and all(map(is_lost_after_diverging, item.anomalies)):
+        return tr("account.diverged-and-lost", count=item.count)
+    if item.anomalies and all(map(is_only_unordered, item.anomalies)):
+        return describe_counts(0, {ANY_KIND: item.count})
     return describe_counts(0, {item.kind or ANY_KIND: item.count})
 
 

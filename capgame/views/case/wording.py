@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import ClassVar
 
+from capgame.analyses.account.harms import is_lost_after_diverging, is_only_unordered
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.final_state import is_disagreement
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
 from capgame.i18n import capitalize, level_words, region_name, tr, tr_prose, tr_term
@@ -117,9 +117,9 @@ class CaseWording:
         """Return the id of the message that says what was wrong."""
         if anomaly.kind not in tuple(AnomalyKind):  # a user's checker may have kinds of its own
             return "case.wrong-answer"
-        if not _suits_operation(anomaly.kind, self._case.focus):
+        if is_only_unordered(anomaly) or not _suits_operation(anomaly.kind, self._case.focus):
             return "case.wrong-answer"
-        if anomaly.kind is AnomalyKind.DIVERGED_WRITE and not is_disagreement(anomaly):
+        if is_lost_after_diverging(anomaly):
             return "case.wrong-lost-write"
         return f"case.wrong-{anomaly.kind}"
 

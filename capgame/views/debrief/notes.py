@@ -101,11 +101,13 @@ def _quote_checker(result: RunResult, item: Item) -> str:
 
 @in_level_words
 def describe_hidden_costs(level: Level, result: RunResult) -> str:
-    """Mention weights, replicas that still disagree, and the harm that was free."""
+    """Mention weights, replicas that still disagree, losses under another name, and the harm that was free."""
     sentences = []
     for name, part in product_results(result).items():
         own_level = level_of_product(level, name)
         diverged = tr("summary.diverged", count=part.ledger.diverged) if part.ledger.diverged else ""
-        text = join_sentences(describe_weights(own_level, part), diverged, describe_free_harm(own_level, part))
+        is_under_other_name = part.ledger.lost and part.ledger.exact and AnomalyKind.DIVERGED_WRITE in part.counts
+        lost = tr("summary.lost", count=part.ledger.lost) if is_under_other_name else ""
+        text = join_sentences(describe_weights(own_level, part), diverged, lost, describe_free_harm(own_level, part))
         sentences.append(tr("account.in-product", product=name, limits=text) if name and text else text)
     return join_sentences(*sentences)

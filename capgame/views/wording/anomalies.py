@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import NamedTuple
 
+from capgame.analyses.account.harms import is_only_unordered
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import is_disagreement
@@ -80,7 +81,7 @@ def describe_anomaly(service: Service, anomaly: Anomaly, *, for_script: bool = F
     operation = service.judge.history.operations[anomaly.operations[0] - 1]
     stale_value = ""
     is_stale_read = anomaly.kind in STALE_KINDS and operation.f in sequential.READ_OPERATIONS
-    if is_stale_read and value_subject(service) and not uses_fresh_keys(service):
+    if is_stale_read and not is_only_unordered(anomaly) and value_subject(service) and not uses_fresh_keys(service):
         stale_value = _describe_stale_value(service, operation)
     return describe_incident(service.level.workload, anomaly, operation, because=because, effect=stale_value)
 
@@ -112,6 +113,8 @@ def describe_incident(
 
 def _incident_id(workload: WorkloadSpec, anomaly: Anomaly, operation: Operation) -> str:
     """Return the id of the message for an anomaly. One kind may befall a read or an update, and must be told so."""
+    if is_only_unordered(anomaly):
+        return IMPOSSIBLE_ANSWER
     if operation.f not in sequential.READ_OPERATIONS:
         return _update_incident_id(anomaly, operation)
     if anomaly.kind not in READ_KINDS:
