@@ -72,7 +72,7 @@ def test_check_accepts_zero_only_with_the_initial_option(tmp_path: Path) -> None
     story, history = unset_key_reads_as(tmp_path, 0), str(tmp_path / "h.edn")
     story.end()
     assert capgame("test", "--look", str(story.path), "--history", history).returncode == 0
-    assert capgame("check", history, "--model", "rw-register").returncode == 1
+    assert capgame("check", history, "--model", "rw-register").returncode == 3
     assert capgame("check", history, "--model", "rw-register", "--initial", "0").returncode == 0
 
 
