@@ -9,6 +9,7 @@ from capgame.errors import SimulationError
 from capgame.game.ledger.earlier import EarlierHarms
 from capgame.game.ledger.records import Copies, build_records
 from capgame.game.replica_reports import ReplicaProbe
+from capgame.game.stored_answers import StoredAnswers
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
 from capgame.values.sequential import State
@@ -61,6 +62,7 @@ class FinalCopies:
         self._is_down = self._has_leaders and self._lacks_leader
         answering = set() if self._is_down else set[str]().union(*self._answers.values())
         self._responders = {name: service.responders.get(name, name) for name in self._names if name in answering}
+        self._answers = StoredAnswers(service, probe, self._responders).complete(self._answers)
         # A node that forwards reads to a leader speaks for that leader's side.
         followers = service.followers()
         self._followers = {name for name in followers if self._responders.get(name, name) in followers}
@@ -80,7 +82,7 @@ class FinalCopies:
         values = {**self._answers, **{key: copies.values for key, copies in completed.items()}}
         differ = any(len({*by_node.values()}) > 1 for by_node in values.values())
         may_have_discarded = self._probe.may_have_discarded
-        in_doubt = differ or may_have_discarded or forked or earlier.removals or self._outside or reader.is_sum
+        in_doubt = differ or may_have_discarded or forked or self._outside or not reader.overwrites
         return Copies(
             values,
             self._probe.reports(values, self._responders) if in_doubt else {},

@@ -35,14 +35,18 @@ class ReplicaProbe:
 
     def value(self, name: str, key: str, *, salvage: bool = False) -> State:
         """Return a replica's own value of a stored key, or None if it shows none."""
-        workload = self._service.workload
         try:
             state = self.nodes[name].salvage(key) if salvage else self.nodes[name].copy_of(key)
-            value = None if state is None else as_final_value(workload.reader.value_of(state, workload.final))
+            value = None if state is None else self._as_answer(state)
             (value,) = {value}  # the ledger compares values in sets
         except Exception:  # `copy_of` may well fail for a key that hasn't arrived yet
             return None
         return value
+
+    def settled_value(self, name: str, key: str) -> State:
+        """Return what a replica would answer for a stored key after the shift, or None if it shows no copy."""
+        copy = self.inspector.settled_copy(name, key)
+        return self.value(name, key) if copy is None else self._as_answer(copy.state)
 
     @property
     def shows_copies(self) -> bool:
@@ -105,9 +109,11 @@ class ReplicaProbe:
         reports: dict[str, dict[str, UpdateReport]] = {}
         for key, by_node in values.items():
             for name, value in by_node.items():
-                source = self._source(key, value, responders[name]) if responders and name in responders else name
-                if (report := self.report(source, key)) is None:
+                responder = responders.get(name) if responders else None
+                report = self.report(name, key) if responder is None else self._answer_report(responder, key, value)
+                if report is None:
                     if responders and any(self.report(other, key) for other in self.nodes):
+                        source = name if responder is None else self._source(key, value, responder)
                         print_notice(tr("ledger.report-partial", offer=self._service.config.offer.name, node=source))
                     return {}
                 reports.setdefault(key, {})[name] = report
@@ -124,6 +130,20 @@ class ReplicaProbe:
         reader, operations = self._service.workload.reader, self._service.judge.history.operations
         values = {key: self.values(key) for key in (reader.updates_by_key(operations) if keys is None else keys)}
         return build_records(reader, operations, Copies(values, self.reports(values), self.may_have_discarded))
+
+    def _as_answer(self, state: State) -> State:
+        workload = self._service.workload
+        return as_final_value(workload.reader.value_of(state, workload.final))
+
+    def _answer_report(self, responder: str, key: str, answer: State) -> UpdateReport | None:
+        """Return the report on the copy that a final answer rests on."""
+        copy = self.inspector.settled_copy(responder, key)
+        if copy is not None and self._as_answer(copy.state) == answer and not self._has_own_report(responder):
+            return UpdateReport(copy.applied)
+        return self.report(self._source(key, answer, responder), key)
+
+    def _has_own_report(self, name: str) -> bool:
+        return type(self.nodes[name]).reported_updates is not Strategy.reported_updates
 
     def _source(self, key: str, answer: State, responder: str) -> str:
         """Return whose copy an answer came from. A coordinator may have asked others."""
@@ -183,6 +203,8 @@ def _keys_in_doubt(service: ServiceState, probe: ReplicaProbe, contenders: list[
         return list(updates)
 
     def is_safe(key: str) -> bool:
+        if not service.cluster.reigns and any(map(workload.reader.removes, updates[key])):
+            return False  # a merge may bring back what a reported removal took out
         report = probe.report(contenders[0][0], key)
         return report is not None and all(report.includes(op.id) for op in updates[key] if took_effect(op))
 

@@ -7,7 +7,7 @@ No protocol may act on any of this. It can therefore use knowledge that no singl
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Hashable, Iterable, Mapping
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -66,6 +66,10 @@ class Evidence:
     attempts: dict[int, int] = field(default_factory=dict)  # identity -> operation id, if attempts share no identity
     # (key, version) -> the version that it was made from, and the identity of the update, or 0 for a mere copy
     lineage: dict[tuple[str, Any], tuple[Hashable, int]] = field(default_factory=dict)
+    # (key, version) -> the other versions that it was made from, if it is a union of siblings
+    merged_versions: dict[tuple[str, Any], Sequence[Hashable]] = field(default_factory=dict)
+    tombstones: dict[str, Any] = field(default_factory=dict)  # by key: the latest, which replicas may have collected
+    deltas: dict[str, list[tuple[int, Any]]] = field(default_factory=dict)  # by key: each update's identity and delta
     votes: list[CastVote] = field(default_factory=list)
     truncated_at: dict[str, int] = field(default_factory=dict)  # by node: when its log last discarded entries
     # (key, dot) -> what the writer had seen, where concurrent versions are kept; replicas keep one context per key
@@ -82,16 +86,23 @@ class Evidence:
         return set(map(self.operation_id, identities) if self.attempts else identities)
 
     def updates_behind(self, key: str, versions: Iterable[Hashable]) -> set[int]:
-        """Return the ids of the operations that led to these versions of a sum."""
+        """Return the ids of the operations that led to these versions of a sum or a set."""
         identities: dict[Hashable, int] = {}
-        for version in versions:
+        heads = list(versions)
+        while heads:
+            version = heads.pop()
             while (key, version) in self.lineage and version not in identities:
+                heads += self.merged_versions.get((key, version), ())
                 parent, identities[version] = self.lineage[key, version]
                 version = parent
         return self.operation_ids(filter(None, identities.values()))
 
     def note(self, state: str, at: int, node: str, key: str, identity: int, details: Mapping[str, object]) -> None:
         self.sightings.append(Sighting(state, at, node, key, identity, details))
+
+    def note_delta(self, key: str, identity: int, delta: object) -> None:
+        """Record an update's delta of a set or a register CRDT. A replica has the update if its state includes that."""
+        self.deltas.setdefault(key, []).append((identity, delta))
 
     def note_epoch(self, epoch: int) -> None:
         self.latest_epoch = max(self.latest_epoch, epoch)

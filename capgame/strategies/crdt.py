@@ -20,21 +20,23 @@ result.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Hashable, Iterable, Mapping, Set
 from typing import Any, ClassVar
 
 from capgame.i18n import Reason, ReasonCode, tr, tr_lazy
 from capgame.sim.cluster import Cluster
+from capgame.sim.disk import DiskLog
 from capgame.sim.handlers import on
 from capgame.sim.machine import Machine
 from capgame.sim.requests import Ok, Read, Refused, Reply, Write
 from capgame.strategies.crdt_types import KeyUpdate, crdt_mapping_for, has_concurrent_values
 from capgame.strategies.gossip import GossipStrategy
 from capgame.strategies.gossip.gossiper import GOSSIP_INTERVAL, GOSSIP_PROBES, Gossiper
+from capgame.strategies.gossip.inspector import GossipInspector, included_updates
 from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import Delta, GossipAck
 from capgame.strategies.gossip.states import KeyStates, ReplyCache
-from capgame.strategies.inspector import note_increment
+from capgame.strategies.inspector import SettledCopy, is_register, note_increment
 from capgame.strategies.knob import Choice, FailureMode, Risk, declare_knobs
 from capgame.strategies.mechanisms import (
     LOST_DISK,
@@ -45,6 +47,7 @@ from capgame.strategies.mechanisms import (
     sight_if_stamped_early,
 )
 from capgame.strategies.strategy import NodeStatus, Strategy
+from capgame.values.counted_set import CountedSet
 from capgame.values.crdt import MVRegister, ORSet, PNCounter
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import ABSENT, CAS, REMOVE, Feed, Lock, Register, SequentialSpec, State, StepResult
@@ -111,11 +114,66 @@ class CrdtStates(KeyStates):
         state = self.shape.merge(previous, delta.state)
         if self.may_split and has_concurrent_values(state):
             self.node.reached("concurrent-values-kept")
+        for identity in delta.identities:
+            self.summed(delta.key).append(identity)
         return (state is not previous or state is self.empty) and self.keep(delta.key, state)
 
     def is_news(self, delta: Delta) -> bool:
         state = self.get(delta.key)
         return not self.joins or self.shape.merge(state, delta.state) != state
+
+    def summed(self, key: str) -> DiskLog:
+        """Return the identities in a sum of operations, each as often as it was added.
+
+        Only the ledger reads them. They are on disk so that a crash takes them back together with the sum.
+        """
+        return self.disk.log(f"summed {key}")
+
+    def full_state(self) -> tuple[Delta, ...]:
+        deltas = super().full_state()
+        if not self.joins:
+            for delta in deltas:
+                delta.identities = tuple(self.summed(delta.key))
+        return deltas
+
+    def reset(self, key: str) -> None:
+        super().reset(key)
+        self.summed(key).cut(0)
+
+
+class CrdtInspector(GossipInspector):
+    """Tells the ledger which updates a replica's CRDT includes."""
+
+    def copy_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
+        states = self._states(name)
+        state = None if states is None else states.get(key)
+        return state.totals() if isinstance(state, PNCounter) else None
+
+    def applied_updates(self, name: str, key: str) -> Set[int] | None:
+        if (states := self._states(name)) is None:
+            return None
+        if not states.joins:
+            return CountedSet(map(self.cluster.evidence.operation_id, states.summed(key)))
+        if isinstance(state := states.get(key), ORSet):
+            return self.set_updates(key, state)
+        return super().applied_updates(name, key)
+
+    def settled_copy(self, name: str, key: str) -> SettledCopy | None:
+        states = self._states(name)
+        if states is None or not is_register(self.cluster):
+            return None
+        evidence = self.cluster.evidence
+        register = states.get(key)
+        deltas = evidence.deltas.get(key, ())
+        if isinstance(register, MVRegister):
+            identities = list(included_updates(register.store, deltas))
+        else:
+            identities = [identity for identity, delta in deltas if register.join(delta) is register]
+        return SettledCopy(states.shown(key), evidence.operation_ids(identities))
+
+    def _states(self, name: str) -> CrdtStates | None:
+        node = self.component(name, Crdt)
+        return None if node is None else node.states
 
 
 class Crdt(GossipStrategy):
@@ -129,6 +187,7 @@ class Crdt(GossipStrategy):
     sin = FailureMode.WRONG
     epoch_letter = "v"
     leaderless = True
+    inspector_class = CrdtInspector
     verbs = (MoveKind.REPAIR, MoveKind.RECONCILE)
     flights: ClassVar[Mapping[type, str]] = {GossipAck: "ack"}
     probes: ClassVar[Mapping[str, str]] = {
@@ -182,18 +241,28 @@ class Crdt(GossipStrategy):
         if not answer.no:
             for key, before, new_state in zip(keys, states, new_states, strict=True):
                 change = KeyUpdate(self.log.author, self.stamp(), write.f, write.value, before, new_state)
-                delta = self.states.shape.delta(self.states.get(key), change)
-                if self.states.may_split:
-                    dot, _ = delta.store.entries[0]
-                    self.cluster.evidence.write_contexts[key, dot] = self.states.get(key).store.context.vector
-                self.log.publish(Delta(key, delta))
-                if type(delta) is PNCounter and new_state != before:
-                    note_increment(self.cluster, key, delta.totals()[0], new_state - before, write.identity)
+                delta = Delta(key, self.states.shape.delta(self.states.get(key), change))
+                self._note_update(delta, change, write.identity)
+                self.log.publish(delta)
                 self.states.remember_set(key, new_state)
                 if self.sequential.blind(write.f):
                     sight_if_stamped_early(self, change.stamp, key, write.identity)
             self.answers.keep(write.identity, answer)
         return answer
+
+    def _note_update(self, delta: Delta, change: KeyUpdate, identity: int) -> None:
+        """Record which update a delta stands for, before it is merged. Only the ledger and the screens use that."""
+        key, state = delta
+        evidence = self.cluster.evidence
+        if not self.states.joins:
+            delta.identities = (identity,)
+        elif type(state) is not PNCounter:
+            evidence.note_delta(key, identity, state)
+        elif change.now != change.was:
+            note_increment(self.cluster, key, state.totals()[0], change.now - change.was, identity)
+        if self.states.may_split:
+            dot, _ = state.store.entries[0]
+            evidence.write_contexts[key, dot] = self.states.get(key).store.context.vector
 
     def stamp(self) -> int:
         """Return the wall-clock time, raised if necessary so that timestamps strictly increase."""

@@ -7,7 +7,8 @@ They are computed on request, because some need several replicas or a pass over 
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Sequence, Set
-from typing import ClassVar, NamedTuple, TypeVar
+from functools import cached_property
+from typing import Any, ClassVar, NamedTuple, TypeVar
 
 from capgame.history.operation import Operation
 from capgame.sim.causality import SentMessage
@@ -21,7 +22,7 @@ from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.stored import ReadVersions, Stored
 from capgame.values.log import LogEntry
 from capgame.values.rejection import Rejection
-from capgame.values.sequential import Bank, Counter
+from capgame.values.sequential import Bank, Counter, Feed, Register, State
 
 T = TypeVar("T")
 
@@ -42,6 +43,13 @@ class DiscardedUpdate(NamedTuple):
     f: str
     identity: int  # the operation's id, or negative if a client's attempts share none
     node: str  # the leader that took it; empty if that is not known
+
+
+class SettledCopy(NamedTuple):
+    """What a node would answer from once the cluster has done all the repairs that it ever will."""
+
+    state: State
+    applied: Set[int]  # the ids of the operations in it; for a register, with the writes that it prevails over
 
 
 class ReplicaInspector:
@@ -72,6 +80,11 @@ class ReplicaInspector:
     @property
     def may_be_forked(self) -> bool:
         """Whether such a fork may exist by now. False if that is unknown."""
+        return False
+
+    @property
+    def never_repairs(self) -> bool:
+        """Whether reads ask a quorum, and nothing gives a replica the updates that it has missed."""
         return False
 
     def may_show_uncommitted(self, *, is_leader: bool) -> bool:
@@ -187,8 +200,21 @@ class ReplicaInspector:
 
     def applied_updates(self, name: str, key: str) -> Set[int] | None:
         """Return the report for a node that gives none of its own."""
-        versions = self.sum_versions(name, key) if is_sum(self.cluster) else None
-        return None if versions is None else self.trace_versions(name, key, versions)
+        versions = None if is_register(self.cluster) else self.copy_versions(name, key)
+        if versions is None:
+            return None
+        if is_sum(self.cluster):
+            return self.trace_versions(name, key, versions)
+        return self.cluster.evidence.updates_behind(key, versions)
+
+    def settled_copy(self, name: str, key: str) -> SettledCopy | None:
+        """Return what a node's answers rest on after the shift, or None if that is the responding node's own copy."""
+        return None
+
+    def writes_where(self, key: str, is_included: Callable[[Any], bool]) -> Set[int]:
+        """Return the ids of a register's writes whose versions, as passed to `note_version`, meet a condition."""
+        writes = self._writes.get(key, ())
+        return self.cluster.evidence.operation_ids(identity for version, identity in writes if is_included(version))
 
     def pending_updates(self, name: str) -> Set[int]:
         """Return the ids of the operations that the node has stored, and not yet applied."""
@@ -198,8 +224,8 @@ class ReplicaInspector:
         """A quick form of `pending_updates`, which includes those that will turn out to be declined."""
         return frozenset()
 
-    def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
-        """Return the versions, as passed to `note_version`, that make up the node's sum; None if unknown."""
+    def copy_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
+        """Return the versions, as passed to `note_version`, that make up the node's sum or set; None if unknown."""
         return None
 
     def component(self, name: str, kind: type[T]) -> T | None:
@@ -210,6 +236,15 @@ class ReplicaInspector:
     def components(self, kind: type[T]) -> dict[str, T]:
         """Return each running node's component of this type, by node name."""
         return {name: part for name in self.cluster.machines if (part := self.component(name, kind)) is not None}
+
+    @cached_property
+    def _writes(self) -> dict[str, list[tuple[Hashable, int]]]:
+        """The version and the identity of every write, by key."""
+        writes: dict[str, list[tuple[Hashable, int]]] = {}
+        for (key, version), (_, identity) in self.cluster.evidence.lineage.items():
+            if identity:
+                writes.setdefault(key, []).append((version, identity))
+        return writes
 
 
 class LogInspector(ReplicaInspector):
@@ -261,12 +296,21 @@ def is_sum(cluster: Cluster) -> bool:
     return isinstance(cluster.sequential, (Bank, Counter))
 
 
+def is_register(cluster: Cluster) -> bool:
+    return isinstance(cluster.sequential, (Register, Feed))
+
+
+def reads_locally(cluster: Cluster, *names: str) -> bool:
+    """Return whether the operator has told all these nodes to answer reads from their own copies."""
+    return all(cluster.machines[name].reads == "stale" for name in names)
+
+
 def note_version(cluster: Cluster, key: str, version: Hashable, parent: Hashable, identity: int = 0) -> None:
-    """Record that an update made `version` from `parent`. Only a sum needs that: other values show their updates."""
-    if is_sum(cluster):
-        cluster.evidence.lineage[key, version] = parent, identity
+    """Record that an update made `version` from `parent`. Without an identity, the version is a mere copy."""
+    cluster.evidence.lineage[key, version] = parent, identity
 
 
 def note_increment(cluster: Cluster, key: str, total: tuple[Hashable, int], amount: int, identity: int) -> None:
     """Like `note_version`, for one of the growing totals of a counter CRDT, given as its name and its new value."""
-    note_version(cluster, key, total, (total[0], total[1] - abs(amount)), identity)
+    if is_sum(cluster):
+        note_version(cluster, key, total, (total[0], total[1] - abs(amount)), identity)

@@ -15,7 +15,7 @@ from capgame.game.update_holders import Holding, find_holdings
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.playback.cases.recording import sample_service, trace_operations
-from capgame.strategies.gossip.inspector import GossipInspector
+from capgame.strategies.crdt import CrdtInspector
 from capgame.values.units import SECOND_US
 from capgame.views.sequence.tracing import Loss, OperationTrail
 from capgame.workloads import WORKLOADS
@@ -82,7 +82,7 @@ def check_against_ledger(run):
         if holdings == {UNKNOWN}:
             assert not ledger.exact or (op.f == "transfer" and len(keys) == 1)
         elif fate is UpdateState.LOST:
-            assert holdings == {MISSING}, op_id
+            assert holdings <= {MISSING, SUPERSEDED}, op_id  # only a report shows the loss of a superseded update
         elif fate is UpdateState.DIVERGED:
             assert holdings & {MISSING, SUPERSEDED}, op_id
         else:
@@ -165,7 +165,7 @@ def test_no_replica_holds_a_declined_update():
 
 @pytest.mark.parametrize("versions", [None, []], ids=["no report", "a report that the sum contradicts"])
 def test_nothing_is_said_about_the_copies_of_a_sum_without_a_usable_report(monkeypatch, versions):
-    monkeypatch.setattr(GossipInspector, "sum_versions", lambda *_: versions)
+    monkeypatch.setattr(CrdtInspector, "copy_versions", lambda *_: versions)
     no_lost_messages = CUT_LEVEL.replace("cut: us | eu", "link: n1 <-> n2, duplicate: 10%%")
     run = run_level(load_text(no_lost_messages % ("crdt: {gossip: 1s}", COUNTER)), traced=False)
     assert {holding for op in updates_of(run) for holding in find_holdings(run.service, op).values()} == {UNKNOWN}

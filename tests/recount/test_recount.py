@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.scoring.judge import Judge
 from capgame.levels.catalogue import find_level
-from capgame.strategies.inspector import ReplicaInspector
 from tests.recount.recount_runs import compare, disagreements, generated_run, make_level
 from tests.support.sampling import soak_size
 
@@ -23,7 +23,7 @@ def test_generated_run_agrees_with_the_recount(number):
 @pytest.mark.sampled
 @pytest.mark.parametrize("number", [number for number in range(40) if number % 10 in (3, 4, 8)] + [144])
 def test_sums_without_reports_keep_to_the_bounds_that_the_history_proves(number, monkeypatch):
-    monkeypatch.setattr(ReplicaInspector, "reported_updates", lambda *_: None)
+    monkeypatch.setattr(ReplicaProbe, "reports", lambda *_: {})
     assert disagreements(generated_run(number), has_reports=False) == []
 
 

@@ -163,15 +163,34 @@ def _is_exact(reader: CopyReader, records: ClusterRecords) -> bool:
     can_identify_updates = reader.shows_updates or (reader.is_sum and copies.reports)
     if copies.unreadable or not can_identify_updates:
         return False
+    if _has_unread_key(records):
+        return False
     if reader.overwrites and _has_unknown_copy(records) and _has_undone_updates(reader, records):
         return False
     if copies.reports:
-        return True
+        return not (reader.is_sum and _differs_only_in_repeats(records))
     if copies.may_have_discarded and _has_undone_updates(reader, records):
         return False
     # Without reports, a replica that lags looks like one that has forked.
     may_hide_fork = any(reader.differ(copies.values[key].values()) for key in copies.may_lag)
-    return not (records.estimated or may_hide_fork)
+    return not (records.estimated or may_hide_fork or copies.earlier.removals)
+
+
+def _has_unread_key(records: ClusterRecords) -> bool:
+    """Return whether an acknowledged update changed a key of which no copy was read."""
+    unread = (updates for key, updates in records.updates.items() if key not in records.copies.values)
+    return any(took_effect(op) for updates in unread for op in updates)
+
+
+def _differs_only_in_repeats(records: ClusterRecords) -> bool:
+    """Return whether the copies of a sum differ although they have the same updates. One of those is then blamed."""
+    for key, values in records.copies.values.items():
+        if len(set(values.values())) > 1:
+            ids = {op.id for op in records.updates.get(key, ())}
+            applied = {frozenset(ids & report.applied) for report in records.copies.reports[key].values()}
+            if len(applied) == 1:
+                return True
+    return False
 
 
 def _has_undone_updates(reader: CopyReader, records: ClusterRecords) -> bool:

@@ -26,7 +26,8 @@ from capgame.strategies.causal.messages import (
     latest_per_key,
 )
 from capgame.strategies.causal.placement import OwnerPlacement
-from capgame.strategies.causal.store import StorageServer
+from capgame.strategies.causal.store import StorageServer, draft_version
+from capgame.strategies.inspector import note_version
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import CAS
 from capgame.values.version import MIN_TIMESTAMP, HybridTimestamp
@@ -90,6 +91,9 @@ class SessionHandler(NodeComponent):
         if self.node.disk.full:  # it may have filled during an await, and this node may own some of the keys
             return Refused(Reason(ReasonCode.DISK_FULL, node=self.node.name))
         puts = [OwnerPut(key, state, context.seen, write.identity) for key, state in zip(keys, states, strict=True)]
+        if not blind:
+            for put, base in zip(puts, current, strict=True):
+                note_version(self.node.cluster, put.key, draft_version(put), base.version)
         return await self.store(answer.value, puts)
 
     async def store(self, value: Any, puts: list[OwnerPut]) -> Reply:

@@ -5,6 +5,8 @@ After COPS, "The COPS Key-Value Store" and "Writing Values".
 
 from __future__ import annotations
 
+from collections.abc import Hashable
+
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.causal.clocks import ClockSkewGuard
 from capgame.strategies.causal.messages import (
@@ -18,6 +20,7 @@ from capgame.strategies.causal.messages import (
 from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import Delta
 from capgame.strategies.gossip.states import KeyStates
+from capgame.strategies.inspector import note_version
 from capgame.strategies.mechanisms import RareState, sight, sight_if_stamped_early
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import Feed, Register
@@ -106,8 +109,14 @@ class StorageServer(NodeComponent):
             version = max(latest_dependency, self.store.stored(ask.key).version).next(node.wall, node.name)
             if isinstance(node.sequential, Register | Feed):
                 sight_if_stamped_early(node, version, ask.key, ask.identity)
+            note_version(node.cluster, ask.key, version, draft_version(ask), ask.identity)
             self.log.publish(Delta(ask.key, StoredVersion(version, ask.value, ask.needs)))
             node.disk[reply_key] = OwnerPutReply(version)
             node.disk.sync()
         reply: OwnerPutReply = node.disk[reply_key]
         return reply
+
+
+def draft_version(put: OwnerPut) -> Hashable:
+    """Return the ledger's name for a value that has no version yet. It links that version to the one that was read."""
+    return put.identity, put.needs

@@ -38,8 +38,9 @@ from capgame.strategies.gossip import GossipStrategy
 from capgame.strategies.gossip.gossiper import GOSSIP_PROBES
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.strategies.gossip.log import DeltaLog
-from capgame.strategies.gossip.messages import DeltaBatch, GossipAck
+from capgame.strategies.gossip.messages import Delta, DeltaBatch, GossipAck
 from capgame.strategies.gossip.states import stored_state
+from capgame.strategies.inspector import SettledCopy, is_register
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.latency import BaselineLatency, round_trip_us
 from capgame.strategies.mechanisms import LOST_DISK, OVERWRITTEN, OWN_COPY, REPEATED_RETRY, SKEWED_TIMESTAMPS
@@ -99,6 +100,27 @@ class CausalInspector(GossipInspector):
     def stores(self, name: str, key: str) -> bool | None:
         node = self.component(name, Causal)
         return None if node is None else node.placement.here(key) == name
+
+    def copy_versions(self, name: str, key: str) -> list[HybridTimestamp] | None:
+        node = self.component(name, Causal)
+        return None if node is None else [node.store.stored(key).version]
+
+    def settled_copy(self, name: str, key: str) -> SettledCopy | None:
+        """Return the copy of the key's owner in the node's region, with the versions that are on their way there."""
+        node = self.component(name, Causal)
+        owner = None if node is None else self.component(node.placement.here(key), Causal)
+        if owner is None:
+            return None
+        stored = owner.store.stored(key)
+        for sender in self.components(Causal).values():
+            for delta in _deltas_on_their_way(sender, owner):
+                if delta.key == key:
+                    stored = stored.join(delta.state)
+        if is_register(self.cluster):
+            applied = self.writes_where(key, lambda version: version <= stored.version)
+        else:
+            applied = self.cluster.evidence.updates_behind(key, [stored.version])
+        return SettledCopy(owner.sessions.value_of(stored), applied)
 
 
 class Causal(GossipStrategy):
@@ -222,3 +244,12 @@ class Causal(GossipStrategy):
         local_nodes = [other for other, region in geography.nodes.items() if region == geography.nodes[node]]
         round_trips = [round_trip_us(geography, node, owner) for owner in local_nodes]  # any of them may be the owner
         return BaselineLatency(0, sum(round_trips) // len(round_trips) + (DISK_SYNC_US if f == "write" else 0))
+
+
+def _deltas_on_their_way(sender: Causal, receiver: Causal) -> tuple[Delta, ...]:
+    """Return what gossip will still deliver. That is nothing if the receiver has lost what it had acknowledged."""
+    heard = receiver.log.heard(sender.log.actor)
+    ack = sender.gossip.acknowledged.get(receiver.name)
+    if ack is not None and ack.upto > heard:
+        return ()
+    return sender.gossip.concerning(receiver.name, sender.log.entries.slice(heard, len(sender.log)))

@@ -70,6 +70,8 @@ class Cancellations(NodeComponent):
             sales = self.stocks.sales(ask.key).of(ask.ticket)
             if sales:
                 freed = stock.rights.grant(actor, actor, 1)
-                self.log.publish(Delta(ask.key, Stock(freed, ORSet(stock.sold.store.drop(sales)))))
+                removal = ORSet(stock.sold.store.drop(sales))
+                self.node.cluster.evidence.note_delta(ask.key, ask.identity, removal)
+                self.log.publish(Delta(ask.key, Stock(freed, removal)))
             answer = self.answers.keep(ask.identity, StepResult(ask.ticket, "" if sales else ABSENT))
         return CancelSaleReply(answer.no)

@@ -1,9 +1,9 @@
-"""The figures that the screens show about escrow shares."""
+"""What the screens and the ledger read from escrow replicas."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterable, Sequence
+from collections.abc import Hashable, Iterable, Sequence, Set
 from functools import reduce
 from typing import ClassVar
 
@@ -16,6 +16,7 @@ from capgame.strategies.escrow.stocks import Stock, divide_stock
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.strategies.gossip.log import first_actor, stored_actor
 from capgame.strategies.gossip.states import stored_state
+from capgame.strategies.inspector import is_sum
 from capgame.strategies.progress import MessageKind, MessageKinds
 from capgame.strategies.stored import Amounts, Stored, actor_node
 from capgame.values.rejection import Rejection
@@ -30,9 +31,15 @@ class EscrowInspector(GossipInspector):
         CancelSaleReply: MessageKind.ANSWER,
     }
 
-    def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
+    def copy_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         holder = self.component(name, RightsHolder)
         return None if holder is None else holder.stocks.stock(key).rights.totals()
+
+    def applied_updates(self, name: str, key: str) -> Set[int] | None:
+        holder = self.component(name, RightsHolder)
+        if holder is None or is_sum(self.cluster):
+            return super().applied_updates(name, key)
+        return self.set_updates(key, holder.stocks.stock(key).sold)
 
     def on_disk(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
         """Yield every node's share of each key's stock, as this node's disk records it."""

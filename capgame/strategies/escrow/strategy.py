@@ -25,7 +25,7 @@ from capgame.strategies.gossip.states import ReplyCache
 from capgame.strategies.inspector import note_increment
 from capgame.strategies.mechanisms import LOST_DISK, OVERDRAWN_SHARE, OWN_COPY, REPEATED_RETRY, RareState, sight
 from capgame.strategies.strategy import NodeStatus
-from capgame.values.crdt import ORSet
+from capgame.values.crdt import DotStore, ORSet
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import (
     CANCEL,
@@ -143,16 +143,24 @@ class Escrow(GossipStrategy):
     def perform(self, write: Write) -> StepResult:
         """Apply a write whose rights are available, and store its result."""
         for key, n in self.stocks.changes(write):
-            if not n:
-                continue  # already sold; only the original seller may record or cancel it
+            if not n:  # already sold; only the original seller may record or cancel it
+                self._note_repeated_sale(write)
+                continue
             stock, actor = self.stocks.stock(key), self.log.actor
             rights = stock.rights.use(actor, -n) if n < 0 else stock.rights.grant(actor, actor, n)
             note_increment(self.cluster, key, rights.totals()[0], n, write.identity)
             sold = ORSet()
             if write.f == RESERVE:
                 sold = ORSet(stock.sold.store.put(self.log.author, write.value, self.stocks.sales(key).of(write.value)))
+                self.cluster.evidence.note_delta(key, write.identity, sold)
             self.log.publish(Delta(key, Stock(rights, sold)))
         return self.answers.keep(write.identity, StepResult(write.value))
+
+    def _note_repeated_sale(self, write: Write) -> None:
+        """Record, for the ledger, that a reservation of a sold ticket is wherever the earlier sale is."""
+        for dot in self.stocks.sales(write.key).of(write.value):
+            sale = ORSet(DotStore(entries=((dot, write.value),)))
+            self.cluster.evidence.note_delta(write.key, write.identity, sale)
 
     def view(self) -> NodeStatus:
         keys, held = self.holdings.keys(), sum(self.holdings.of_all())

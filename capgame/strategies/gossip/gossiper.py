@@ -133,7 +133,7 @@ class Gossiper(NodeComponent):
 
     def tell_everything(self, peer: str) -> None:
         """Send the full state to `peer`."""
-        log, states = self.log, tuple(Delta(key, state) for key, state in self.states.all())
+        log, states = self.log, self.states.full_state()
         self.sent_upto = len(log)
         self.node.reached("whole-state-sent")
         self.node.send(peer, FullState(log.actor, len(log), log.learned, states, log.disk["heard"]))

@@ -1,9 +1,9 @@
-"""The figures that the screens show about gossiping replicas."""
+"""What the screens and the ledger read from gossiping replicas."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence, Set
 
 from capgame.history.operation import Operation
 from capgame.i18n import tr
@@ -17,8 +17,9 @@ from capgame.strategies.gossip.states import stored_state
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.rejections import missing_entry, wiped_disk
 from capgame.strategies.stored import Amounts, ReadVersions, Stamped, Stored, actor_node
-from capgame.values.crdt import LWWRegister, MVRegister, ORSet, PNCounter
+from capgame.values.crdt import DotContext, DotStore, LWWRegister, MVRegister, ORSet, PNCounter
 from capgame.values.rejection import Rejection
+from capgame.values.vector import Dot
 
 
 class GossipInspector(ReplicaInspector):
@@ -54,10 +55,10 @@ class GossipInspector(ReplicaInspector):
         position = gossiper.log.heard(body.actor)
         return missing_entry(position + 1) if body.since > position else None
 
-    def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
-        gossiper = self.component(name, Gossiper)
-        state = None if gossiper is None else gossiper.states.get(key)
-        return state.totals() if isinstance(state, PNCounter) else None
+    def set_updates(self, key: str, elements: ORSet) -> Set[int]:
+        """Return the ids of the operations that a replica's observed-remove set includes."""
+        evidence = self.cluster.evidence
+        return evidence.operation_ids(included_updates(elements.store, evidence.deltas.get(key, ())))
 
     def unspread_updates(self, name: str) -> int:
         gossiper = self.component(name, Gossiper)
@@ -75,6 +76,32 @@ class GossipInspector(ReplicaInspector):
     def remembers(self, name: str, actor: str) -> bool:
         """Return whether the node's disk still has this actor name."""
         return stored_actor(self.cluster.machines[name].disk) == actor
+
+
+def included_updates(store: DotStore, deltas: Iterable[tuple[int, ORSet | MVRegister]]) -> Iterator[int]:
+    """Yield the identities of the updates whose deltas a replica's store includes.
+
+    It includes an add once it has seen the add's dot, and a removal once it has seen those dots and holds none of them.
+    """
+    counts = dict(store.context.vector)
+    beyond = set(store.context.beyond)
+
+    def has_seen(dot: Dot) -> bool:
+        return dot.number <= counts.get(dot.actor, 0) or dot in beyond
+
+    for identity, delta in deltas:
+        added, context = delta.store
+        if added:
+            is_included = has_seen(added[0][0])
+        else:
+            is_included = all(has_seen(dot) and store.payload(dot) is None for dot in _all_dots(context))
+        if is_included:
+            yield identity
+
+
+def _all_dots(context: DotContext) -> list[Dot]:
+    contiguous = [Dot(number, actor) for actor, count in context.vector for number in range(1, count + 1)]
+    return [*contiguous, *context.beyond]
 
 
 def _crdt_contents(key: str, state: object, cluster: Cluster) -> Iterable[Stored]:

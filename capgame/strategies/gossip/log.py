@@ -111,6 +111,6 @@ class DeltaLog:
         self.entries.cut(0)
         self.disk["heard"] = EMPTY_VECTOR
         for key in self.states.keys:
-            self.states.keep(key, self.states.empty)
+            self.states.reset(key)
         for entry in unsent:
             self.publish(entry.delta)

@@ -19,6 +19,7 @@ class Delta(_DeltaFields):
     """One update of one key, as a partial state."""
 
     _text = ""
+    identities: tuple[int, ...] = ()  # of the updates in a sum of operations; for the ledger, and not on the wire
 
     def __repr__(self) -> str:
         """Return the text for the trace. It is kept, because a delta is resent in every round of a partition."""

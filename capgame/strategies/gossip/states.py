@@ -44,6 +44,14 @@ class KeyStates:
         """Return (key, state) for every known key."""
         return [(key, self.disk["state", key]) for key in self.keys]
 
+    def full_state(self) -> tuple[Delta, ...]:
+        """Return every key's whole state as a delta."""
+        return tuple(Delta(key, state) for key, state in self.all())
+
+    def reset(self, key: str) -> None:
+        """Empty a key's state. The caller must sync."""
+        self.keep(key, self.empty)
+
     def merge(self, delta: Delta) -> bool:
         """Merge a local or remote delta, and return whether the state changed."""
         raise NotImplementedError

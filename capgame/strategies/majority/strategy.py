@@ -32,7 +32,7 @@ from capgame.sim.machine import DISK_SYNC_US, Machine
 from capgame.sim.node import MessageWeights
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
 from capgame.strategies.exchange import Exchange
-from capgame.strategies.inspector import ReplicaInspector, note_version
+from capgame.strategies.inspector import ReplicaInspector, SettledCopy, is_register, note_version, reads_locally
 from capgame.strategies.knob import ANY_VALUE, Duration, FailureMode, Risk, Switch, declare_knobs
 from capgame.strategies.latency import BaselineLatency, majority_round_trip_us
 from capgame.strategies.majority.messages import (
@@ -93,6 +93,10 @@ class MajorityInspector(ReplicaInspector):
     reads_from_quorum = True
     message_kinds = MESSAGE_KINDS
 
+    @property
+    def never_repairs(self) -> bool:
+        return not WRITE_BACK.of(self.cluster.knobs) or reads_locally(self.cluster, *self.cluster.copies)
+
     def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
         """Return the operation's coordinator and the replies to its latest phase, or None if no phase has begun."""
         exchange = Exchange(op, messages)
@@ -143,9 +147,29 @@ class MajorityInspector(ReplicaInspector):
             return None
         return wiped_disk() if isinstance(body, QueryRegister | StoreRegister) else None
 
-    def sum_versions(self, name: str, key: str) -> list[Version] | None:
+    def copy_versions(self, name: str, key: str) -> list[Version] | None:
         node = self.component(name, Majority)
         return None if node is None else [node.registers.stored(key).version]
+
+    def settled_copy(self, name: str, key: str) -> SettledCopy | None:
+        """Return the newest copy if reads write it back, and otherwise the oldest that a read at the node can find."""
+        cluster = self.cluster
+        nodes = self.components(Majority)
+        if len(nodes) < len(cluster.copies):
+            return None
+        node = nodes[name]
+        copies = sorted(replica.registers.stored(key) for replica in nodes.values())
+        if not self.never_repairs:
+            copy = copies[-1]
+        elif reads_locally(cluster, name):
+            copy = node.registers.stored(key)
+        else:
+            copy = max(node.registers.stored(key), copies[node.majority - 1])
+        if is_register(cluster):
+            applied = self.writes_where(key, lambda version: version <= copy.version)
+        else:
+            applied = cluster.evidence.updates_behind(key, [copy.version])
+        return SettledCopy(node.state_or_initial(copy), applied)
 
 
 @aliased

@@ -27,9 +27,10 @@ def visible_state(cell: VersionSet, thing: SequentialSpec) -> State:
     return sibling_union(cell) if is_set_type(thing) and len(cell.versions) > 1 else cell.versions[0].value
 
 
-def visible_dot(cell: VersionSet) -> Dot | None:
-    """Return the dot of the version that a client reads, for a data type that is not a set."""
-    return cell.versions[0].dot if cell.versions else None
+def visible_dots(cell: VersionSet, thing: SequentialSpec) -> list[Dot]:
+    """Return the dots of the versions that make up `visible_state`."""
+    versions = cell.versions if is_set_type(thing) else cell.versions[:1]
+    return [version.dot for version in versions]
 
 
 def is_set_type(thing: SequentialSpec) -> bool:

@@ -5,13 +5,13 @@ After Dynamo, section 4.5, with siblings as in section 4.4 and read repair as in
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
 from capgame.strategies.inspector import note_version
-from capgame.strategies.quorum.conflict import MERGE, sibling_union, visible_dot, visible_state
+from capgame.strategies.quorum.conflict import MERGE, sibling_union, visible_state
 from capgame.strategies.quorum.knobs import READ_REPAIR, N
 from capgame.strategies.quorum.messages import ReadRepair
 from capgame.strategies.quorum.observer import NOTHING_PRIOR, QuorumObserver
@@ -102,8 +102,7 @@ class Coordinator(NodeComponent):
             [(key, self.next_cell(key, seen[key], state)) for key, state in zip(touched, new_states, strict=True)]
         )
         for key, cell in cells:
-            dot = Dot(actor_count(cell.context, self.actor), self.actor)
-            self.node.cluster.evidence.lineage[key, dot] = visible_dot(seen[key]), write.identity
+            self._note_lineage(key, cell, self.store.source_dots(key, seen[key]), write.identity)
         if self.node.cluster.clients_retry:  # the versions of a cart would take memory quadratic in its size
             self.begun[write.identity] = cells, answer
         return await self._store_observed(write, cells, answer, {} if spec.blind(write.f) else seen)
@@ -158,6 +157,13 @@ class Coordinator(NodeComponent):
         dot = Dot(actor_count(written.context, self.actor), self.actor)
         self.node.cluster.evidence.write_contexts[key, dot] = seen.context
 
+    def _note_lineage(self, key: str, written: VersionSet, parents: Sequence[Dot], identity: int = 0) -> None:
+        """Record, for the ledger, the versions from which this node's latest write has its value."""
+        dot = Dot(actor_count(written.context, self.actor), self.actor)
+        note_version(self.node.cluster, key, dot, parents[0] if parents else None, identity)
+        if len(parents) > 1:
+            self.node.cluster.evidence.merged_versions[key, dot] = parents[1:]
+
     def is_settled(self, cell: VersionSet) -> bool:
         """Return whether there is at most one version and the next write would replace it.
 
@@ -180,6 +186,7 @@ class Coordinator(NodeComponent):
         value = sibling_union(cell) if way == MERGE else last_written(cell.versions).value
         self.written[key] = collapsed = collapse_versions(cell, self.actor, self.node.wall, value)
         self._note_context(key, collapsed, cell)
-        note_version(self.node.cluster, key, visible_dot(collapsed), last_written(cell.versions).dot)
+        kept = cell.versions if way == MERGE else [last_written(cell.versions)]
+        self._note_lineage(key, collapsed, [version.dot for version in kept])
         await self.polls.enough_answer(self.polls.put(key, collapsed))
         self.node.note(f"settles {key} as {value}")

@@ -1,17 +1,18 @@
-"""The figures that the screens show about a quorum replica's versions."""
+"""What the screens and the ledger read from a quorum replica's versions."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence, Set
-from functools import cached_property
+from functools import cached_property, partial
+from itertools import combinations
 
 from capgame.history.operation import OK, Operation
 from capgame.i18n import ReasonCode, reason_code, tr
 from capgame.sim.causality import SentMessage
 from capgame.strategies.exchange import Exchange
-from capgame.strategies.inspector import ReplicaInspector
+from capgame.strategies.inspector import ReplicaInspector, SettledCopy, is_register, reads_locally
 from capgame.strategies.progress import Tally
-from capgame.strategies.quorum.conflict import LWW, visible_dot, visible_state
+from capgame.strategies.quorum.conflict import LWW, visible_state
 from capgame.strategies.quorum.coordinator import Coordinator
 from capgame.strategies.quorum.handoff import HintedHandoff, HintKey, stored_hints
 from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, CONFLICT, READ_REPAIR, N, R, W
@@ -24,9 +25,10 @@ from capgame.strategies.quorum.messages import (
     ReplicaPut,
 )
 from capgame.strategies.quorum.placement import RingPlacement
+from capgame.strategies.quorum.replica import QuorumReplica
 from capgame.strategies.quorum.store import VersionStore
 from capgame.strategies.stored import Hint, ReadVersions, Stamped, Stored, actor_node
-from capgame.values.sequential import READ_OPERATIONS, Feed, Register
+from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.siblings import Sibling, VersionSet
 from capgame.values.vector import Dot, covers_dot
 
@@ -43,6 +45,12 @@ class QuorumInspector(ReplicaInspector):
     @property
     def may_be_forked(self) -> bool:
         return self.can_stay_forked
+
+    @property
+    def never_repairs(self) -> bool:
+        cluster = self.cluster
+        has_read_repair = READ_REPAIR.of(cluster.knobs) and not reads_locally(cluster, *cluster.copies)
+        return not (has_read_repair or ANTI_ENTROPY_EVERY.of(cluster.knobs))
 
     def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
         exchange = Exchange(op, messages)
@@ -136,25 +144,56 @@ class QuorumInspector(ReplicaInspector):
             if store.known < fullest.known
         }
 
-    def sum_versions(self, name: str, key: str) -> list[Dot | None] | None:
+    def copy_versions(self, name: str, key: str) -> list[Dot] | None:
         store = self.component(name, VersionStore)
-        return None if store is None else [visible_dot(store.cell(key))]
+        return None if store is None else store.source_dots(key, store.cell(key))
 
     def applied_updates(self, name: str, key: str) -> Set[int] | None:
-        if not isinstance(self.cluster.sequential, Register | Feed):
+        if not is_register(self.cluster):
             return super().applied_updates(name, key)
         store = self.component(name, VersionStore)
-        # With repairs a store only lags, and with R > 1 a node's reads see more than its store.
-        if store is None or not self.can_stay_forked or R.of(self.cluster.knobs) > 1:
+        if store is None or not self.can_stay_forked:  # with repairs, a store only lags
             return None
-        context = store.cell(key).context
-        writes = self._writes.get(key, ())
-        return self.cluster.evidence.operation_ids(identity for dot, identity in writes if covers_dot(context, dot))
+        return self._updates_in(store, key, store.cell(key))
+
+    def settled_copy(self, name: str, key: str) -> SettledCopy | None:
+        """Return the merge of the key's homes if they repair each other, and otherwise a read's result at the node."""
+        cluster, replicas = self.cluster, self._replicas
+        if len(replicas) < len(cluster.copies):
+            return None
+        replica = replicas[name]
+        cells = {home: replicas[home].store.cell(key) for home in replica.placement.homes(key)}
+        if not self.never_repairs:
+            cell = replica.store.merge(cells.values())
+        elif name in cells and reads_locally(cluster, name):
+            cell = cells[name]
+        else:
+            results = _read_results(replica.store, cells, replica.placement.needed(R))
+            cell = results.get(name, next(iter(results.values())))
+        return SettledCopy(visible_state(cell, cluster.sequential), self._updates_in(replica.store, key, cell))
 
     @cached_property
-    def _writes(self) -> dict[str, list[tuple[Dot, int]]]:
-        """The dot and the identity of every write, by key."""
-        writes: dict[str, list[tuple[Dot, int]]] = {}
-        for (key, dot), (_, identity) in self.cluster.evidence.lineage.items():
-            writes.setdefault(key, []).append((dot, identity))
-        return writes
+    def _replicas(self) -> dict[str, QuorumReplica]:
+        return self.components(QuorumReplica)
+
+    def _updates_in(self, store: VersionStore, key: str, cell: VersionSet) -> Set[int]:
+        if is_register(self.cluster):
+            return self.writes_where(key, partial(covers_dot, cell.context))
+        return self.cluster.evidence.updates_behind(key, store.source_dots(key, cell))
+
+
+def _read_results(store: VersionStore, cells: Mapping[str, VersionSet], r: int) -> dict[str, VersionSet]:
+    """Return, for each home, what a read there can return from its own cell and those of `r` - 1 others.
+
+    Each home gets the oldest result that no earlier home has, so that a difference between read quorums shows. If
+    siblings give more results than the homes can show, return the homes' own cells.
+    """
+    merged = {quorum: store.merge(map(cells.__getitem__, quorum)) for quorum in combinations(cells, r)}
+    results: dict[str, VersionSet] = {}
+    for home in cells:
+        shown = [cell.versions for cell in results.values()]
+        possible = [cell for quorum, cell in merged.items() if home in quorum]
+        unshown = [cell for cell in possible if cell.versions not in shown]
+        results[home] = min(unshown or possible, key=lambda cell: sorted(cell.versions, reverse=True))
+    shown = [cell.versions for cell in results.values()]
+    return results if all(cell.versions in shown for cell in merged.values()) else dict(cells)

@@ -12,12 +12,12 @@ from collections.abc import Iterable, Iterator
 
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.mechanisms import RareState, sight
-from capgame.strategies.quorum.conflict import LWW
+from capgame.strategies.quorum.conflict import LWW, visible_dots
 from capgame.strategies.quorum.knobs import CONFLICT, GRACE
 from capgame.strategies.quorum.messages import ReadRepair
 from capgame.strategies.strategy import Strategy
 from capgame.values.siblings import EMPTY_VERSION_SET, VersionSet, merge_versions
-from capgame.values.vector import VersionVector, covers_dot, total_count
+from capgame.values.vector import Dot, VersionVector, covers_dot, total_count
 
 
 class VersionStore(NodeComponent):
@@ -95,6 +95,8 @@ class VersionStore(NodeComponent):
         old: VersionSet = self.disk.get(key, EMPTY_VERSION_SET)
         self.disk[key] = cell
         self._update_statistics(key, old, cell)
+        if key in self.tombs:
+            self._note_tombstone(key, cell)
 
     def is_tombstone(self, cell: VersionSet) -> bool:
         return len(cell.versions) == 1 and cell.versions[0].value == self.node.sequential.initial
@@ -110,6 +112,21 @@ class VersionStore(NodeComponent):
             if self.is_past_grace(cell):
                 self.graves[key] = cell.context
                 self.write_cell(key, EMPTY_VERSION_SET)
+
+    def source_dots(self, key: str, cell: VersionSet) -> list[Dot]:
+        """Return, for the ledger, the dots of the versions from which a cell has its value.
+
+        An empty cell stands for the key's expired tombstone, if there is one: collecting that loses no update.
+        """
+        tombstone = self.node.cluster.evidence.tombstones.get(key)
+        if not cell.versions and tombstone is not None and self.is_past_grace(tombstone):
+            cell = tombstone
+        return visible_dots(cell, self.node.sequential)
+
+    def _note_tombstone(self, key: str, cell: VersionSet) -> None:
+        tombstones = self.node.cluster.evidence.tombstones
+        if key not in tombstones or tombstones[key].versions < cell.versions:
+            tombstones[key] = cell
 
     def _record_probes(self, key: str, old: VersionSet, new: VersionSet) -> None:
         if len(new.versions) > 1 and len(new.versions) > len(old.versions):

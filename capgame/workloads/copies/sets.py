@@ -61,7 +61,9 @@ class SetReader(CopyReader):
         superseded = {*unshown.values()} - missing
         if report is None:
             return Gaps(missing, superseded)
-        return Gaps(missing - report.pending, superseded - report.applied - report.pending)
+        superseded = superseded - report.applied - report.pending
+        replaced = _followed_by_reported([op for op in on_unshown if op.value in contested], report)
+        return Gaps((missing - report.pending) | (superseded - replaced), superseded & replaced)
 
     def _certainly_missing(self, key: str, updates: Sequence[Operation], value: State) -> list[int]:
         """Return the ids of the lost adds and undone removes that the checker finds in `value`."""
@@ -74,12 +76,14 @@ class SetReader(CopyReader):
 
     def estimate_gaps(self, state: FinalState, updates: UpdatesByKey) -> dict[str, dict[str, Gaps]]:
         """Only a report tells an element that never arrived from one that an unanswered request removed."""
-        gaps = {
-            key: {node: self.gaps(key, updates[key], value, None) for node, value in values.items()}
-            for key, values in state.finals.items()
-            if any(op.f == self.remove for op in updates.get(key, ())) and self.differ(values.values())
-        }
-        return {key: nodes for key, nodes in gaps.items() if self.differ(frozenset(ids) for _, ids in nodes.values())}
+        estimates = {}
+        for key, values in state.finals.items():
+            if not any(op.f == self.remove for op in updates.get(key, ())):
+                continue
+            by_value = {value: self.gaps(key, updates[key], value, None) for value in dict.fromkeys(values.values())}
+            if any(gaps.superseded for gaps in by_value.values()):
+                estimates[key] = {node: by_value[value] for node, value in values.items()}
+        return estimates
 
     def contradicts(
         self, key: str, updates: Sequence[Operation], values: Mapping[str, State], reports: Mapping[str, UpdateReport]
@@ -133,3 +137,15 @@ class TicketsReader(SetReader):
     @property
     def limit(self) -> Limit:
         return Limit(self.spec.seats, RESERVE, CANCEL)
+
+
+def _followed_by_reported(updates: Sequence[Operation], report: UpdateReport) -> set[int]:
+    """Return the ids of the updates after which the opposite was asked for their element, and is in the report."""
+    latest = {(op.value, op.f): op for op in updates if report.includes(op.id)}
+    kinds = {op.f for op in updates}
+    followed = set()
+    for op in updates:
+        opposites = (latest.get((op.value, f)) for f in kinds - {op.f})
+        if any(other is not None and other.called > op.called for other in opposites):
+            followed.add(op.id)
+    return followed

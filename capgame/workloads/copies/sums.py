@@ -16,6 +16,7 @@ from capgame.checkers.final_state import FinalState, is_disagreement
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.reconciliation import ImbalanceKinds, Posting, final_bounds, find_imbalances
 from capgame.history.operation import INFO, Operation
+from capgame.values.counted_set import count_in
 from capgame.values.sequential import ADD, DEPOSIT, READ_OPERATIONS, TRANSFER, WITHDRAW, Bank, Counter, State
 from capgame.workloads.copies.reader import (
     NO_GAPS,
@@ -81,7 +82,7 @@ class SumReader(CopyReader):
     def contradicts(
         self, key: str, updates: Sequence[Operation], values: Mapping[str, State], reports: Mapping[str, UpdateReport]
     ) -> bool:
-        """Each attempt of a reported update may have been applied."""
+        """Each attempt of a reported update may have been applied, and each repeat that the report admits."""
         amounts = {op.id: self.amount(op, key) for op in updates}
         certain = {op.id for op in updates if took_effect(op)}
         for node, value in values.items():
@@ -90,7 +91,8 @@ class SumReader(CopyReader):
             surplus = value - self.spec.initial - sum(map(amounts.__getitem__, counted))
             if surplus:
                 stored = (op for op in updates if report.includes(op.id))
-                optional = [amounts[op.id] * (op.attempts - (op.id in counted)) for op in stored]
+                most = {op.id: max(op.attempts, count_in(report.applied, op.id)) for op in stored}
+                optional = [amounts[op_id] * (times - (op_id in counted)) for op_id, times in most.items()]
                 if not sum(min(0, extra) for extra in optional) <= surplus <= sum(max(0, extra) for extra in optional):
                     return True
         return False
@@ -100,7 +102,10 @@ class SumReader(CopyReader):
     ) -> list[Anomaly]:
         """Replace the checker's guess at the lost updates. The sums must then balance without those."""
         guessed = self.blamed_losses(ending, proven).keys()
-        if not (lost or disputed) or (not is_reported and all(ids <= guessed for ids in lost.values())):
+        is_confirmed = (
+            not (lost or disputed or guessed) if is_reported else all(ids <= guessed for ids in lost.values())
+        )
+        if is_confirmed:
             return list(proven)
         entries = {key: self._postings(key, ops) for key, ops in self.updates_by_key(ending.operations).items()}
         losses: dict[int, Anomaly] = {}
@@ -119,7 +124,8 @@ class SumReader(CopyReader):
                     rest[key].append(Posting(op, amount))
         replaced = set(self._imbalances(entries, ending))
         others = (anomaly for anomaly in proven if anomaly not in replaced)
-        return [*losses.values(), *self._imbalances(rest, ending), *others]
+        imbalances = self._repeats(rest, ending) if is_reported else self._imbalances(rest, ending)
+        return [*losses.values(), *imbalances, *others]
 
     def lasting_errors(self, key: str, updates: Sequence[Operation], reads: ShownValues) -> ErrorFinder:
         """A sum shows only the direction of its error. A replica lagged if it was later off by less.
@@ -152,6 +158,25 @@ class SumReader(CopyReader):
 
     def _imbalances(self, entries: PostingsByKey, ending: FinalState) -> list[Anomaly]:
         anomalies = find_imbalances(entries, ending, self.spec.initial, self.imbalance_kinds())
+        return [anomaly for anomaly in anomalies if not is_disagreement(anomaly)]
+
+    def _repeats(self, entries: PostingsByKey, ending: FinalState) -> list[Anomaly]:
+        """Like `_imbalances`, if no acknowledged update is lost: a sum can be off only by updates applied twice."""
+        anomalies: list[Anomaly] = []
+        blamed: set[int] = set()
+        for key, sums in ending.finals.items():
+            low, _ = final_bounds(entries.get(key, ()), self.spec.initial)
+            is_short = all(value < low for value in sums.values())
+            # The updates whose loss would explain the gap become part of the opening sum, and so can't be blamed.
+            opening = self.spec.initial
+            suspects = []
+            for posting in entries.get(key, ()):
+                if took_effect(posting.op) and (posting.amount > 0) == is_short:
+                    opening += posting.amount
+                else:
+                    suspects.append(posting)
+            on_key = ending._replace(finals={key: sums})
+            anomalies += find_imbalances({key: suspects}, on_key, opening, self.imbalance_kinds(), blamed)
         return [anomaly for anomaly in anomalies if not is_disagreement(anomaly)]
 
     def _read_bounds(self, key: str, updates: Sequence[Operation], reads: ShownValues) -> dict[int, tuple[int, int]]:
