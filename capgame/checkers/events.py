@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from capgame.history.operation import FAIL, OK, Operation
+from capgame.values.applied_attempts import AppliedAttempts
 
 
 def iter_events(operations: Iterable[Operation], until: int = sys.maxsize) -> Iterator[tuple[bool, Operation]]:
@@ -41,6 +42,14 @@ def group_by_key(operations: Iterable[Operation]) -> dict[str, list[Operation]]:
 def took_effect(op: Operation) -> bool:
     """Return whether a completed operation certainly took effect."""
     return op.completion is OK and not op.no
+
+
+def further_attempts(update: Operation, applied: AppliedAttempts | None) -> int:
+    """Return how often an update may have been applied, apart from the attempt that its completion describes."""
+    if applied is None:
+        return update.anew
+    count = applied.count(update.id)
+    return min(update.anew, count if update.no else max(0, count - 1))
 
 
 def had_no_effect(op: Operation) -> bool:

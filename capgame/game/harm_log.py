@@ -19,6 +19,7 @@ from capgame.game.ledger.earlier import EarlierHarms, Surplus
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import survives_wipe, update_open_removals
+from capgame.game.ledger.repeats import find_repeats
 from capgame.game.ledger.seats import allows_overbooking
 from capgame.game.ledger.sides import find_sides
 from capgame.game.replica_reports import ReplicaProbe
@@ -27,6 +28,7 @@ from capgame.game.scoring.prices import price_of
 from capgame.history.operation import Operation
 from capgame.nemesis.kinds import WIPE
 from capgame.values.move_kind import MoveKind
+from capgame.workloads.copies import SumReader
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
@@ -49,6 +51,7 @@ class Concerns(NamedTuple):
 
     divergence: bool  # it has another price than a loss, or breaks another contract
     surplus: bool  # one of `SURPLUS_KINDS` is dearer than its loss, or breaks another contract
+    repeats: bool  # an update of a sum may be applied twice; if it times out, it can vanish without a charge
     removals: bool  # customers remove items, or the operator may refund tickets
 
 
@@ -98,7 +101,8 @@ class HarmLog:
     @cached_property
     def _concerns(self) -> Concerns:
         service = self._service
-        return Concerns(_minds_divergence(service), _minds_surplus(service), _has_removals(service))
+        may_repeat = self._reader.is_sum and service.level.hazards.repeats
+        return Concerns(_minds_divergence(service), _minds_surplus(service), may_repeat, _has_removals(service))
 
     @property
     def _may_have_rivals(self) -> bool:
@@ -134,7 +138,8 @@ class HarmLog:
         Return the replicas' records, or None if no such harm is possible and nothing was read.
         """
         self._check_for_fork()
-        if not (self._has_forked or self._may_have_rivals or self._concerns.surplus or self._concerns.removals):
+        concerns = self._concerns
+        if not (self._has_forked or self._may_have_rivals or concerns.surplus or concerns.repeats or concerns.removals):
             return None
         records = self._snapshots.records()
         self._note_rivals(records)
@@ -145,6 +150,9 @@ class HarmLog:
                 self._note_surplus(records)
             for node in records.replicas:  # among sums that differ, a repeat can pass for a disputed update
                 self._note_surplus(self._snapshots.records(node))
+        if isinstance(self._reader, SumReader):
+            for node in records.replicas:
+                self.harms.repeats.update(find_repeats(self._reader, records, [node]))
         if self._concerns.removals:
             update_open_removals(self.harms.removals, self._reader, records)
         return records

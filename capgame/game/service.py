@@ -49,6 +49,7 @@ from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.locks import TTL
 from capgame.strategies.resource import ProtectedResource
 from capgame.strategies.strategy import NodeStatus
+from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import CAS
 from capgame.values.units import WHOLE_PPM
 from capgame.workloads.arrivals import draw_arrivals
@@ -94,6 +95,9 @@ class Service:
         )
         self.cluster.stocks = self.workload.stocks
         self.cluster.write_order = self.workload.write_order
+        if self.workload.reader.is_sum and config.strategy.inspector_class.shows_all_data:  # as built-in ones do
+            self.workload.applied_attempts = AppliedAttempts()
+            self.cluster.evidence.applied_attempts = self.workload.applied_attempts
         self.cluster.clients_retry = self.level.workload.retry > 0
         self.final_values: FinalValues = {}  # each replica's answers in the settle phase
         self.silent_nodes: dict[str, tuple[str, ...]] = {}  # by key: the replicas that were read and gave no answer

@@ -11,6 +11,8 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from capgame.values.applied_attempts import AppliedAttempts
+from capgame.values.counted_set import CountedSet
 from capgame.values.declined_failover import DeclinedFailover
 from capgame.values.rejection import Rejection
 from capgame.values.vector import Dot, VersionVector
@@ -64,6 +66,7 @@ class Evidence:
     acknowledged: dict[Any, Any] = field(default_factory=dict)  # each strategy's own record of earlier writes
     returned: dict[str, Any] = field(default_factory=dict)  # by key: the newest version that any read returned
     attempts: dict[int, int] = field(default_factory=dict)  # identity -> operation id, if attempts share no identity
+    applied_attempts: AppliedAttempts | None = None  # for the checker, if the keys are sums
     # (key, version) -> the version that it was made from, and the identity of the update, or 0 for a mere copy
     lineage: dict[tuple[str, Any], tuple[Hashable, int]] = field(default_factory=dict)
     # (key, version) -> the other versions that it was made from, if it is a union of siblings
@@ -85,7 +88,16 @@ class Evidence:
     def operation_ids(self, identities: Iterable[int]) -> set[int]:
         return set(map(self.operation_id, identities) if self.attempts else identities)
 
-    def updates_behind(self, key: str, versions: Iterable[Hashable]) -> set[int]:
+    def counted_ids(self, identities: Iterable[int]) -> CountedSet:
+        """Like `operation_ids`, and remember how many of the identities belong to each operation."""
+        return CountedSet(map(self.operation_id, identities) if self.attempts else identities)
+
+    def note_applied(self, identity: int) -> None:
+        """Record that a replica applies an update, if that is an attempt which no server can recognize as a retry."""
+        if self.applied_attempts is not None and identity in self.attempts:
+            self.applied_attempts.record(identity, self.attempts[identity])
+
+    def updates_behind(self, key: str, versions: Iterable[Hashable]) -> CountedSet:
         """Return the ids of the operations that led to these versions of a sum or a set."""
         identities: dict[Hashable, int] = {}
         heads = list(versions)
@@ -95,7 +107,7 @@ class Evidence:
                 heads += self.merged_versions.get((key, version), ())
                 parent, identities[version] = self.lineage[key, version]
                 version = parent
-        return self.operation_ids(filter(None, identities.values()))
+        return self.counted_ids(filter(None, identities.values()))
 
     def note(self, state: str, at: int, node: str, key: str, identity: int, details: Mapping[str, object]) -> None:
         self.sightings.append(Sighting(state, at, node, key, identity, details))

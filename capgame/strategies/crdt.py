@@ -47,7 +47,6 @@ from capgame.strategies.mechanisms import (
     sight_if_stamped_early,
 )
 from capgame.strategies.strategy import NodeStatus, Strategy
-from capgame.values.counted_set import CountedSet
 from capgame.values.crdt import MVRegister, ORSet, PNCounter
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import ABSENT, CAS, REMOVE, Feed, Lock, Register, SequentialSpec, State, StepResult
@@ -153,7 +152,7 @@ class CrdtInspector(GossipInspector):
         if (states := self._states(name)) is None:
             return None
         if not states.joins:
-            return CountedSet(map(self.cluster.evidence.operation_id, states.summed(key)))
+            return self.cluster.evidence.counted_ids(states.summed(key))
         if isinstance(state := states.get(key), ORSet):
             return self.set_updates(key, state)
         return super().applied_updates(name, key)
@@ -256,6 +255,7 @@ class Crdt(GossipStrategy):
         evidence = self.cluster.evidence
         if not self.states.joins:
             delta.identities = (identity,)
+            evidence.note_applied(identity)
         elif type(state) is not PNCounter:
             evidence.note_delta(key, identity, state)
         elif change.now != change.was:

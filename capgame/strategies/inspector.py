@@ -194,7 +194,7 @@ class ReplicaInspector:
         if name not in self._own_reports:
             hook = getattr(self.cluster.machines[name].node, "reported_updates", None)
             identities = None if hook is None else hook()
-            self._own_reports[name] = None if identities is None else self.cluster.evidence.operation_ids(identities)
+            self._own_reports[name] = None if identities is None else self.cluster.evidence.counted_ids(identities)
         own = self._own_reports[name]
         return self.applied_updates(name, key) if own is None else own
 
@@ -280,11 +280,11 @@ class LogInspector(ReplicaInspector):
         _, entries = self.log_of(name) or (None, ())
         return self.cluster.evidence.operation_ids(write.identity for _, write in entries if type(write) is Write)
 
-    def _effective(self, machine: StateMachine) -> set[int]:
+    def _effective(self, machine: StateMachine) -> frozenset[int]:
         if isinstance(machine.sequential, Counter):  # it declines nothing
-            return self.cluster.evidence.operation_ids(machine.answers)
+            return self.cluster.evidence.counted_ids(machine.answers)
         identities = [identity for identity, answer in machine.answers.items() if not answer.no]
-        return self.cluster.evidence.operation_ids(identities)
+        return self.cluster.evidence.counted_ids(identities)
 
 
 def normal_silence_us(cluster: Cluster, name: str, heartbeat_us: int) -> int:
@@ -308,6 +308,7 @@ def reads_locally(cluster: Cluster, *names: str) -> bool:
 def note_version(cluster: Cluster, key: str, version: Hashable, parent: Hashable, identity: int = 0) -> None:
     """Record that an update made `version` from `parent`. Without an identity, the version is a mere copy."""
     cluster.evidence.lineage[key, version] = parent, identity
+    cluster.evidence.note_applied(identity)
 
 
 def note_increment(cluster: Cluster, key: str, total: tuple[Hashable, int], amount: int, identity: int) -> None:

@@ -86,12 +86,16 @@ def open_log(node: Node) -> TermLog:
 
 
 def record_applied(node: Node, log: TermLog, after: int, upto: int) -> None:
-    """Tell the run's `WriteOrder`, if it has one, that the node applies the entries from `after` + 1 to `upto`."""
+    """Record, for the checkers, that the node applies the entries from `after` + 1 to `upto`."""
     order = node.cluster.write_order
-    if order is None:
+    evidence = node.cluster.evidence
+    if order is None and not evidence.attempts:
         return
     for index, entry in enumerate(log.after(after, upto - after), after + 1):
-        if type(entry.command) is Write:
+        if type(entry.command) is not Write:
+            continue
+        evidence.note_applied(entry.command.identity)
+        if order is not None:
             order.record(log, index, entry.command, node.cluster.timeline.now)
 
 

@@ -5,6 +5,6 @@
 - `log`, `quorum`, `version`: replicated logs, majorities and membership, and totally ordered versions.
 - `vector`, `siblings`, `ring`, `merkle`: the building blocks of a Dynamo-style store.
 - `crdt`, `rights`: conflict-free replicated data types, and the bounded counter for escrow.
-- `write_order`: the order in which a leader's log applied the writes, for the checkers.
+- `write_order`, `applied_attempts`: what the replicas really applied, for the checkers.
 - `wire`: the fixed names under which classes and fields appear in traces and stored files.
 """

@@ -12,7 +12,7 @@ class CountedSet(frozenset[int]):
     counts: Counter[int]
 
     def __new__(cls, elements: Iterable[int] = ()) -> CountedSet:
-        counts = Counter(elements)
+        counts = Counter(iter(elements))  # of a mapping, count the keys
         counted = super().__new__(cls, counts)
         counted.counts = counts
         return counted

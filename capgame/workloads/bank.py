@@ -107,11 +107,10 @@ class BankWorkload(Workload):
             from capgame.checkers.numeric import answer_order
 
             checker = answer_order.for_sums(checker, bank.postings, context, opening)
-        return repeats.RepeatTolerantChecker(
-            checker, bank.postings, (AnomalyKind.DOUBLE_CHARGE, AnomalyKind.MONEY_MADE)
-        )
+        repeat_kinds = (AnomalyKind.DOUBLE_CHARGE, AnomalyKind.MONEY_MADE)
+        return repeats.RepeatTolerantChecker(checker, bank.postings, repeat_kinds, self.applied_attempts)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         from capgame.checkers.numeric import bank_final_state
 
-        return bank_final_state.bank_final_anomalies(ending, opening=self.sequential.initial)
+        return bank_final_state.bank_final_anomalies(ending, self.sequential.initial, self.applied_attempts)

@@ -23,6 +23,7 @@ from capgame.checkers.weak_models import ObjectModelChecker, SessionGuaranteeChe
 from capgame.history.operation import Operation
 from capgame.i18n import tr_term
 from capgame.sim.group import Arrival
+from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import SequentialSpec, Tickets
 from capgame.values.units import WHOLE_PPM
 from capgame.values.write_order import WriteOrder
@@ -118,6 +119,7 @@ class Workload:
 
     sequential: SequentialSpec
     hold_us: int = 0  # how long a request keeps its client busy, apart from the network
+    applied_attempts: AppliedAttempts | None = None  # only for sums, and only if the strategy records them
     write_order: WriteOrder | None = None  # only for registers; it stays empty unless a leader's log fills it
 
     def __init__(self, demand: WorkloadConfig) -> None:
@@ -243,7 +245,8 @@ class Workload:
             return []
         from capgame.checkers.search.unexplained import ObjectRules, find_unexplained_answers
 
-        rules = ObjectRules(self.sequential, allows_overbooking and isinstance(self.sequential, Tickets), refunds)
+        ignores_limit = allows_overbooking and isinstance(self.sequential, Tickets)
+        rules = ObjectRules(self.sequential, ignores_limit, refunds, self.applied_attempts)
         return find_unexplained_answers(ending.operations, rules, anomalies, ending.context)
 
     def pick(self, draw: int, group: str) -> str:

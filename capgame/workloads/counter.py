@@ -57,7 +57,7 @@ class CounterWorkload(Workload):
             from capgame.checkers.numeric import answer_order
 
             checker = answer_order.for_sums(checker, counter.add_postings, context)
-        return repeats.RepeatTolerantChecker(checker, counter.add_postings)
+        return repeats.RepeatTolerantChecker(checker, counter.add_postings, applied=self.applied_attempts)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         from capgame.checkers.numeric import counter

@@ -20,6 +20,7 @@ from capgame.checkers.online import run_online_checker
 from capgame.checkers.value_types import is_number
 from capgame.history.operation import Operation
 from capgame.history.recorded import RecordedHistory
+from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import DEPOSIT, TRANSFER, WITHDRAW
 
 BANK_IMBALANCE_KINDS = ImbalanceKinds(
@@ -30,18 +31,19 @@ BANK_IMBALANCE_KINDS = ImbalanceKinds(
 )
 
 
-def bank_final_anomalies(ending: FinalState, opening: Any = 0) -> list[Anomaly]:
+def bank_final_anomalies(ending: FinalState, opening: Any = 0, applied: AppliedAttempts | None = None) -> list[Anomaly]:
     """Return the anomalies for wrong final balances, overdrawn accounts and diverged replicas.
 
-    Overdrafts that the online checker reports are not repeated. `opening` is each account's initial balance.
+    Overdrafts that the online checker reports are not repeated. `opening` is each account's initial balance, and
+    `applied` is what that checker knew of the retries.
     """
     updates = [op for op in ending.operations if op.f in BANK_UPDATES and not is_jepsen_transfer(op)]
-    overdrafts = _find_overdrafts(updates, opening)
+    overdrafts = _find_overdrafts(updates, opening, applied)
     reported = {anomaly.operations[0] for anomaly in overdrafts}
     late: list[Anomaly] = []
     if any(op.f != WITHDRAW and had_no_effect(op) for op in updates):
         # A pending credit may have covered many debits, and its failure blamed only the first.
-        in_hindsight = _find_overdrafts([op for op in updates if not had_no_effect(op)], opening)
+        in_hindsight = _find_overdrafts([op for op in updates if not had_no_effect(op)], opening, applied)
         late = [anomaly for anomaly in in_hindsight if anomaly.operations[0] not in reported]
     overdrafts += late
     entries: dict[str, list[Posting]] = {}
@@ -56,7 +58,7 @@ def bank_final_anomalies(ending: FinalState, opening: Any = 0) -> list[Anomaly]:
     return anomalies + late + list(_final_overdrafts(entries, ending, opening, overdrafts, blamed))
 
 
-def _find_overdrafts(updates: list[Operation], opening: Any) -> list[Anomaly]:
+def _find_overdrafts(updates: list[Operation], opening: Any, applied: AppliedAttempts | None) -> list[Anomaly]:
     if not any(op.f != DEPOSIT and took_effect(op) for op in updates):
         return []
     requested = Counter[str]()
@@ -65,7 +67,7 @@ def _find_overdrafts(updates: list[Operation], opening: Any) -> list[Anomaly]:
             requested[key] -= min(0, amount) * max(op.attempts, 1 + op.anew)
     if max(requested.values(), default=0) <= opening:
         return []  # the opening balance covers every debit, so the history need not be checked again
-    checker = RepeatTolerantChecker(BankChecker(opening), postings)
+    checker = RepeatTolerantChecker(BankChecker(opening), postings, applied=applied)
     result = run_online_checker(checker, RecordedHistory(updates), unlimited_budget())
     return [anomaly for anomaly in result.anomalies if anomaly.kind is AnomalyKind.OVERDRAFT]
 

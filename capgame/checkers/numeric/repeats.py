@@ -2,7 +2,7 @@
 
 During a run, `RepeatTolerantChecker` accepts the reads that repeated updates explain. At the end, the final sums show
 how many were repeated (`reconciliation.py`). Updates with unknown outcomes can hide that, so `hidden_repeats` then
-charges what the reads had proved.
+charges what the reads had proved. The game replaces both with a count from the strategy's report, if there is one.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from itertools import count
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import unlimited_budget
-from capgame.checkers.events import had_no_effect
+from capgame.checkers.events import further_attempts, had_no_effect
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
@@ -23,6 +23,7 @@ from capgame.checkers.online import OnlineChecker, PartialOnlineChecker, run_onl
 from capgame.checkers.weak_models import PostingsFunction
 from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
+from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import READ_OPERATIONS
 
 # A read of these kinds shows a sum that no subset of the updates reaches. Its `amount` is the distance.
@@ -32,17 +33,27 @@ WRONG_SUM_KINDS = (AnomalyKind.DOUBLE_ADD, AnomalyKind.DOUBLE_CHARGE, AnomalyKin
 class RepeatTolerantChecker:
     """Shows `checker` each attempt that was resent as a new request, as a further update with an unknown outcome.
 
+    If the simulator records the `applied` attempts, only those are shown. One that never took effect could otherwise
+    excuse a stale read of the same amount.
+
     An attempt that is marked as a retry should not be applied again, so it excuses no stale read. It excuses only a
     read of one of `repeat_kinds`, which no older state explains. Otherwise each such read stands for one repeated
     update, and is reported only until those add up to its error.
     """
 
     def __init__(
-        self, checker: OnlineChecker, postings: PostingsFunction, repeat_kinds: Collection[AnomalyKind] = ()
+        self,
+        checker: OnlineChecker,
+        postings: PostingsFunction,
+        repeat_kinds: Collection[AnomalyKind] = (),
+        applied: AppliedAttempts | None = None,
     ) -> None:
         self._checker, self._postings, self._repeat_kinds = checker, postings, repeat_kinds
+        self._applied = applied
+        self._applied_seen = 0  # how many of its attempts have been looked at
+        self._resent: dict[int, Operation] = {}  # by id: the completed updates that were resent as new requests
         self._open = defaultdict[str, dict[int, Operation]](dict)  # the pending updates of each key, by id
-        self._shown: dict[int, int] = {}  # by id: how many further attempts the checker has seen
+        self._shown = Counter[int]()  # by id: how many further attempts the checker has seen
         self._retried_keys: set[str] = set()  # membership tests only
         self._reported = Counter[tuple[str, AnomalyKind]]()  # by key and kind: the error that is accounted for
         self._largest = Counter[str]()  # by key: the amount of its largest update
@@ -63,10 +74,12 @@ class RepeatTolerantChecker:
         for update in self._open[op.key].values():
             if update.attempts > 1:
                 self._show_attempts(update, op)
+        self._show_late_attempts(op)
         if op.f not in READ_OPERATIONS:
             for key, _ in self._postings(op):
                 del self._open[key][op.id]
-            self._shown.pop(op.id, None)
+            if op.anew:
+                self._resent[op.id] = op
             return self._checker.complete(op)
         anomaly = self._checker.complete(op)
         if anomaly is None or anomaly.kind not in WRONG_SUM_KINDS:
@@ -78,15 +91,25 @@ class RepeatTolerantChecker:
         self._reported[op.key, anomaly.kind] += self._largest[op.key]
         return anomaly
 
+    def _show_late_attempts(self, completing: Operation) -> None:
+        """Show the attempts that were applied only after their update had completed."""
+        if self._applied is None:
+            return
+        newly_applied = self._applied.operation_ids[self._applied_seen :]
+        self._applied_seen += len(newly_applied)
+        for op_id in newly_applied:
+            if op_id in self._resent:
+                self._show_attempts(self._resent[op_id], completing)
+
     def _show_attempts(self, update: Operation, completing: Operation) -> None:
         self._retried_keys.update(key for key, _ in self._postings(update))
         now = completing.returned or update.called
-        for _ in range(self._shown.get(update.id, 0), update.anew):
+        while self._shown[update.id] < further_attempts(update, self._applied):
+            self._shown[update.id] += 1
             attempt = replace(update, id=next(self._ids), called=now, returned=now, completion=Completion.INFO)
             attempt.no, attempt.attempts, attempt.anew = "", 1, 0
             self._checker.invoke(attempt)
             self._checker.complete(attempt)
-        self._shown[update.id] = update.anew
 
 
 def hidden_repeats(

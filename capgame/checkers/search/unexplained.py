@@ -20,13 +20,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
-from capgame.checkers.events import NEVER
+from capgame.checkers.events import NEVER, further_attempts
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.search.calls import SearchCall, calls_known_at
 from capgame.checkers.search.order_search import ILLEGAL, OrderSearch, StepFunction
 from capgame.checkers.verdict import Verdict
 from capgame.history.operation import FAIL, Operation
+from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import (
     ABSENT,
     CANCEL,
@@ -66,6 +67,7 @@ class ObjectRules:
     spec: SequentialSpec
     ignores_limit: bool = False  # a reservation may succeed without a free seat, and a debit without the funds
     refunds: Container[int] = ()  # ids of the operator's cancellations, which succeed even if the sale is gone
+    applied: AppliedAttempts | None = None  # which retries took effect, if that is known
 
 
 def find_unexplained_answers(
@@ -78,7 +80,7 @@ def find_unexplained_answers(
     by_id = {op.id: op for op in operations}
     refuted = {key for anomaly in anomalies for op_id in anomaly.operations[:1] for key in _keys_of(by_id[op_id])}
     remaining = [op for op in operations if op.key not in refuted or op.f == TRANSFER]
-    groups = _joined_groups(_without_keys(refuted, _calls(remaining)))
+    groups = _joined_groups(_without_keys(refuted, _calls(remaining, rules.applied)))
     blamed = []
     while groups:
         group = groups.pop()
@@ -191,7 +193,7 @@ def _without_unnoticed_updates(calls: Sequence[SearchCall]) -> Sequence[SearchCa
     return [call for call in calls if call.returned != NEVER or call.argument in noticed]
 
 
-def _calls(operations: Sequence[Operation]) -> Iterator[SearchCall]:
+def _calls(operations: Sequence[Operation], applied: AppliedAttempts | None = None) -> Iterator[SearchCall]:
     """Yield the calls of the operations, and those of their unrecognizable retries (rule 3)."""
     for call in calls_known_at(operations, initial=()):
         if isinstance(call.argument, list):  # a user's strategy may answer a read of a feed with a list
@@ -200,7 +202,7 @@ def _calls(operations: Sequence[Operation]) -> Iterator[SearchCall]:
             yield call
     for op in operations:
         if op.anew and op.f not in READ_OPERATIONS and op.completion is not FAIL:
-            for _ in range(op.anew):
+            for _ in range(further_attempts(op, applied)):
                 yield SearchCall(op.id, op.called, NEVER, op.f, op.value, key=op.key)
 
 

@@ -34,11 +34,12 @@ from capgame.game.ledger.earlier import as_earlier_divergence, hidden_surplus
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import destroyed_removals
+from capgame.game.ledger.repeats import with_reported_repeats
 from capgame.game.ledger.seats import Booking, find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
 from capgame.history.operation import Operation
 from capgame.values.sequential import CONDITIONAL_UPDATES, SequentialSpec, apply_operation
-from capgame.workloads.copies import CopyReader
+from capgame.workloads.copies import CopyReader, SumReader
 
 FinalCheck = Callable[[FinalState], Sequence[Anomaly]]
 
@@ -107,6 +108,8 @@ def _find_harm(
     lost = _lost_by_key(records, sides)
     disputed = _disputed_by_key(records, sides, lost)
     anomalies = reader.with_losses(ending, proven, lost, disputed, is_reported=bool(records.copies.reports))
+    if isinstance(reader, SumReader):
+        anomalies = with_reported_repeats(reader, ending, records, sides.judged, anomalies)
     blamed = set(reader.blamed_losses(ending, anomalies))
     for find in (unreadable_updates, discarded_updates, stranded_updates, divergences, destroyed_removals):
         for anomaly in find(reader, ending, records, sides, blamed):

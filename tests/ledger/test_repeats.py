@@ -1,0 +1,98 @@
+"""Retries without an identity: only the attempts that were applied excuse a read, and each repeat is charged."""
+
+import random
+
+import pytest
+
+from capgame.game.headless import run_level
+from capgame.levels.parser import parse_level
+from tests.support.sampling import soak_size
+
+OPENING = 900
+WIPE = [f"19s replace {node}" for node in ("n1", "n2", "n3")]
+STRATEGIES = ["raft, leader: n1", "chain", "primary-backup", "crdt", "crdt, type: op", "escrow", "majority"]
+
+
+def play(strategy, faults, requests, moves=(), model="invariant"):
+    """Each request is a time in milliseconds, a node, an operation and an amount or None."""
+    entries = []
+    for at_ms, node, f, amount in requests:
+        argument = f", value: {amount}" if amount else ""
+        entries.append(f"{{at: {at_ms}ms, to: {node}, op: {f}, key: k0, retry: on{argument}}}")
+    text = f"""
+capgame: 1
+id: repeats
+cluster: {{regions: {{hall: {{nodes: n1 n2 n3, clients: 0/s}}}}}}
+strategies: {{it: {{is: {strategy}}}}}
+workload: {{kind: bank, accounts: 1, opening: {OPENING}, deposit: 100%, retry: 2, identity: off}}
+duration: 30s
+faults: [{", ".join(faults)}]
+requests: [{", ".join(entries)}]
+moves: {{budget: 20, allow: [replace]}}
+score: {{uptime: 10%, correctness: 10%, model: {model}}}
+"""
+    return run_level(parse_level(text.encode(), "repeats.yaml"), moves=list(moves), traced=False)
+
+
+def blamed(run):
+    return sorted((wrong.operations[0], wrong.kind) for wrong in run.result.anomalies)
+
+
+def lost_requests(at_ms, length_ms):
+    return f'{{at: {at_ms}ms, for: {length_ms}ms, cut: "c:hall -/> [n1 n2 n3]"}}'
+
+
+def lost_replies(at_ms, length_ms):
+    return f'{{at: {at_ms}ms, for: {length_ms}ms, cut: "[n1 n2 n3] -/> c:hall"}}'
+
+
+@pytest.mark.parametrize("strategy", ["crdt", "primary-backup, reads: nearest"])
+def test_an_attempt_that_never_arrived_excuses_no_stale_read(strategy):
+    requests = [(1000, "n1", "deposit", 10), (6000, "n1", "withdraw", 10), (7000, "n3", "balance", None)]
+    run = play(strategy, [lost_requests(900, 300), "{at: 5s, for: 5s, cut: n3 | n1 n2}"], requests)
+    deposit, _, read = run.service.judge.offered
+    assert (deposit.anew, read.value) == (1, OPENING + 10)
+    assert blamed(run) == [(3, "stale-read")]
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+def test_a_repeat_is_charged_although_a_timeout_makes_up_for_it_and_nobody_reads(strategy):
+    requests = [(3000, "n1", "deposit", 10), (8000, "n1", "deposit", 10)]
+    run = play(strategy, [lost_replies(2900, 300), lost_requests(7900, 5000)], requests)
+    assert set(run.service.final_values["k0"].values()) == {OPENING + 20}
+    assert [op.completion for op in run.service.judge.offered] == ["ok", "info"]
+    assert blamed(run) == [(1, "money-made")]
+    assert run.result.anomalies[0].sentence.endswith("was applied to k0 2 times")
+
+
+@pytest.mark.parametrize("strategy", ["raft, leader: n1", "crdt"])
+def test_a_wipe_does_not_hide_the_repeat_of_an_update_that_timed_out(strategy):
+    kept, wiped = (
+        play(strategy, [lost_replies(2900, 5000)], [(3000, "n1", "withdraw", 10)], moves) for moves in ([], WIPE)
+    )
+    assert kept.service.judge.offered[0].completion == "info"
+    assert set(wiped.service.final_values["k0"].values()) <= {OPENING}
+    assert blamed(kept) == blamed(wiped) == [(1, "double-charge")]
+
+
+@pytest.mark.sampled
+@pytest.mark.parametrize("runs", [3, pytest.param(soak_size(60, 4), marks=pytest.mark.soak)])
+@pytest.mark.parametrize("strategy", STRATEGIES)
+def test_exactly_the_updates_that_the_final_balance_has_twice_are_charged(strategy, runs):
+    """The deposits are distinct powers of four, so each digit of the balance in base four counts one of them."""
+    repeats = 0
+    for seed in range(runs):
+        rng = random.Random(seed)
+        faults, requests = [], []
+        for power in range(6):
+            at_ms = 2000 + 3000 * power
+            node = rng.choice(["n1", "n2", "n3"])
+            requests += [(at_ms, node, "deposit", 4**power), (at_ms + 2700, node, "balance", None)]
+            faults.append(rng.choice([lost_requests, lost_replies])(at_ms - 100, rng.choice([50, 300, 800, 2500])))
+        run = play(strategy, faults, requests, model="linearizable")
+        (balance,) = set(run.service.final_values["k0"].values())
+        deposits = [op for op in run.service.judge.offered if op.f == "deposit"]
+        repeated = [op.id for op in deposits if (balance - OPENING) // op.value % 4 > 1]
+        assert blamed(run) == [(op_id, "money-made") for op_id in repeated], seed
+        repeats += len(repeated)
+    assert repeats
