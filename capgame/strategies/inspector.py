@@ -67,9 +67,10 @@ class ReplicaInspector:
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
         self._own_reports: dict[str, Set[int] | None] = {}
+        self._updates_behind: dict[tuple[Hashable, ...], Set[int]] = {}  # by a key and its versions
         # From a node, a key and the versions of its sum to their updates. A caller that asks often may cache that.
         self.trace_versions: Callable[[str, str, Iterable[Hashable]], Set[int]] = lambda _, key, versions: (
-            cluster.evidence.updates_behind(key, versions)
+            self.updates_behind(key, versions)
         )
 
     @property
@@ -205,7 +206,14 @@ class ReplicaInspector:
             return None
         if is_sum(self.cluster):
             return self.trace_versions(name, key, versions)
-        return self.cluster.evidence.updates_behind(key, versions)
+        return self.updates_behind(key, versions)
+
+    def updates_behind(self, key: str, versions: Iterable[Hashable]) -> Set[int]:
+        """Return the ids of the operations that led to these versions. Replicas that agree share the result."""
+        heads = tuple(versions)
+        if (key, heads) not in self._updates_behind:
+            self._updates_behind[key, heads] = self.cluster.evidence.updates_behind(key, heads)
+        return self._updates_behind[key, heads]
 
     def settled_copy(self, name: str, key: str) -> SettledCopy | None:
         """Return what a node's answers rest on after the shift, or None if that is the responding node's own copy."""

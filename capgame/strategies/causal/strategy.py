@@ -119,7 +119,7 @@ class CausalInspector(GossipInspector):
         if is_register(self.cluster):
             applied = self.writes_where(key, lambda version: version <= stored.version)
         else:
-            applied = self.cluster.evidence.updates_behind(key, [stored.version])
+            applied = self.updates_behind(key, [stored.version])
         return SettledCopy(owner.sessions.value_of(stored), applied)
 
 

@@ -27,6 +27,10 @@ class GossipInspector(ReplicaInspector):
     shows_all_data = True
     message_kinds = MESSAGE_KINDS
 
+    def __init__(self, cluster: Cluster) -> None:
+        super().__init__(cluster)
+        self._set_updates: dict[tuple[str, ORSet], Set[int]] = {}  # replicas that agree share a result
+
     def may_show_uncommitted(self, *, is_leader: bool) -> bool:
         return False
 
@@ -57,8 +61,12 @@ class GossipInspector(ReplicaInspector):
 
     def set_updates(self, key: str, elements: ORSet) -> Set[int]:
         """Return the ids of the operations that a replica's observed-remove set includes."""
-        evidence = self.cluster.evidence
-        return evidence.operation_ids(included_updates(elements.store, evidence.deltas.get(key, ())))
+        ids = self._set_updates.get((key, elements))
+        if ids is None:
+            evidence = self.cluster.evidence
+            identities = included_updates(elements.store, evidence.deltas.get(key, ()))
+            ids = self._set_updates[key, elements] = evidence.operation_ids(identities)
+        return ids
 
     def unspread_updates(self, name: str) -> int:
         gossiper = self.component(name, Gossiper)

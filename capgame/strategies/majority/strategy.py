@@ -168,7 +168,7 @@ class MajorityInspector(ReplicaInspector):
         if is_register(cluster):
             applied = self.writes_where(key, lambda version: version <= copy.version)
         else:
-            applied = cluster.evidence.updates_behind(key, [copy.version])
+            applied = self.updates_behind(key, [copy.version])
         return SettledCopy(node.state_or_initial(copy), applied)
 
 

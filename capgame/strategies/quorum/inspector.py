@@ -179,7 +179,7 @@ class QuorumInspector(ReplicaInspector):
     def _updates_in(self, store: VersionStore, key: str, cell: VersionSet) -> Set[int]:
         if is_register(self.cluster):
             return self.writes_where(key, partial(covers_dot, cell.context))
-        return self.cluster.evidence.updates_behind(key, store.source_dots(key, cell))
+        return self.updates_behind(key, store.source_dots(key, cell))
 
 
 def _read_results(store: VersionStore, cells: Mapping[str, VersionSet], r: int) -> dict[str, VersionSet]:
