@@ -26,6 +26,7 @@ from capgame.views.sequence.view import StepKind
 from tests.oracle.cases import check_cases
 from tests.oracle.debriefs import check_debrief, check_ending
 from tests.oracle.report import Report
+from tests.recount.leader_runs import generate_case
 from tests.support.item_examples import case_of, diagram_of, item_of
 
 FOLDER = Path(__file__).with_name("explanations")
@@ -237,4 +238,13 @@ def test_a_write_that_a_real_server_was_sent_twice_leaves_the_old_explanation():
     assert find_dirty_reads(run.service)
     first = history.operations[0]
     history.invoke(replace(first, id=len(history.operations) + 1, completion=None, returned=None, part_of=first.id))
+    assert find_dirty_reads(run.service) == {}
+
+
+@pytest.mark.slow
+def test_a_chain_shows_only_committed_writes_and_so_has_no_dirty_reads():
+    level, moves = generate_case(10)
+    run = run_level(level, moves=moves, traced=False)
+    assert run.result.strategy == "chain"
+    assert run.result.counts["stale-read"] > 0
     assert find_dirty_reads(run.service) == {}

@@ -66,6 +66,9 @@ class ChainInspector(LogInspector):
     can_stay_forked = False  # the old members give way to a forced chain
     message_kinds = MESSAGE_KINDS
 
+    def may_show_uncommitted(self, *, is_leader: bool) -> bool:
+        return False
+
     def timer(self, name: str) -> Timer | None:
         """Return the timer for the member that has been silent for longest."""
         node, detect_us = self.component(name, Chain), DETECT.of(self.cluster.knobs)
