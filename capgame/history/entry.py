@@ -86,7 +86,6 @@ class HistoryDialect:
     nil_tells: bool = False  # an `ok` read of nil observed nil
     differs: bool = False  # a failed cas observed another value
     sure: bool = False  # `initial` was given explicitly, not guessed
-    for_knossos: bool = False  # unused; released for scripts
 
 
 JEPSEN_DIALECT = HistoryDialect(initial=None)

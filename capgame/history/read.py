@@ -49,7 +49,6 @@ class HistoryFormat:
     title: str
     entries: Callable[[HistorySource], Iterator[HistoryEntry]]
     dialect: Callable[[str], HistoryDialect]  # guesses the dialect from the start of the file
-    for_knossos: Callable[[str], bool] = lambda _head: False  # unused; released for scripts
 
 
 FORMATS = {
