@@ -56,6 +56,14 @@ LATE_FENCE = "late-fence-rules-16"
 WAIVED = "waived-reads-rules-17"
 SECOND_PROMOTION = "second-promotion-rules-18"
 TWO_HOLDERS = "two-lock-holders-rules-19"
+# The recorded score, and today's. Where they are equal, the run's harms have other names.
+CORRECTED_BY_RULES_21 = {
+    "hidden-loss-rules-20": (1000, 0),
+    "second-promotion-rules-19": (874, 835),
+    "split-brain-lost": (499, 348),
+    "waived-reads-rules-18": (1, 1),
+    "wiped-side": (499, 499),
+}
 REFUNDED = {"volunteers-wanted-reference": (684, 670), "closing-night-rules-15": (783, 759)}  # recorded, and today
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
@@ -67,7 +75,7 @@ MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebo
     sorted(
         {*REPLAYS, *CODES}
         - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, LATE_FENCE, WAIVED, SECOND_PROMOTION, TWO_HOLDERS}
-        - {*MENDED, *REFUNDED}
+        - {*MENDED, *REFUNDED, *CORRECTED_BY_RULES_21}
     ),
 )
 def test_released_recording_verifies(name: str) -> None:
@@ -350,7 +358,7 @@ def test_a_split_brain_that_rules_18_priced_by_side_shows_both_results(samples, 
     path.write_text(samples[SECOND_PROMOTION], encoding="ascii")
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
-    assert (document["score"], document["today"]["score"]) == (848, 874)
+    assert (document["score"], document["today"]["score"]) == (848, 835)
 
 
 @pytest.mark.slow
@@ -361,6 +369,23 @@ def test_two_holders_of_a_lock_that_rules_19_let_pass_show_both_results(samples,
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["score"], document["today"]["outcome"]) == (988, "lost")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CORRECTED_BY_RULES_21)
+def test_a_run_that_rules_21_judge_otherwise_shows_both_results_and_has_its_digest(name, tmp_path, capsys):
+    path = tmp_path / "old"
+    path.write_text(REPLAYS[name], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    recorded_score, score = CORRECTED_BY_RULES_21[name]
+    assert (document["score"], document["today"]["score"]) == (recorded_score, score)
+    assert run(["replay", CODES[name]]) == (0 if score == recorded_score else 3)  # a code claims no counts
+
+    replay = read_replay_or_code(REPLAYS[name], name)
+    with pytest.raises(Unverified) as raised:
+        verify(replay)
+    assert raised.value.today.digest == replay.claims["digest"]
 
 
 def test_released_distinction_still_loads():
