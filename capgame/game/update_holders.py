@@ -87,8 +87,8 @@ def _read_value(probe: ReplicaProbe, name: str, index: UpdateIndex, value: State
     applied = probe.applied(name, key)
     if applied is None:
         return Holding.SHOWN if is_shown else Holding.SUPERSEDED
-    if update.id not in applied:
-        return Holding.SUPERSEDED
+    if update.id not in applied:  # a replica that follows a leader skips no write
+        return Holding.MISSING if probe.may_have_discarded and reader.overwrites else Holding.SUPERSEDED
     return Holding.SHOWN if is_shown else Holding.REPLACED
 
 

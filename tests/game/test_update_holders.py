@@ -126,7 +126,7 @@ def test_a_trail_ends_in_a_loss_exactly_if_the_ledger_lost_the_update(workload):
     updates = [op for op in updates_of(run) if op.id in fates]
     trails = trace_operations(run, 0, updates, dict.fromkeys(fates, NEVER))
     losses = {op_id: trail.loss for op_id, trail in trails.items() if trail.loss}
-    assert losses or workload in (ASKED["register"], ASKED["config"], ASKED["feed"])
+    assert losses
     assert losses.keys() == {op_id for op_id, fate in fates.items() if fate is UpdateState.LOST}
     assert all(loss.nodes == ("n1",) and loss.at_us > 6 * SECOND_US for loss in losses.values())
 
