@@ -70,10 +70,7 @@ def check_against_recount(strategy, kind, number):
     if kind == "bank":  # a read at the end of the shift puts the receiving account among the final reads
         observed = play(strategy, kind, number, extra_requests=["{at: 11s, to: n2, op: balance, key: k1}"])
     fates, expected = harmed(run), recount(observed, kind)
-    if not run.result.ledger.exact:  # copies that differ only in repeats are charged for an update that all have
-        assert strategy == "crdt, type: op-unchecked"
-        assert expected.items() <= fates.items()
-        return
+    assert run.result.ledger.exact
     for op_id in fates.keys() - expected.keys():  # a removal is also lost if its item was only wiped
         op = run.service.judge.history.operations[op_id - 1]
         assert op.f in REMOVALS
@@ -108,7 +105,7 @@ def test_a_withdrawal_that_a_duplicated_message_repeats_is_not_taken_for_a_lost_
     steps = ["200ms n2 deposit k0 5", "2s n1 withdraw k0 5", "4s n2 withdraw k0 5"]
     faults = [f"{{at: {at}, repeat: copy {pair}}}" for at, pair in (("2s", "n1 -> n2"), ("2s", "n1 -> n3"))]
     run = run_script("crdt, type: op-unchecked", BANK, steps, [*faults, "{at: 4s, repeat: copy n2 -> n1}"])
-    assert (harmed(run), run.result.counts) == ({}, {"double-charge": 1})
+    assert (harmed(run), run.result.counts) == ({}, {"double-charge": 2})
 
 
 @pytest.mark.parametrize("strategy", ["crdt", "causal", "quorum, r: 1, w: 1, sloppy: off"])

@@ -96,3 +96,11 @@ def test_exactly_the_updates_that_the_final_balance_has_twice_are_charged(strate
         assert blamed(run) == [(op_id, "money-made") for op_id in repeated], seed
         repeats += len(repeated)
     assert repeats
+
+
+def test_a_message_that_only_one_replica_gets_twice_is_a_repeat_and_no_divergence():
+    duplicates = "{at: 1s, link: n1 <-> n3, duplicate: 100%}"
+    run = play("crdt, type: op-unchecked", [duplicates], [(3000, "n1", "deposit", 10), (5000, "n2", "deposit", 1)])
+    assert run.service.final_values["k0"] == {"n1": OPENING + 11, "n2": OPENING + 11, "n3": OPENING + 21}
+    assert blamed(run) == [(1, "money-made")]
+    assert (run.result.ledger.kept, run.result.ledger.exact) == (2, True)

@@ -12,9 +12,10 @@ from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, divergence_anomaly
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.records import ClusterRecords
+from capgame.game.ledger.repeats import counts_repeats, has_same_updates
 from capgame.game.ledger.sides import Sides
 from capgame.history.operation import Operation
-from capgame.workloads.copies import CopyReader
+from capgame.workloads.copies import CopyReader, SumReader
 
 
 def unreadable_updates(
@@ -65,7 +66,11 @@ def divergences(
             message = tr("judge.disputed", update=reader.describe(op), copies=differences[key])
             yield Anomaly(AnomalyKind.DIVERGED_WRITE, ending.at, key, (op.id,), tuple(compared[key]), message)
     for key, values in compared.items():
-        if key not in differences and reader.differ(values.values()):
+        if (
+            key not in differences
+            and reader.differ(values.values())
+            and not _is_charged_as_repeats(reader, records, key)
+        ):
             on_key = [op for op in ending.operations if key in reader.spec.keys(op.f, op.key, op.value)]
             if suspects := _suspects(reader, [op for op in on_key if op.id not in blamed]):
                 yield divergence_anomaly(key, values, suspects, ending.at)
@@ -102,6 +107,10 @@ def _disputed(records: ClusterRecords, key: str, nodes: Sequence[str]) -> set[in
         disputed |= set(record.missing.get(key, ())) ^ set(replicas[0].missing.get(key, ()))
         disputed |= record.lacks(key) ^ replicas[0].lacks(key)
     return disputed
+
+
+def _is_charged_as_repeats(reader: CopyReader, records: ClusterRecords, key: str) -> bool:
+    return isinstance(reader, SumReader) and has_same_updates(records, key) and counts_repeats(reader, records, key)
 
 
 def _suspects(reader: CopyReader, operations: list[Operation]) -> list[Operation]:

@@ -34,7 +34,7 @@ from capgame.game.ledger.earlier import as_earlier_divergence, hidden_surplus
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import destroyed_removals
-from capgame.game.ledger.repeats import with_reported_repeats
+from capgame.game.ledger.repeats import counts_repeats, has_same_updates, with_reported_repeats
 from capgame.game.ledger.seats import Booking, find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
 from capgame.history.operation import Operation
@@ -171,7 +171,7 @@ def _is_exact(reader: CopyReader, records: ClusterRecords) -> bool:
     if reader.overwrites and _has_unknown_copy(records) and _has_undone_updates(reader, records):
         return False
     if copies.reports:
-        return not (reader.is_sum and _differs_only_in_repeats(records))
+        return not (isinstance(reader, SumReader) and _has_uncounted_repeats(reader, records))
     if copies.may_have_discarded and _has_undone_updates(reader, records):
         return False
     # Without reports, a replica that lags looks like one that has forked.
@@ -185,15 +185,10 @@ def _has_unread_key(records: ClusterRecords) -> bool:
     return any(took_effect(op) for updates in unread for op in updates)
 
 
-def _differs_only_in_repeats(records: ClusterRecords) -> bool:
-    """Return whether the copies of a sum differ although they have the same updates. One of those is then blamed."""
-    for key, values in records.copies.values.items():
-        if len(set(values.values())) > 1:
-            ids = {op.id for op in records.updates.get(key, ())}
-            applied = {frozenset(ids & report.applied) for report in records.copies.reports[key].values()}
-            if len(applied) == 1:
-                return True
-    return False
+def _has_uncounted_repeats(reader: SumReader, records: ClusterRecords) -> bool:
+    """Return whether copies with the same updates differ, and no report says why. One update is then blamed."""
+    differing = [key for key, values in records.copies.values.items() if reader.differ(values.values())]
+    return any(has_same_updates(records, key) and not counts_repeats(reader, records, key) for key in differing)
 
 
 def _has_undone_updates(reader: CopyReader, records: ClusterRecords) -> bool:

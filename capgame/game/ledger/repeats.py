@@ -17,28 +17,23 @@ from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.records import ClusterRecords
 from capgame.history.operation import Operation
-from capgame.values.counted_set import count_in
+from capgame.values.counted_set import count_in, has_repeats
 from capgame.workloads.copies import SumReader
 
 Repeats = Mapping[tuple[int, str], int]  # by an update's id and a key: how often it was applied, if more than once
 
 
 def find_repeats(reader: SumReader, records: ClusterRecords, nodes: Collection[str]) -> Repeats:
-    """Return the updates that all these replicas have more than once. Skip a key unless its reports add up exactly."""
-    repeats = {}
+    """Return the updates that any of these replicas has more than once. A report counts only if it adds up exactly."""
+    repeats: dict[tuple[int, str], int] = {}
     for key, by_node in records.copies.reports.items():
-        updates = records.updates.get(key, ())
-        reports = {node: report.applied for node, report in by_node.items() if node in nodes}
-        if not reports:
-            continue
-        first = next(iter(reports.values()))
-        repeated = [op for op in updates if count_in(first, op.id) > 1]
-        if not repeated or not all(_adds_up(reader, records, key, node) for node in reports):
-            continue
-        for op in repeated:
-            times = min(count_in(applied, op.id) for applied in reports.values())
-            if times > 1 and reader.amount(op, key):
-                repeats[op.id, key] = times
+        for node, report in by_node.items():
+            if node not in nodes or not has_repeats(report.applied) or not _adds_up(reader, records, key, node):
+                continue
+            for op in records.updates.get(key, ()):
+                times = count_in(report.applied, op.id)
+                if times > repeats.get((op.id, key), 1) and reader.amount(op, key):
+                    repeats[op.id, key] = times
     return repeats
 
 
@@ -67,9 +62,21 @@ def with_reported_repeats(
     return [*others, *by_update.values()]
 
 
+def has_same_updates(records: ClusterRecords, key: str) -> bool:
+    """Return whether all replicas report the same updates of a key, however often each has applied them."""
+    ids = {op.id for op in records.updates.get(key, ())}
+    reports = records.copies.reports.get(key, {})
+    return len({frozenset(ids & report.applied) for report in reports.values()}) == 1
+
+
+def counts_repeats(reader: SumReader, records: ClusterRecords, key: str) -> bool:
+    """Return whether the reports account for every replica's sum, and so name all of the key's repeats."""
+    return all(_adds_up(reader, records, key, node) for node in records.copies.reports[key])
+
+
 def _adds_up(reader: SumReader, records: ClusterRecords, key: str, node: str) -> bool:
     applied = records.copies.reports[key][node].applied
-    total = sum(reader.amount(op, key) * count_in(applied, op.id) for op in records.updates[key])
+    total = sum(reader.amount(op, key) * count_in(applied, op.id) for op in records.updates.get(key, ()))
     return bool(records.copies.values[key][node] == reader.spec.initial + total)
 
 
