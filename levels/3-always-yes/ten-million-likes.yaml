@@ -140,21 +140,7 @@ plays:
       - page 4 + 0s route us n3 if atlantic
       - page 4 + 0s route us n2 if pacific
     expect: [stars is 2]
-  - name: best send-each-like
-    strategy: send-each-like
-    moves:
-      - page 1 + 0s probe n2
-      - page 1 + 2s route eu n3 if atlantic
-      - page 1 + 2s route eu n1 if suez
-      - page 1 + 2s route us n3 if america
-      - page 1 + 2s route ap n2 if pacific
-      - page 3 + 4s route us n3 if atlantic or suez or pacific
-      - page 3 + 8s route eu home if suez
-      - page 3 + 8s route us home if america
-      - page 4 + 0s route us n2 if pacific
-      - page 4 + 14.5s route us n1 if atlantic or suez or pacific
-      - page 5 + 200ms route us home if atlantic or suez or pacific
-    expect: [stars is 3]
+  - {name: best send-each-like, strategy: send-each-like, expect: [outcome is lost]}
   - {name: best raft, strategy: raft, expect: [outcome is lost]}
 lesson: {without: [route]}
 
