@@ -22,7 +22,7 @@ strategies:
   pb-sync: {is: primary-backup, primary: n1, replication: sync, plan-fence: on}
   pb-auto: {is: primary-backup, primary: n1, replication: async, failover: auto}  # a robot promotes
 
-workload: {kind: register, keys: fresh, reads: 30%}  # no order hides behind the next one
+workload: {kind: register, keys: fresh, reads: 30%}
 deadline: 64ms
 duration: 55s
 seed: SALE

@@ -22,7 +22,7 @@ strategies:
   pb-async: {is: primary-backup, primary: n1, replication: async, reads: nearest}
   pb-sync: {is: primary-backup, primary: n1, replication: sync, reads: nearest}
 
-workload: {kind: register, keys: fresh, reads: 70%}  # with few keys a lost price hides behind the next one
+workload: {kind: register, keys: fresh, reads: 70%}
 deadline: {read: 200ms, write: 400ms}
 duration: 76s
 seed: MANGO

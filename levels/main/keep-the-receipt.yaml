@@ -21,7 +21,7 @@ strategies:
   semi-sync: {is: primary-backup, primary: n1, replication: semi-sync}
   sync: {is: primary-backup, primary: n1, replication: sync}
 
-workload: {kind: register, keys: fresh, reads: 20%}  # with few keys, a lost write would hide behind the next one
+workload: {kind: register, keys: fresh, reads: 20%}
 deadline: 400ms
 duration: 32s
 seed: TOAST

@@ -23,7 +23,7 @@ strategies:
   crdt: {gossip: 100ms}
 plan: {knobs: [w, r]}
 
-workload: {kind: register, keys: fresh, reads: 30%}  # with few keys, a lost write would hide behind the next one
+workload: {kind: register, keys: fresh, reads: 30%}
 deadline: 400ms
 duration: 36s
 seed: WAVE

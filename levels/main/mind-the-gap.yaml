@@ -23,7 +23,7 @@ strategies:
   primary-backup: {primary: n1}
   crdt: {gossip: 15s}
 
-workload: {kind: register, keys: fresh, reads: 30%}  # with few keys, a lost write would hide behind the next one
+workload: {kind: register, keys: fresh, reads: 30%}
 deadline: 120ms
 duration: 44s
 seed: TRAM
