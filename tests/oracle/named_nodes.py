@@ -21,7 +21,6 @@ class WrongAnswers:
         self.service = Truth(self.session).service(item.product)
         self.history = self.service.judge.history.operations
         self.explained = [self.history[number - 1] for number in item.explanation.operations]
-        self.cited = {number for anomaly in item.anomalies for number in anomaly.operations}
         is_answer = [op.f in READ_OPERATIONS or bool(op.no) for op in self.explained]
         # An update may be lost at any time, but an answer is wrong when it is given.
         self.until_us = max(op.ended for op in self.explained) if all(is_answer) else sys.maxsize
@@ -51,13 +50,19 @@ def _took_over_without_updates(reason, answers):
 
 
 def _lacked_update(answers, node, acknowledger, at):
-    """An update that arrives out of order is dropped, so one that the charges cite may have arrived in the end."""
     received = answers.watched.writes_received(answers.product, node, at - LOOK_EVERY_US)
     updates = [op for op in answers.acknowledged_by(acknowledger) if op.at < at]
     if any(op.id not in received for op in updates):
         return True
-    cited = [op for op in updates if op.id in answers.cited]
-    return any(op.id not in answers.watched.writes_received(answers.product, node, op.ended) for op in cited)
+    # An update that arrives out of order is dropped, which shows only in the length of the log.
+    moments = [moment for _, moment in answers.watched.moments(answers.product, 0, at - 1)]
+    return bool(updates) and _log_length(moments, node) < _log_length(moments, acknowledger)
+
+
+def _log_length(moments, node):
+    """Return the length of a node's log when it was last seen running."""
+    statuses = [moment.machines[node].status for moment in moments if moment.machines[node].status]
+    return statuses[-1].newest
 
 
 def _kept_acknowledging(reason, answers):

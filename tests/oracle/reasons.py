@@ -99,8 +99,10 @@ def _links_and_leaders(obstacle, requests):
                 yield "some node led"
         case ObstacleKind.LEADER_CHANGES:
             since_us = requests.explained[0].at - RECENT_US
-            if sum(at >= since_us for at, _ in requests.watched.takeovers(requests.product)[1:]) < 2:
-                yield "the leader changed once at most"
+            looks = requests.watched.moments(requests.product, since_us, requests.explained[-1].at + RECENT_US)
+            machines = [machine for _, moment in looks for machine in moment.machines.values()]
+            if len({machine.status.epoch for machine in machines if _leads(machine)}) < 2:
+                yield "there was only one leader"
 
 
 def _troubled(obstacle, node, trouble, requests):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from dataclasses import fields, is_dataclass
+from itertools import groupby
 from typing import NamedTuple
 
 from capgame.sim.requests import Write
@@ -54,7 +55,7 @@ class WatchedNight:
         return [(at, self._truth.at(at, product)) for at in self._times[first:last]]
 
     def takeovers(self, product):
-        """Return (time, node) for each look at which a node led in an epoch in which nobody had led before."""
+        """Return (time, node) for each look at which another node led, in an epoch in which nobody had before."""
         takeovers = []
         newest_epoch = -1
         for at, moment in self.moments(product, 0, self.end_us):
@@ -62,7 +63,7 @@ class WatchedNight:
                 if machine.status and machine.status.leads and machine.status.epoch > newest_epoch:
                     newest_epoch = machine.status.epoch
                     takeovers.append((at, name))
-        return takeovers
+        return [next(reign) for _, reign in groupby(takeovers, key=lambda takeover: takeover[1])]
 
     def writes_received(self, product, node, until_us):
         """Return the identities of the writes that other replicas had sent to a node, and that had arrived by then."""
@@ -75,7 +76,10 @@ class WatchedNight:
 
     def _taken_in(self, product, flight):
         [(_, moment), *_] = self.moments(product, flight.arrives_us, flight.arrives_us)
-        return [write.identity for write in _writes_in(flight.body)] if moment.machines[flight.target].running else []
+        was_cut_on_its_way = (flight.source, flight.target) in moment.down_links
+        if was_cut_on_its_way or not moment.machines[flight.target].running:
+            return []
+        return [write.identity for write in _writes_in(flight.body)]
 
 
 def _writes_in(body):

@@ -46,7 +46,8 @@ VARIED_RUNS = (
     "nothing-is-broken", "not-for-the-boss", "one-cart-two-phones", "scan-now-ask-later", "anybody-home", "payday",
     "go-on-without-me", "serializable-they-said", "still-in-charge", "gone-after-a-reboot", "week",
 )  # fmt: skip
-BORDERLINE_LEVELS = (50, 208, 350)  # generated: two that are near chance, and a harmless wipe
+# Generated: two that are near chance, a harmless wipe, a one-way cut, and retries during a cut.
+BORDERLINE_LEVELS = (50, 208, 350, 21, 72)
 ONE_CULPRIT = """
 capgame: 1
 id: one-culprit

@@ -12,14 +12,14 @@ from capgame.analyses.account.comparison import CHANCE_COUNT
 from capgame.analyses.account.evidence import RunEvidence
 from capgame.analyses.account.failovers import find_failover
 from capgame.analyses.account.findings import POOLED_PART, Finding, calm_until_us
-from capgame.analyses.account.harms import Harm, total_cost, total_share
+from capgame.analyses.account.harms import Harm, decided_by, total_cost, total_share
 from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.analyses.account.recording import Recording
 from capgame.analyses.account.theorem import is_due_to_theorem
 from capgame.analyses.account.wrong_answers import explain_wrong_answers
 from capgame.game.results.takeovers import list_takeovers
 from capgame.moves import MoveKind
-from capgame.strategies.mechanisms import LOSSES
+from capgame.strategies.mechanisms import LOSSES, REPEATED_RETRY
 
 
 class AccountBuilder:
@@ -114,7 +114,8 @@ class AccountBuilder:
         item = replace(item, explanation=self._explain(item, finding))
         if item.basis is not Basis.STRATEGY and not _is_from_forced_leader(item):
             takeovers = list_takeovers(self._recording.session, service, shift.stop)
-            tonight = [change for change in takeovers if change.at_us in shift]
+            until_us = _done_by(item, harms)
+            tonight = [change for change in takeovers if change.at_us in shift and change.at_us <= until_us]
             is_too_far = isinstance(item.reason, reasons.TooFar)
             item = replace(item, failover=find_failover(harms, item.causes, tonight, service, is_too_far=is_too_far))
         return replace(item, needs_partition=is_due_to_theorem(item, harms, self._recording.session, service))
@@ -164,6 +165,13 @@ def _may_be_chance(finding: Finding, of_meter: Sequence[Finding]) -> bool:
 
 def _breaks_contract(finding: Finding) -> bool:
     return any(harm.broken_contracts for harm in finding.harms)
+
+
+def _done_by(item: Item, harms: Sequence[Harm]) -> int:
+    """Return the time after which nothing can have added to an item. A retry does its harm before its request ends."""
+    if isinstance(item.reason, reasons.MechanismSeen) and item.reason.name == REPEATED_RETRY.name:
+        return max(harm.operation.ended or harm.decided_us for harm in harms)
+    return decided_by(harms)
 
 
 def _is_from_forced_leader(item: Item) -> bool:

@@ -16,6 +16,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Container, Iterator, Mapping
 from functools import cached_property
+from itertools import groupby
 
 from capgame.analyses.account.fallbacks import find_fallbacks
 from capgame.analyses.account.harms import AFTER_SETTLING, is_only_unordered
@@ -45,7 +46,7 @@ class RunEvidence:
         self.nemesis = session.nemesis
         self.operations = self.service.judge.history.operations
         self.is_sum = self.service.workload.reader.is_sum
-        self.promotions = [(leadership.at, leadership.node) for leadership in self.service.cluster.takeovers]
+        self.promotions = _changes_of_leader(service)
         self.disk_losses = disk_losses(session.nemesis)
         self.dirty_reads = find_dirty_reads(self.service)
         self.fallbacks = find_fallbacks(self.service.cluster)
@@ -131,8 +132,20 @@ class RunEvidence:
             for op in operations:
                 if sighting := self._by_identity.get((state, op.id)) or self._sighting_without_identity(state, op):
                     yield sighting
-        if scope is Scope.KEY or (scope is Scope.WRITE and self.is_sum):
+        if scope is Scope.KEY:
             yield from self._by_key[state, anomaly.key]
+        elif scope is Scope.WRITE and self._hides_update(anomaly):
+            yield from filter(self._was_acknowledged, self._by_key[state, anomaly.key])
+
+    def _hides_update(self, anomaly: Anomaly) -> bool:
+        """Return whether an anomaly of a sum leaves open which update is missing. An exact ledger names a lost one."""
+        is_named_loss = anomaly.kind in LOSSES and self.involved(anomaly)[0].f not in READ_OPERATIONS
+        return self.is_sum and not (is_named_loss and self.service.judge.ledger.exact)
+
+    def _was_acknowledged(self, sighting: Sighting) -> bool:
+        """Return whether the sighted update's customer got the acknowledgement, without which nobody can miss it."""
+        number = self.service.cluster.evidence.operation_id(sighting.identity)
+        return not 0 < number <= len(self.operations) or self.operations[number - 1].completion is OK
 
     def count(self, state: RareState, key: str) -> int:
         """Return how often a state was sighted on a key."""
@@ -153,6 +166,12 @@ class RunEvidence:
         """Return whether lag alone cannot make a read stale."""
         strategy, knobs = self.service.config.strategy, self.knobs_at(at)
         return strategy.claim(knobs, self.service.cluster.sequential) in ("linearizable", "regular")
+
+
+def _changes_of_leader(service: Service) -> list[tuple[int, str]]:
+    """Return the first leader and each other that took over, by time. A leader may restart in a new epoch."""
+    reigns = groupby(service.cluster.takeovers, key=lambda takeover: takeover.node)
+    return [(next(takeovers).at, node) for node, takeovers in reigns]
 
 
 def _observed(mechanism: Mechanism, op: Operation, **details: object) -> Sighting:
@@ -178,15 +197,19 @@ def _superseded_read_with_drift(evidence: RunEvidence, mechanism: Mechanism, ano
 
 
 def _promoted_without_write(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
-    """Find the promotion of a node that lacked an acknowledged write, unless its disk lost data in between."""
+    """Find the promotion of a node that lacked an acknowledged write, unless it lost data itself in between."""
     sighting = evidence.reported(mechanism, anomaly)
-    if sighting is None:
+    if sighting is None or (sighting.at, sighting.node) not in evidence.promotions:
         return None
     acknowledged_us = sighting.details["at_us"]
     assert isinstance(acknowledged_us, int)
     for loss in evidence.disk_losses:
         if loss.node == sighting.node and acknowledged_us <= loss.at <= sighting.at:
             return None  # the write may have reached the new primary, and then been lost with its disk
+    if evidence.knobs_at(sighting.at).get("persistence") == "snapshot":
+        crashes = [active.began for active in evidence.nemesis.begun if sighting.node in active.crashed_nodes]
+        if any(acknowledged_us <= at <= sighting.at for at in crashes):
+            return None  # or with its memory
     return sighting
 
 

@@ -7,12 +7,13 @@ no majority in a partition, so there it is enough that either of them could have
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Sequence
 
 from capgame.analyses.account import reasons
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.harms import Harm
-from capgame.analyses.account.items import Item
+from capgame.analyses.account.items import Item, Meter
 from capgame.analyses.account.obstacles import ObstacleKind
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.availability import availability_bounds
@@ -20,7 +21,7 @@ from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK
-from capgame.strategies.mechanisms import FAILED_WRITES
+from capgame.strategies.mechanisms import FAILED_WRITES, REPEATED_RETRY
 
 PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEERS)
 # A replica was within reach of such a request, and a majority was not.
@@ -37,19 +38,19 @@ def is_due_to_theorem(item: Item, harms: Sequence[Harm], session: Session, servi
     served_consistently = bounds.one_history if bounds.majority is None else bounds.majority
     if served_consistently == bounds.any_replica:
         return False
-    bound_by_id = {op.id: bound for op, bound in zip(offered, bounds.lowest, strict=True)}
-    forced = [harm for harm in harms if _is_forced(harm, bound_by_id.get(harm.operation.id))]
+    cut_off = [op for op, bound in zip(offered, bounds.lowest, strict=True) if bound in CUT_OFF_BOUNDS]
+    if item.meter is Meter.UPTIME:
+        unanswered_ids = {op.id for op in cut_off if op.completion is not OK}  # late answers don't count
+        forced = [harm for harm in harms if harm.operation.id in unanswered_ids]
+    else:  # while one side is cut off, the other misses its updates too
+        periods = {_network_period(session, op.at) for op in cut_off}
+        forced = [harm for harm in harms if _network_period(session, harm.key.sent_us) in periods]
     return 2 * len(forced) > len(harms)
 
 
-def _is_forced(harm: Harm, bound: AvailabilityBound | None) -> bool:
-    """Return whether a harm is the price of answering or refusing in a partition. `bound` is None outside the cuts."""
-    if bound is None:
-        return False
-    if harm.anomaly:
-        return True
-    is_late = harm.operation.completion is OK
-    return not is_late and bound in CUT_OFF_BOUNDS
+def _network_period(session: Session, at_us: int) -> int:
+    """Return a number that is equal for two times if no link or machine changed between them."""
+    return bisect_right(session.nemesis.changes, at_us, key=lambda change: change.at)
 
 
 def _needed_cuts(item: Item) -> list[FaultCause]:
@@ -72,5 +73,5 @@ def _is_outside_theorem(item: Item) -> bool:
         return True
     if isinstance(reason, reasons.Blocked):
         return reason.obstacle.kind not in PARTITION_OBSTACLES  # such as an election, or a customer's own link
-    # With failed writes the strategy refused, and was wrong all the same.
-    return isinstance(reason, reasons.MechanismSeen) and reason.name == FAILED_WRITES.name
+    # With failed writes the strategy refused, and was wrong all the same. Any lost reply can make a client retry.
+    return isinstance(reason, reasons.MechanismSeen) and reason.name in (FAILED_WRITES.name, REPEATED_RETRY.name)

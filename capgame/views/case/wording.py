@@ -17,7 +17,7 @@ from capgame.i18n import capitalize, level_words, region_name, tr, tr_prose, tr_
 from capgame.levels.inflection import is_name, looks_plural, without_determiner
 from capgame.values import sequential as spec
 from capgame.values.sequential import READ_OPERATIONS, State
-from capgame.views.case.selection import UNDONE_UPDATE_KINDS, Case, is_overtaken_list
+from capgame.views.case.selection import Case, is_overtaken_list
 from capgame.views.case.sides import Side
 from capgame.views.replica_pair import ReplicaBox
 from capgame.views.wording.values import currency_sign, displayed_number, format_feed, format_value, value_subject
@@ -117,7 +117,7 @@ class CaseWording:
         """Return the id of the message that says what was wrong."""
         if anomaly.kind not in tuple(AnomalyKind):  # a user's checker may have kinds of its own
             return "case.wrong-answer"
-        if is_only_unordered(anomaly) or not _suits_operation(anomaly.kind, self._case.focus):
+        if is_only_unordered(anomaly):
             return "case.wrong-answer"
         if is_lost_after_diverging(anomaly):
             return "case.wrong-lost-write"
@@ -238,8 +238,11 @@ class BankWording(CaseWording):
         return ReplicaBox(title, balance, currency_sign("bank"), self.thing(self._case.focus))
 
     def _conclusion_id(self, anomaly: Anomaly) -> str:
-        if anomaly.kind is AnomalyKind.OVERDRAFT and self._case.focus.f not in READ_OPERATIONS:
+        is_read = self._case.focus.f in READ_OPERATIONS
+        if anomaly.kind is AnomalyKind.OVERDRAFT and not is_read:
             return "case.bank-wrong-overdraft"
+        if anomaly.kind in (AnomalyKind.MONEY_MADE, AnomalyKind.MONEY_LOST) and is_read:  # it booked nothing
+            return "case.wrong-answer"
         return super()._conclusion_id(anomaly)
 
     def _argument(self, op: Operation) -> str:
@@ -426,11 +429,6 @@ def wording_for(service: Service, case: Case) -> CaseWording:
     if workload.demand.parameters[workload.words.keys] is None:
         return RecordWording(service, case)
     return WORDINGS.get(type(workload.sequential), PlainWording)(service, case)
-
-
-def _suits_operation(kind: AnomalyKind, op: Operation) -> bool:
-    """Return whether a kind's conclusion is true of an operation. That of a loss says that an update was confirmed."""
-    return op.f not in READ_OPERATIONS or kind not in UNDONE_UPDATE_KINDS
 
 
 def _presence_box(title: str, thing: str, *, is_present: bool, caption: str = "") -> ReplicaBox:
