@@ -167,3 +167,11 @@ def test_a_reason_that_names_one_node_explains_only_the_answers_of_that_node():
     (item,) = items
     assert {operations[number - 1].node for number in item.operations} == {"n2", "n3"}
     assert {operations[number - 1].node for number in item.explanation.operations} == {item.reason.nodes[0]}
+
+
+def test_an_answer_that_only_the_final_search_refutes_is_not_called_stale():
+    level = case("unordered")
+    run = run_level(level)
+    (view,) = views_of(run)
+    assert (view.heading, view.why) == ("1 wrong answer: n2 cut off from n1 at 0:01", "")
+    assert "the other requests rule out" in describe_first_case(level, run.result, view.item)

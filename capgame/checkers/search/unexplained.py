@@ -16,13 +16,13 @@ from __future__ import annotations
 import sys
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import NEVER, further_attempts
 from capgame.checkers.messages import phrases
-from capgame.checkers.messages.timed_text import tr
+from capgame.checkers.messages.timed_text import disambiguate_times, tr
 from capgame.checkers.search.calls import SearchCall, calls_known_at
 from capgame.checkers.search.order_search import ILLEGAL, OrderSearch, StepFunction
 from capgame.checkers.verdict import Verdict
@@ -268,5 +268,7 @@ def _joined_groups(calls: Sequence[SearchCall]) -> list[list[SearchCall]]:
 
 
 def _anomaly(op: Operation, context: phrases.NodeContext) -> Anomaly:
-    text = phrases.although(phrases.describe_answer(op), tr("judge.no-common-order"))
-    return make_anomaly(AnomalyKind.STALE_READ, phrases.with_node_context(text, op, context), op)
+    answer = phrases.describe_answer(op)
+    text = phrases.although(answer, tr("judge.no-common-order"))
+    anomaly = make_anomaly(AnomalyKind.STALE_READ, phrases.with_node_context(text, op, context), op)
+    return replace(anomaly, answer=disambiguate_times(answer))

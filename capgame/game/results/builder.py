@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.attribution import DiskLoss, disk_losses
+from capgame.game.availability import availability_bounds
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.results.schema import (
@@ -25,15 +26,13 @@ from capgame.game.results.schema import (
     worst_product_index,
 )
 from capgame.game.results.takeovers import list_takeovers
-from capgame.game.scoring.bounds import AvailabilityBounds, OfferedOperation, compute_bounds
+from capgame.game.scoring.bounds import AvailabilityBounds
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, ErrorBudget, to_json_number
 from capgame.game.scoring.judge import MISSING_DATA_KINDS, Charge
 from capgame.game.scoring.meters import OperationCounts
-from capgame.game.scoring.reachability import NetworkSegment
 from capgame.game.scoring.refusals import group_refusals
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.moves import MoveStatus
 from capgame.values.units import SECOND_US, WHOLE_PPM
 
@@ -90,7 +89,7 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
     judge = service.judge
     tally = judge.meters.tally
     offered = judge.offered
-    bounds = _availability_bounds(session, service, offered)
+    bounds = availability_bounds(session, service, offered)
     return ProductResult(
         name=service.name,
         offer=config.offer.name,
@@ -206,29 +205,3 @@ def _timeline_row(row: OperationCounts) -> TimelineRow:
     return TimelineRow(
         row.second, row.offered, row.in_time, row.late, row.refused, row.unanswered, row.wrong, waived=row.waived
     )
-
-
-def _availability_bounds(
-    session: Session, service: Service, offered: Sequence[OfferedOperation | Operation]
-) -> AvailabilityBounds:
-    if job_us := service.workload.hold_us:  # the time spent on the job itself is not available for the network
-        offered = [OfferedOperation(op.at, op.group, op.f, op.deadline_us - job_us) for op in offered]
-    geography = service.cluster.geography
-    resource = geography.resource[:1] if service.worker_groups else ()  # only lock workers use the resource
-    return compute_bounds(
-        _network_segments(session, service), offered, service.cluster.members, geography.witnesses, resource
-    )
-
-
-def _network_segments(session: Session, service: Service) -> list[NetworkSegment]:
-    """Split the shift at every change of reachability."""
-    links, members = service.cluster.network.links, service.cluster.members
-    changes = [change for change in session.nemesis.changes if change.at < session.duration]
-    segments = []
-    for index, change in enumerate(changes):
-        ends = changes[index + 1].at if index + 1 < len(changes) else session.duration
-        live = tuple(name for name in members if name not in change.stopped)
-        stopped = frozenset(change.stopped)
-        up = {pair: link.fastest_us for pair, link in links.items() if not (pair in change.down or stopped & {*pair})}
-        segments.append(NetworkSegment(change.at, ends, live, up, change.wiped))
-    return segments
