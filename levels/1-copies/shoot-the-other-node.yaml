@@ -62,7 +62,7 @@ plays:
     expect: [outcome is won, stars < 3, "page 3 + 8s served(hall, 2s) is 0%"]
   - name: reference
     strategy: pb-async
-    moves: [page 1 + 4s promote n1, page 1 + 5s tune witness-vote on]
+    moves: [page 1 + 3s promote n1, page 1 + 4s tune witness-vote on]
     expect: [stars is 3, page 2 + 8s primary is n1, page 3 + 8s primary is n2]
   - name: best known
     strategy: pb-async
