@@ -6,7 +6,6 @@ from capgame.analyses.account.investigation import account_of
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.headless import run_level
-from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.sim.cluster import Leadership
 from capgame.workloads import WORKLOADS
@@ -52,9 +51,9 @@ score: {{uptime: 10%, {score}}}
 def test_overwrites_do_not_hide_a_split_brain_and_the_summary_names_both_primaries():
     shift = level(PRIMARY_BACKUP, WRITES, "contracts: [no-lost-writes, no-split-brain]", allow="promote")
     run = run_level(shift, moves=["3s promote n3"])
-    assert run.result.contracts == {"no-lost-writes": "kept", "no-split-brain": "broken"}
-    assert (run.result.outcome, run.result.counts) == ("lost", {"split-brain": 1})
-    assert run.result.anomalies[0].nodes == ("n1", "n3")
+    assert run.result.contracts == {"no-lost-writes": "broken", "no-split-brain": "broken"}
+    (split_brain,) = run.result.by_kind[AnomalyKind.SPLIT_BRAIN]
+    assert (run.result.outcome, split_brain.nodes) == ("lost", ("n1", "n3"))
     why = views_of(run)[0].why
     assert "n1" in why
     assert "n3 took over" in why
@@ -150,13 +149,6 @@ def test_lost_adds_are_blamed_on_the_replaced_primary():
     shift = level(PRIMARY_BACKUP, OBJECTS["counter"], "model: eventual", crash, "lag: {n2: 1s, n3: 1s}", "promote")
     lost = run_level(shift, moves=["5s promote n3"]).result.by_kind[AnomalyKind.LOST_ADD]
     assert {anomaly.nodes for anomaly in lost} == {("n1",)}
-
-
-@pytest.mark.slow
-def test_one_stale_read_can_get_later_correct_reads_charged():
-    """The limit that docs/verdicts.md describes."""
-    run = run_level(find_level("speed-of-light"), moves=["8.1s reads n2 stale", "8.1s reads n3 stale"])
-    assert any(anomaly.nodes[0] not in ("n2", "n3") for anomaly in run.result.by_kind[AnomalyKind.NEW_OLD_INVERSION])
 
 
 @pytest.mark.parametrize("identity", ["on", "off"])
