@@ -15,6 +15,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import NO_SPLIT_BRAIN
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
+from capgame.game.ledger.discards import find_half_discarded
 from capgame.game.ledger.earlier import EarlierHarms, Surplus
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import ClusterRecords
@@ -28,7 +29,6 @@ from capgame.game.scoring.prices import price_of
 from capgame.history.operation import Operation
 from capgame.nemesis.kinds import WIPE
 from capgame.values.move_kind import MoveKind
-from capgame.workloads.copies import SumReader
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
@@ -150,11 +150,12 @@ class HarmLog:
                 self._note_surplus(records)
             for node in records.replicas:  # among sums that differ, a repeat can pass for a disputed update
                 self._note_surplus(self._snapshots.records(node))
-        if isinstance(self._reader, SumReader):
-            for node in records.replicas:
-                self.harms.repeats.update(find_repeats(self._reader, records, [node]))
+        for repeat, times in find_repeats(self._reader, records, records.replicas).items():
+            self.harms.repeats[repeat] = max(times, self.harms.repeats.get(repeat, 0))
         if self._concerns.removals:
             update_open_removals(self.harms.removals, self._reader, records)
+            if takeovers := self._service.cluster.takeovers:
+                self.harms.discarded |= find_half_discarded(records, takeovers[-1].node)
         return records
 
     def _note_divergence(self, records: ClusterRecords) -> None:

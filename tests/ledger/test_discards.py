@@ -10,17 +10,19 @@ from capgame.strategies.primary_backup import PrimaryBackup
 from tests.support.ledger_cases import case_level, fates, play
 
 PROMOTE = "4s promote n2"
+WIPE = ("15s replace n1", "15s replace n2")
 FIRST = "{at: 2s, to: n1, op: write, key: x, value: 1}"
 SECOND = "{at: 8s, to: n2, op: write, key: x, value: 2}"
 CART = "kind: cart, carts: 1, add: 100%"
 
 
-def play_requests(workload, *requests):
+def play_requests(workload, *requests, late_moves=()):
     """Each request is a time, a node, an operation and its argument."""
     key = {"feed": "u0", "tickets": "e0"}.get(workload.split()[1].rstrip(","), "k0")
     entries = [f"{{at: {at}, to: {node}, op: {f}, key: {key}, value: {value}}}" for at, node, f, value in requests]
     script = (f"{FIRST}\n  - {SECOND}", "\n  - ".join(entries))
-    return play("hidden-loss", PROMOTE, workload=("kind: register", workload), requests=script)
+    changes = {"allow": ("allow: [promote]", "budget: 20, allow: [promote, replace]"), "length": ("15s", "30s")}
+    return play("hidden-loss", PROMOTE, *late_moves, workload=("kind: register", workload), requests=script, **changes)
 
 
 def blamed(run):
@@ -89,13 +91,16 @@ def test_a_discarded_post_is_lost_although_a_later_post_hides_it():
     assert blamed(run) == [(1, "lost-write")]
 
 
-def test_a_discarded_add_is_lost_although_the_customer_removes_the_item_later():
-    run = play_requests(CART, ("2s", "n1", "add", 1), ("8s", "n2", "remove", 1))
+@pytest.mark.parametrize("late_moves", [(), WIPE], ids=["kept", "wiped"])
+def test_a_discarded_add_is_lost_although_the_customer_removes_the_item_later(late_moves):
+    run = play_requests(CART, ("2s", "n1", "add", 1), ("8s", "n2", "remove", 1), late_moves=late_moves)
     assert blamed(run) == [(1, "lost-add")]
 
 
-def test_a_discarded_removal_is_lost_although_the_customer_removes_the_item_again():
-    run = play_requests(CART, ("0.5s", "n1", "add", 1), ("2s", "n1", "remove", 1), ("8s", "n2", "remove", 1))
+@pytest.mark.parametrize("late_moves", [(), WIPE], ids=["kept", "wiped"])
+def test_a_discarded_removal_is_lost_although_the_customer_removes_the_item_again(late_moves):
+    requests = [("0.5s", "n1", "add", 1), ("2s", "n1", "remove", 1), ("8s", "n2", "remove", 1)]
+    run = play_requests(CART, *requests, late_moves=late_moves)
     assert blamed(run) == [(2, "resurrected-item")]
 
 

@@ -18,6 +18,7 @@ from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.sides import Sides
 from capgame.history.operation import Operation
+from capgame.values.sequential import State
 from capgame.workloads.copies import CopyReader, UpdateReport
 
 
@@ -35,8 +36,26 @@ def find_discarded(reader: CopyReader, records: ClusterRecords, nodes: Collectio
         updates = records.updates.get(key, ())
         absent = [op for op in updates if took_effect(op) and not _is_stored(op, reports)]
         if absent and not reader.overwrites:
-            absent = _without_undone(reader, absent, updates, reports)
+            undone = _undone_elements(reader, absent, updates, reports)
+            absent = [op for op in absent if op.value not in undone or op.id in records.copies.earlier.discarded]
         yield from absent
+
+
+def find_half_discarded(records: ClusterRecords, leader: str) -> set[int]:
+    """Return the ids of a set's acknowledged updates that the leader lacks, although it has another of their element.
+
+    If a wipe later takes that other update too, the two were still not discarded together.
+    """
+    ids = set()
+    for key, by_node in records.copies.reports.items():
+        if leader not in by_node:
+            continue
+        report = by_node[leader]
+        elements = {op.value for op in records.updates[key] if report.includes(op.id)}
+        for op in records.updates[key]:
+            if took_effect(op) and op.value in elements and not report.includes(op.id):
+                ids.add(op.id)
+    return ids
 
 
 def discarded_updates(
@@ -52,16 +71,16 @@ def _is_stored(update: Operation, reports: Sequence[UpdateReport]) -> bool:
     return any(report.includes(update.id) for report in reports)
 
 
-def _without_undone(
+def _undone_elements(
     reader: CopyReader, absent: Sequence[Operation], updates: Sequence[Operation], reports: Sequence[UpdateReport]
-) -> list[Operation]:
-    """Leave out each add of a set that is absent together with its removal, such as a sale that was refunded.
+) -> set[State]:
+    """Return the elements of a set whose add is absent together with its removal, such as a sale that was refunded.
 
     The two undo each other, so nobody is missing an item, and no item has come back.
     """
     added = {op.value for op in updates if not reader.removes(op) and _is_stored(op, reports)}
     removed = {op.value for op in absent if reader.removes(op)}
-    return [op for op in absent if op.value in added or op.value not in removed]
+    return removed - added
 
 
 def _discard_anomaly(reader: CopyReader, update: Operation, ending: FinalState) -> Anomaly:

@@ -51,6 +51,7 @@ class EarlierHarms:
     diverged: set[int] = field(default_factory=set)  # only some sides of a lasting fork had them
     rivalled: set[int] = field(default_factory=set)  # the writes of either side of a split brain
     surplus: dict[tuple[str, AnomalyKind], list[Surplus]] = field(default_factory=dict)  # by key and kind
+    discarded: set[int] = field(default_factory=set)  # a leader lacked them, and had another update of their item
     repeats: dict[tuple[int, str], int] = field(default_factory=dict)  # by id and key: how often one copy had it
     removals: dict[int, OpenRemoval] = field(default_factory=dict)
     erased: dict[str, set[int]] = field(default_factory=dict)  # by key: a sum's updates when every disk was wiped
