@@ -23,9 +23,13 @@ class FinalState(NamedTuple):
     at: int = 0
     context: phrases.NodeContext = phrases.no_context
 
+    def operation(self, op_id: int) -> Operation:
+        """Return an operation of a simulated run, whose ids count from 1."""
+        return self.operations[op_id - 1]
+
     def blamed_by(self, anomaly: Anomaly) -> Operation:
         """Return the operation that an anomaly of a simulated run blames."""
-        return self.operations[anomaly.operations[0] - 1]
+        return self.operation(anomaly.operations[0])
 
 
 def superseding_promotion(write: Operation, promotions: Promotions) -> tuple[int, str] | None:

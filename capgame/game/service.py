@@ -48,7 +48,7 @@ from capgame.sim.workers import LockWorkers
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.locks import TTL
 from capgame.strategies.resource import ProtectedResource
-from capgame.strategies.strategy import NodeStatus
+from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import CAS
 from capgame.values.units import WHOLE_PPM
@@ -95,7 +95,7 @@ class Service:
         )
         self.cluster.stocks = self.workload.stocks
         self.cluster.write_order = self.workload.write_order
-        if self.workload.reader.is_sum and config.strategy.inspector_class.shows_all_data:  # as built-in ones do
+        if self.workload.reader.is_sum and _records_attempts(config.strategy):
             self.workload.applied_attempts = AppliedAttempts()
             self.cluster.evidence.applied_attempts = self.workload.applied_attempts
         self.cluster.clients_retry = self.level.workload.retry > 0
@@ -366,3 +366,8 @@ class Service:
         """Return whether the links between a client group and a node are up in both directions."""
         links, client = self.cluster.network.links, client_endpoint(group)
         return not links[client, node].down and not links[node, client].down
+
+
+def _records_attempts(strategy: type[Strategy]) -> bool:
+    """A subclass that gives a report of its own keeps its data elsewhere, and so doesn't record what its base would."""
+    return strategy.inspector_class.records_attempts and strategy.reported_updates is Strategy.reported_updates

@@ -60,6 +60,7 @@ class ReplicaInspector:
 
     merges_updates = False  # whether replicas that meet keep the updates of both
     shows_all_data = False  # whether an update that is in no copy, log, hint or stopped disk is nowhere else either
+    records_attempts = False  # whether each update that takes effect is passed to `Evidence.note_applied`
     reads_from_quorum = False  # whether a read sees a write because their acknowledgements have a node in common
     polls_copies = False  # whether None from `copy_of` means "not read yet" rather than "never arrived"
     message_kinds: ClassVar[MessageKinds] = {}  # by type: a kind, or a function from the message to its kind
@@ -259,6 +260,7 @@ class LogInspector(ReplicaInspector):
     """For protocols that apply one log to a `StateMachine`."""
 
     shows_all_data = True
+    records_attempts = True
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)

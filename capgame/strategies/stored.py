@@ -8,6 +8,7 @@ from typing import NamedTuple
 from capgame.sim.disk import Disk
 from capgame.sim.node import Node
 from capgame.sim.requests import Write
+from capgame.strategies.state_machine import StateMachine
 from capgame.values.log import LogEntry, TermLog
 from capgame.values.vector import Dot, VersionVector
 
@@ -85,8 +86,8 @@ def open_log(node: Node) -> TermLog:
     return TermLog(node.disk.log("log"), start, start_term, on_cut=note_truncation)
 
 
-def record_applied(node: Node, log: TermLog, after: int, upto: int) -> None:
-    """Record, for the checkers, that the node applies the entries from `after` + 1 to `upto`."""
+def record_applied(node: Node, log: TermLog, machine: StateMachine, after: int, upto: int) -> None:
+    """Record, for the checkers, that the node has given `machine` the entries from `after` + 1 to `upto`."""
     order = node.cluster.write_order
     evidence = node.cluster.evidence
     if order is None and not evidence.attempts:
@@ -94,7 +95,9 @@ def record_applied(node: Node, log: TermLog, after: int, upto: int) -> None:
     for index, entry in enumerate(log.after(after, upto - after), after + 1):
         if type(entry.command) is not Write:
             continue
-        evidence.note_applied(entry.command.identity)
+        identity = entry.command.identity
+        if identity in evidence.attempts and not machine.answers[identity].no:
+            evidence.note_applied(identity)
         if order is not None:
             order.record(log, index, entry.command, node.cluster.timeline.now)
 

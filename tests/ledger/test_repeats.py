@@ -4,8 +4,11 @@ import random
 
 import pytest
 
+import capgame
 from capgame.game.headless import run_level
 from capgame.levels.parser import parse_level
+from capgame.strategies import Ok, Read, Write, on
+from capgame.strategies.crdt import Crdt
 from tests.support.sampling import soak_size
 
 OPENING = 900
@@ -14,17 +17,21 @@ STRATEGIES = ["raft, leader: n1", "chain", "primary-backup", "crdt", "crdt, type
 
 
 def play(strategy, faults, requests, moves=(), model="invariant"):
-    """Each request is a time in milliseconds, a node, an operation and an amount or None."""
+    """Each request is a time in milliseconds, a node, an operation and its argument or None.
+
+    The account is k0, unless the operation names another, as in "balance k1".
+    """
     entries = []
-    for at_ms, node, f, amount in requests:
-        argument = f", value: {amount}" if amount else ""
-        entries.append(f"{{at: {at_ms}ms, to: {node}, op: {f}, key: k0, retry: on{argument}}}")
+    for at_ms, node, operation, value in requests:
+        f, _, key = operation.partition(" ")
+        argument = f", value: {value}" if value else ""
+        entries.append(f"{{at: {at_ms}ms, to: {node}, op: {f}, key: {key or 'k0'}, retry: on{argument}}}")
     text = f"""
 capgame: 1
 id: repeats
 cluster: {{regions: {{hall: {{nodes: n1 n2 n3, clients: 0/s}}}}}}
 strategies: {{it: {{is: {strategy}}}}}
-workload: {{kind: bank, accounts: 1, opening: {OPENING}, deposit: 100%, retry: 2, identity: off}}
+workload: {{kind: bank, accounts: 2, opening: {OPENING}, deposit: 100%, retry: 2, identity: off}}
 duration: 30s
 faults: [{", ".join(faults)}]
 requests: [{", ".join(entries)}]
@@ -104,3 +111,61 @@ def test_a_message_that_only_one_replica_gets_twice_is_a_repeat_and_no_divergenc
     assert run.service.final_values["k0"] == {"n1": OPENING + 11, "n2": OPENING + 11, "n3": OPENING + 21}
     assert blamed(run) == [(1, "money-made")]
     assert (run.result.ledger.kept, run.result.ledger.exact) == (2, True)
+
+
+def test_a_repeated_transfer_that_its_target_shows_is_no_loss_of_another_transfer():
+    requests = [
+        (1000, "n1", "transfer", "[k1, 19]"),
+        (3000, "n1", "transfer", "[k1, 12]"),
+        (8000, "n1", "balance k1", None),
+    ]
+    run = play("raft, leader: n1", [lost_replies(2900, 300)], requests)
+    assert [op_id for op_id, _ in blamed(run)] == [2]
+    assert (run.result.ledger.lost, run.result.ledger.exact) == (0, True)
+
+
+def test_a_repeat_is_not_also_taken_for_half_of_a_transfer_that_never_arrived():
+    requests = [(3000, "n1", "deposit k1", 10), (8000, "n1", "transfer", "[k1, 10]")]
+    run = play("raft, leader: n1", [lost_replies(2900, 300), lost_requests(7900, 5000)], requests)
+    assert blamed(run) == [(1, "money-made")]
+
+
+def test_a_declined_attempt_excuses_no_stale_read():
+    requests = [(1000, "n1", "withdraw", 1000), (6000, "n1", "deposit", 1000), (7000, "n3", "balance", None)]
+    faults = [lost_requests(900, 300), "{at: 5s, for: 5s, cut: n3 | n1 n2}"]
+    run = play("primary-backup, reads: nearest", faults, requests)
+    assert (run.service.judge.offered[0].no, run.service.judge.offered[0].anew) == ("insufficient", 1)
+    assert blamed(run) == [(3, "stale-read")]
+
+
+def test_a_transfer_to_the_same_account_does_not_turn_a_repeat_into_a_divergence():
+    faults = ["{at: 1s, link: n1 <-> n3, duplicate: 100%}"]
+    requests = [(3000, "n1", "deposit", 10), (5000, "n2", "transfer", "[k0, 5]")]
+    assert blamed(play("crdt, type: op-unchecked", faults, requests)) == [(1, "money-made")]
+
+
+def test_a_subclass_that_keeps_its_data_elsewhere_has_its_repeat_blamed_and_not_a_read():
+    applied = []
+
+    class Elsewhere(Crdt):
+        id = "elsewhere"
+
+        def copy_of(self, key):
+            return OPENING + sum(write.value for write in applied if write.key == key)
+
+        def reported_updates(self):
+            return [write.identity for write in applied]
+
+        @on(Read)
+        def read(self, source, read):
+            return Ok(self.copy_of(read.key), self.name)
+
+        @on(Write)
+        def write(self, source, write):
+            applied.append(write)
+            return Ok(write.value, self.name)
+
+    capgame.register(Elsewhere)
+    requests = [(3000, "n1", "deposit", 10), (6000, "n1", "balance", None)]
+    run = play("elsewhere", [lost_replies(2900, 300)], requests, model="linearizable")
+    assert blamed(run) == [(1, "money-made")]

@@ -80,6 +80,8 @@ class RepeatTolerantChecker:
                 del self._open[key][op.id]
             if op.anew:
                 self._resent[op.id] = op
+            if op.anew and op.no and self._applied is not None:
+                op = replace(op, anew=0)  # its other attempts are shown separately, so the declined one had no effect
             return self._checker.complete(op)
         anomaly = self._checker.complete(op)
         if anomaly is None or anomaly.kind not in WRONG_SUM_KINDS:
@@ -142,7 +144,8 @@ def hidden_repeats(
             if len(suspects) > 1:
                 update = tr("judge.or-others", update=update)
             message = tr("judge.applied-twice", update=update, copies=proof.sentence)
-            yield make_anomaly(proof.kind, message, op, at=ending.at, amount=amount)
+            anomaly = make_anomaly(proof.kind, message, op, at=ending.at, amount=amount)
+            yield replace(anomaly, key=proof.key)  # which may be the receiving account of a transfer
 
 
 def _suspects(

@@ -15,7 +15,7 @@ from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.repeats import counts_repeats, has_same_updates
 from capgame.game.ledger.sides import Sides
 from capgame.history.operation import Operation
-from capgame.workloads.copies import CopyReader, SumReader
+from capgame.workloads.copies import CopyReader
 
 
 def unreadable_updates(
@@ -110,7 +110,7 @@ def _disputed(records: ClusterRecords, key: str, nodes: Sequence[str]) -> set[in
 
 
 def _is_charged_as_repeats(reader: CopyReader, records: ClusterRecords, key: str) -> bool:
-    return isinstance(reader, SumReader) and has_same_updates(records, key) and counts_repeats(reader, records, key)
+    return has_same_updates(reader, records, key) and counts_repeats(reader, records, key)
 
 
 def _suspects(reader: CopyReader, operations: list[Operation]) -> list[Operation]:

@@ -39,7 +39,7 @@ from capgame.game.ledger.seats import Booking, find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
 from capgame.history.operation import Operation
 from capgame.values.sequential import CONDITIONAL_UPDATES, SequentialSpec, apply_operation
-from capgame.workloads.copies import CopyReader, SumReader
+from capgame.workloads.copies import CopyReader
 
 FinalCheck = Callable[[FinalState], Sequence[Anomaly]]
 
@@ -108,8 +108,7 @@ def _find_harm(
     lost = _lost_by_key(records, sides)
     disputed = _disputed_by_key(records, sides, lost)
     anomalies = reader.with_losses(ending, proven, lost, disputed, is_reported=bool(records.copies.reports))
-    if isinstance(reader, SumReader):
-        anomalies = with_reported_repeats(reader, ending, records, sides.judged, anomalies)
+    anomalies = with_reported_repeats(reader, ending, records, sides.judged, anomalies)
     blamed = set(reader.blamed_losses(ending, anomalies))
     for find in (unreadable_updates, discarded_updates, stranded_updates, divergences, destroyed_removals):
         for anomaly in find(reader, ending, records, sides, blamed):
@@ -171,7 +170,7 @@ def _is_exact(reader: CopyReader, records: ClusterRecords) -> bool:
     if reader.overwrites and _has_unknown_copy(records) and _has_undone_updates(reader, records):
         return False
     if copies.reports:
-        return not (isinstance(reader, SumReader) and _has_uncounted_repeats(reader, records))
+        return not _has_uncounted_repeats(reader, records)
     if copies.may_have_discarded and _has_undone_updates(reader, records):
         return False
     # Without reports, a replica that lags looks like one that has forked.
@@ -185,10 +184,13 @@ def _has_unread_key(records: ClusterRecords) -> bool:
     return any(took_effect(op) for updates in unread for op in updates)
 
 
-def _has_uncounted_repeats(reader: SumReader, records: ClusterRecords) -> bool:
+def _has_uncounted_repeats(reader: CopyReader, records: ClusterRecords) -> bool:
     """Return whether copies with the same updates differ, and no report says why. One update is then blamed."""
-    differing = [key for key, values in records.copies.values.items() if reader.differ(values.values())]
-    return any(has_same_updates(records, key) and not counts_repeats(reader, records, key) for key in differing)
+    for key, values in records.copies.values.items():
+        differs_in_repeats = reader.differ(values.values()) and has_same_updates(reader, records, key)
+        if differs_in_repeats and not counts_repeats(reader, records, key):
+            return True
+    return False
 
 
 def _has_undone_updates(reader: CopyReader, records: ClusterRecords) -> bool:

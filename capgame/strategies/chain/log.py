@@ -56,8 +56,8 @@ class CommittedLog:
         if index <= self.commit:
             return
         assert index <= self.entries.last, "a committed entry must be in this node's log"
-        record_applied(self.node, self.entries, self.commit, index)
         self.state_machine.follow(self.entries.after(self.commit, index - self.commit))
+        record_applied(self.node, self.entries, self.state_machine, self.commit, index)
         self.commit = self.node.disk["commit"] = index
         self.node.signal()
 

@@ -25,6 +25,7 @@ from capgame.values.vector import Dot
 class GossipInspector(ReplicaInspector):
     merges_updates = True
     shows_all_data = True
+    records_attempts = True
     message_kinds = MESSAGE_KINDS
 
     def __init__(self, cluster: Cluster) -> None:

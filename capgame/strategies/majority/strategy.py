@@ -90,6 +90,7 @@ class MajorityInspector(ReplicaInspector):
 
     can_stay_forked = False
     shows_all_data = True
+    records_attempts = True
     reads_from_quorum = True
     message_kinds = MESSAGE_KINDS
 

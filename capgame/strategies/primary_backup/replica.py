@@ -187,8 +187,8 @@ class AppliedLog:
     def apply(self, index: int) -> None:
         """Apply the log up to `index`, and signal the waiting tasks."""
         if index > self.applied:
-            record_applied(self.node, self.entries, self.applied, index)
             self.state_machine.follow(self.entries.after(self.applied, index - self.applied))
+            record_applied(self.node, self.entries, self.state_machine, self.applied, index)
             self.applied = index
         self.node.signal()
 

@@ -35,6 +35,7 @@ from capgame.values.vector import Dot, covers_dot
 
 class QuorumInspector(ReplicaInspector):
     shows_all_data = True
+    records_attempts = True
     reads_from_quorum = True
     message_kinds = MESSAGE_KINDS
 

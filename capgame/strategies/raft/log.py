@@ -82,8 +82,8 @@ class ReplicatedLog:
 
     def advance(self, index: int, *, compact: bool) -> None:
         """Commit and apply the entries up to `index`. With `compact`, take a snapshot if one is due."""
-        record_applied(self.node, self.entries, self.commit, index)
         self.state_machine.follow(self.entries.after(self.commit, index - self.commit))
+        record_applied(self.node, self.entries, self.state_machine, self.commit, index)
         self.commit = index
         every = self.node.knob(SNAPSHOT_EVERY)
         if compact and every and index - self.saved >= every:
