@@ -4,6 +4,7 @@ import pytest
 
 from capgame.history.operation import INFO, OK, Operation
 from capgame.sim.requests import Ok
+from capgame.views.wording.correctness import describe_free_harm
 from tests.ledger.fed_judge import charges, judged
 from tests.ledger.scripted_requests import blamed, scripted
 from tests.recount.recount_runs import make_level
@@ -53,6 +54,7 @@ def test_a_low_price_for_stale_reads_is_also_that_of_an_unpriced_session_guarant
     run = play("cheap-own-write", model=("model: linearizable", f"model: {model}"))
     assert [wrong.price for wrong in run.result.anomalies] == [0.1]
     assert run.service.level.warnings == ()
+    assert describe_free_harm(run.service.level, run.result) == ""  # the low price is no waiver
 
 
 @pytest.mark.parametrize("model", ["linearizable", "sequential", "causal", "sessions"])

@@ -11,6 +11,7 @@ from decimal import ROUND_CEILING, Decimal
 from capgame.analyses.correctness import CorrectnessUsage, main_prices
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.budgets import ONE, parse_amounts
+from capgame.game.scoring.prices import price_of
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.views.wording.anomalies import anomaly_name
@@ -83,7 +84,7 @@ def describe_free_harm(level: Level, result: RunResult | ProductResult) -> str:
     refunded, declines = sum(wrong.refunded for wrong in result.anomalies), sum(result.uncharged.values())
     prices = parse_amounts(level.score.prices)
     reads = (wrong for wrong in result.anomalies if wrong.kind in OUTDATED_READ_KINDS)
-    reduced = sum(0 < wrong.price < float(prices.get(wrong.kind, ONE)) for wrong in reads)
+    reduced = sum(0 < wrong.price < float(price_of(prices, wrong.kind)) for wrong in reads)
     return join_sentences(
         tr("harm.refunded", count=refunded) if refunded else "",
         tr("harm.partly-refunded", count=reduced) if reduced else "",
