@@ -7,6 +7,7 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.primary_backup import PrimaryBackup
+from tests.support.item_examples import example_of_item, item_of
 from tests.support.ledger_cases import case_level, fates, play
 
 PROMOTE = "4s promote n2"
@@ -138,3 +139,9 @@ def test_two_failovers_in_aftershocks_lose_22_writes():
     moves = ["10.1s promote n5", "51s promote n1"]
     result = capgame.run(find_level("aftershocks"), strategy="primary-backup", knobs=knobs, moves=moves)
     assert (result.ledger.lost, result.ledger.exact) == (22, True)
+
+
+def test_the_case_of_a_hidden_loss_shows_the_write_that_hides_it():
+    run = run_level(case_level("hidden-loss"), moves=[PROMOTE])
+    example = example_of_item(run, item_of(run, "lost-write"))
+    assert [(op.node, op.value) for op in example.case.ops] == [("n1", 1), ("n2", 2)]

@@ -14,6 +14,7 @@ from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Basis, Item, Meter
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.game.ledger.entries import UpdateState
 from capgame.game.results.schema import DirtyRead
 from capgame.history.operation import OK, Operation
 from capgame.nemesis.runner import ActiveFault
@@ -116,7 +117,7 @@ def _evidence(product: ProductRun, anomaly: Anomaly) -> list[Operation]:
         return _overtaken_list(product, blamed) or proof
     if anomaly.kind in UNDONE_UPDATE_KINDS:
         competing = _competing_update(product, blamed, lambda op: _soon_after(op, blamed), earliest=True)
-        return competing or _read_that_missed(product, blamed)
+        return competing or _read_that_missed(product, blamed) or _write_that_hides(product, blamed)
     if anomaly.kind in LIMIT_KINDS:
         return _competing_update(product, blamed, lambda op: op.f == blamed.f and op.at < blamed.at) or proof
     return proof
@@ -145,6 +146,17 @@ def _read_that_missed(product: ProductRun, update: Operation) -> list[Operation]
         if charge.anomaly.kind is AnomalyKind.STALE_READ and update.id in charge.anomaly.operations[1:]:
             read = product.operation(charge.anomaly.operations[0])
             return [read] if _soon_after(read, update) else []
+    return []
+
+
+def _write_that_hides(product: ProductRun, lost: Operation) -> list[Operation]:
+    """Return the first later write of the key that the replicas kept, in a list; else []. It explains their value."""
+    if not product.service.workload.reader.overwrites:
+        return []
+    fates = product.service.judge.ledger.fates
+    for op in product.operations:
+        if op.key == lost.key and op.at > lost.at and fates.get(op.id) is UpdateState.KEPT:
+            return [op]
     return []
 
 
