@@ -7,6 +7,7 @@ import pytest
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
+from capgame.cli.app import run
 from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS, Bank, StepResult, Tickets
 from tests.checkers import brute
@@ -153,3 +154,16 @@ def test_a_service_that_ignores_its_limit_is_caught_when_no_order_excuses_it(mod
         if verdict_of(model, operations) is Verdict.INVALID:
             found.add(seed)
     assert found == wrong != set()
+
+
+@pytest.mark.parametrize("decline", [":sold-out", '"sold-out"'])
+def test_an_edn_decline_may_be_a_keyword_or_a_string(decline, tmp_path):
+    path = tmp_path / "history.edn"
+    path.write_text(
+        "{:process 0 :type :invoke :f :reserve :value 1}\n"
+        f"{{:process 0 :type :fail :f :reserve :value 1 :no {decline}}}\n"
+        "{:process 0 :type :invoke :f :reserve :value 2}\n"
+        "{:process 0 :type :ok :f :reserve :value 2}\n",
+        encoding="ascii",
+    )
+    assert run(["check", str(path), "--model", "tickets", "--parameter", "seats=2"]) == 1

@@ -260,12 +260,14 @@ def _time_us(values: MapValues, refuse: RejectField) -> int | None:
 def _extra_fields(values: MapValues) -> MapValues:
     """Return capgame's own fields and `:final?`. Values of other types are ignored, since the names may be reused."""
     error, no = values.get("error"), values.get("no")
+    if isinstance(no, EdnLiteral):
+        no = no.keyword
     node, attempts, anew = values.get("node"), values.get("attempts"), values.get("anew")
     return {
         "group": _group_field(values),
         "node": node if isinstance(node, str) else None,
         "error": _error_text(error),
-        "no": no.keyword if isinstance(no, EdnLiteral) else "",
+        "no": no if isinstance(no, str) else "",
         "answered": isinstance(error, EdnLiteral),
         "attempts": attempts if type(attempts) is int and attempts > 0 else 1,
         "anew": anew if type(anew) is int and anew > 0 else 0,
