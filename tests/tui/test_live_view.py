@@ -120,8 +120,8 @@ def test_recoverable_budget_is_not_called_spent():
 
 
 def test_overwrite_advice_is_given_only_if_keys_can_be_overwritten():
-    def seen(keys):
-        session = Session(configure_run(load_text(LOSSY % keys)))
+    def seen(keys, strategy="quorum: {conflict: lww}"):
+        session = Session(configure_run(load_text((LOSSY % keys).replace("quorum: {conflict: lww}", strategy))))
         losses = (ProjectedLoss(AnomalyKind.LOST_WRITE, "write", ("n1",), 500, Decimal(500)),)
         return build_shift_view(
             session, lambda at: RunProjection(at, (ProductProjection(Decimal(0), Decimal(500), (), losses),))
@@ -129,6 +129,7 @@ def test_overwrite_advice_is_given_only_if_keys_can_be_overwritten():
 
     assert loss_headline(seen(4)).sentence == seen(4).headline.sentence == tr("game.would-lose-writes")
     assert loss_headline(seen("fresh")).sentence == tr("game.would-lose")
+    assert loss_headline(seen(4, "primary-backup: {}")).sentence == tr("game.would-lose")
 
 
 def test_diverged_replicas_are_shown_with_their_projected_cost():

@@ -58,6 +58,6 @@ def test_contract_at_risk_reports_wiped_data_and_promises_no_recovery():
     run_stepped(settled.advance(20 * S))
     projection = run_stepped(project_run(settled))
     seen = build_shift_view(run_until(level, 20 * S, offer="escrow"), lambda _: projection)
-    assert QuotableText(seen.broken).startswith(quote("harm.books.wiped", count=6))
+    assert QuotableText(seen.broken).startswith(quote("harm.books.wiped", count=3))  # and 2 were doubled
     assert quote("scene.promised") not in QuotableText(seen.broken)
     assert loss_headline(seen).sentence == tr("game.would-lose-wiped")

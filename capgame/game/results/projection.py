@@ -34,6 +34,7 @@ class ProjectedLoss:
     count: int
     price: Decimal  # what the group would add to the charges
     is_certain: bool = False  # the updates are gone already, and no move of the level brings them back
+    is_missing: bool = True  # they are lost or diverged, and not applied twice, for example
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,14 +156,16 @@ def _project_product(
 
 def _group_losses(judge: Judge, charges: Sequence[Charge], gone: Container[int]) -> tuple[ProjectedLoss, ...]:
     """Group anomalies by kind, operation, nodes and certainty, most expensive first. A refund is no loss."""
-    groups: dict[tuple[AnomalyKind, str, tuple[str, ...], bool], list[Decimal]] = {}
+    groups: dict[tuple[AnomalyKind, str, tuple[str, ...], bool, bool], list[Decimal]] = {}
     for charge in (charge for charge in charges if charge.anomaly.kind is not AnomalyKind.REFUND):
         anomaly = charge.anomaly
         op = judge.history.operations[anomaly.operations[0] - 1]
-        groups.setdefault((anomaly.kind, op.f, anomaly.nodes, op.id in gone), []).append(charge.price - charge.replaces)
+        is_missing = judge.workload.reader.is_missing(anomaly, op)
+        group = anomaly.kind, op.f, anomaly.nodes, op.id in gone, is_missing
+        groups.setdefault(group, []).append(charge.price - charge.replaces)
     losses = [
-        ProjectedLoss(kind, f, nodes, len(prices), sum(prices, ZERO), is_certain)
-        for (kind, f, nodes, is_certain), prices in groups.items()
+        ProjectedLoss(kind, f, nodes, len(prices), sum(prices, ZERO), is_certain, is_missing)
+        for (kind, f, nodes, is_certain, is_missing), prices in groups.items()
     ]
     return tuple(sorted(losses, key=lambda loss: (-loss.price, -loss.count)))
 

@@ -8,13 +8,11 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.game.ledger.entries import UpdateState
-from capgame.game.replica_reports import ReplicaProbe, may_hold_more
 from capgame.game.requests import RequestReport
 from capgame.game.service import Service
 from capgame.game.update_holders import find_holdings
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import tr
-from capgame.strategies.inspector import LogInspector
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE, LockState
 from capgame.views.copy_picture import Mark
@@ -80,17 +78,7 @@ def is_seen_lost(view: ShiftView | None, service: Service, op: Operation) -> boo
     if view and not any(picture.number(Mark.LOST) or picture.number(Mark.WAITING) for picture in view.copies):
         return False
     state = service.live_ledger().states.get(op.id)
-    if state is UpdateState.SAFE and op.f == WRITE:  # the ledger forgives a loss once a later write replaces it
-        return _is_in_no_log(service, op)
     return state in (UpdateState.LOST, UpdateState.WAITING)
-
-
-def _is_in_no_log(service: Service, op: Operation) -> bool:
-    probe = ReplicaProbe(service)
-    if not isinstance(probe.inspector, LogInspector) or not probe.nodes:
-        return False
-    reports = (probe.report(name, op.key) for name in probe.nodes)
-    return all(report is not None and not report.includes(op.id) for report in reports) and not may_hold_more(service)
 
 
 def is_applied_anywhere(service: Service, op: Operation) -> bool:

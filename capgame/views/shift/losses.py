@@ -57,9 +57,10 @@ def describe_projected_losses(service: Service, losses: Sequence[ProjectedLoss],
     similar = [loss for loss in losses if _is_similar(loss, first)]
     count = sum(loss.count for loss in similar)
     what = tr_term(first.f) if count == 1 else service.workload.plural(first.f)
-    if session is not None and _lost_with_disk(session, service, similar):
+    missing = [loss for loss in similar if loss.is_missing]
+    if session is not None and missing and _lost_with_disk(session, service, missing):
         message_id = "harm.books.wiped" if first.kind in BALANCE_ANOMALIES else "harm.lost-write.wiped"
-        return tr(message_id, count=count, what=what)
+        return tr(message_id, count=sum(loss.count for loss in missing), what=what)
     if session is not None and _are_known_to_be_final(session, similar):
         if any(loss.f != first.f for loss in similar):
             what = tr("trouble.updates")
@@ -140,12 +141,17 @@ def _note_on_missing_data(session: Session, service: Service, losses: Sequence[P
     """Say whether the data was wiped or is only missing; "" unless all the losses are of data or money."""
     if not all(loss.kind in (*DATA_LOSS_KINDS, *BALANCE_ANOMALIES) for loss in losses):
         return ""
+    if not any(loss.is_missing for loss in losses):
+        return ""
     return tr("game.would-lose-wiped" if _lost_with_disk(session, service, losses) else "game.would-lose-missing")
 
 
 def _note_on_lost_writes(service: Service, tally: Tally, losses: Sequence[ProjectedLoss]) -> str:
-    """Return a note if only correctness is overspent, and the costliest loss is of writes to reused keys; else ""."""
-    if not losses or uses_fresh_keys(service):
+    """Return a note if only correctness is overspent, and the costliest loss is of writes to reused keys; else "".
+
+    Under a leader there is no note, because a newer write makes up for nothing there.
+    """
+    if not losses or uses_fresh_keys(service) or not service.config.strategy.leaderless:
         return ""
     is_lost_write = losses[0].kind == AnomalyKind.LOST_WRITE and losses[0].f == WRITE
     fails_only_correctness = tally.uptime.kept and not tally.truth.kept
