@@ -230,6 +230,8 @@ def test_every_hard_link_gets_the_result(path):
 @pytest.mark.slow
 def test_a_failover_with_nothing_to_replay_is_written_although_it_loses_one_seed(tmp_path):
     path = Path(shutil.copy(Path(__file__).parent / "levels" / "inventory.yaml", tmp_path))
+    # No replay restores the few writes from before the page, since later ones have replaced them.
+    path.write_text(path.read_text().replace("lost-write: 8", "lost-write: 0.1"))
     done = capgame("frontier", str(path), "--search", "--write", "--runs=50", "--jobs=1")
     (reference,) = (play for play in load_file(path).plays if play.name == "reference")
     assert sorted(move.split()[-2:] for move in reference.moves) == [

@@ -138,5 +138,9 @@ def test_a_freeze_is_not_blamed_for_requests_that_fail_without_it():
 def test_leader_is_not_called_stale_when_a_follower_read_a_concurrent_write() -> None:
     moves = ["8.1s reads n2 stale", "8.1s reads n3 stale"]
     service = run_level(find_level("speed-of-light"), moves=moves, until_us=16 * S).service
-    (anomaly,) = (one.anomaly for one in service.judge.charges if one.anomaly.nodes[0] == "n1")
+    anomalies = [charge.anomaly for charge in service.judge.charges]
+    assert "n1" not in {anomaly.nodes[0] for anomaly in anomalies}
+    anomaly = next(
+        anomaly for anomaly in anomalies if (anomaly.kind, *anomaly.nodes[:2]) == ("new-old-inversion", "n2", "n1")
+    )
     assert describe_anomaly(service, anomaly) == quote("trouble.disagreed", nodes="n1 and n2")

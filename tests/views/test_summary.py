@@ -132,7 +132,7 @@ def test_writes_lost_with_two_disks_name_both_nodes() -> None:
     for node in ("n4", "n5"):
         halves += [harm for harm in lost if harm.operation.node == node][:3]
     reason = explain_wrong_answers(
-        RunEvidence(run.judged, run.service, 0), observed_account(run).main_item, halves
+        RunEvidence(run.judged, run.service, range(DISK.duration_us)), observed_account(run).main_item, halves
     ).reason
     assert (reason.name, reason.nodes) == ("lost-disk", ("n4", "n5"))
 

@@ -98,7 +98,7 @@ def describe_incident(
         "amount": anomaly.amount,
     }
     if anomaly.kind is AnomalyKind.NEW_OLD_INVERSION and len(nodes := sorted({*anomaly.nodes})) > 1:
-        # A history does not show which of two concurrent writes came last, so the charged read may be the correct one.
+        # Without a leader's log, nothing shows which of two concurrent writes came last, and so which read was right.
         return tr("trouble.disagreed", nodes=join_names(nodes), **params)
     if is_disagreement(anomaly):  # the update may never have been acknowledged, and no single node is to blame
         return capitalize(tr("harm.diverged-write.did", **params))
