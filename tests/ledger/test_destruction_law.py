@@ -91,8 +91,15 @@ def test_an_update_that_stays_missing_never_gets_cheaper(numbers):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "number",
-    [99, 116, 117, 145, 1392],
-    ids=["forced chain", "empty for long", "repeat on one replica", "new primary wiped", "no seat in a fork"],
+    [19, 99, 116, 117, 145, 1392],
+    ids=[
+        "repeated transfer",
+        "forced chain",
+        "empty for long",
+        "repeat on one replica",
+        "new primary wiped",
+        "no seat in a fork",
+    ],
 )
 def test_the_law_holds_in_rare_cases(number):
     destroyed, breaches = check(number)

@@ -46,7 +46,7 @@ def with_reported_repeats(
     anomalies: Sequence[Anomaly],
 ) -> list[Anomaly]:
     """Return the anomalies, with the repeats that the reports show in place of the guessed ones."""
-    repeats = {**_vanished_repeats(ending, records, judged), **find_repeats(reader, records, judged)}
+    repeats = {**_vanished_repeats(records, judged), **find_repeats(reader, records, judged)}
     if not repeats:
         return list(anomalies)
     assert isinstance(reader, SumReader)
@@ -76,16 +76,12 @@ def _adds_up(reader: CopyReader, records: ClusterRecords, key: str, node: str) -
     return bool(records.copies.values[key][node] == reader.spec.initial + total)
 
 
-def _vanished_repeats(ending: FinalState, records: ClusterRecords, judged: Collection[str]) -> Repeats:
-    """Return the earlier repeats of the unacknowledged updates that have since been wiped or discarded.
-
-    An acknowledged update is then lost, and `earlier.py` lists its repeat.
-    """
+def _vanished_repeats(records: ClusterRecords, judged: Collection[str]) -> Repeats:
+    """Return the earlier repeats of the updates that have since been wiped or discarded."""
     vanished = {}
     for (op_id, key), times in records.copies.earlier.repeats.items():
         reports = [report for node, report in records.copies.reports.get(key, {}).items() if node in judged]
-        is_gone = bool(reports) and not any(report.includes(op_id) for report in reports)
-        if is_gone and not took_effect(ending.operation(op_id)):
+        if reports and not any(report.includes(op_id) for report in reports):
             vanished[op_id, key] = times
     return vanished
 
