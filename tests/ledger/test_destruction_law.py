@@ -53,8 +53,19 @@ def cheaper_updates(before, after):
     if not is_empty(after):
         was, now = before.service.judge.ledger.fates, after.service.judge.ledger.fates
         rescued = {op_id for op_id in old if (was.get(op_id), now.get(op_id)) == ("lost", "diverged")}
+        rescued |= unseated_sales(before) & seated_sales(after)  # the loss of other sales has freed their seats
         gone = set(after.service.judge.ledger.missing) - rescued
     return [op_id for op_id in sorted(gone) if new[op_id] < old[op_id]]
+
+
+def unseated_sales(run):
+    return {sale.id for booking in run.service.judge.ledger.bookings.values() for sale in booking.unseated}
+
+
+def seated_sales(run):
+    judge = run.service.judge
+    tickets = {(key, ticket) for key, booking in judge.ledger.bookings.items() for ticket in booking.tickets}
+    return {op.id for op in judge.offered if op.f == "reserve" and (op.key, op.value) in tickets} - unseated_sales(run)
 
 
 def kept_removals(run):
