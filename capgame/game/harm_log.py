@@ -67,9 +67,13 @@ class HarmLog:
         self._has_forked = False  # whether a lasting fork may ever have formed
 
     def before_move(self) -> None:
-        """Note the harm in a lasting fork, since any move may end it."""
+        """Note the harm in a lasting fork, since any move may end it.
+
+        Note the repeats of a replaced leader too. A move can make its side give way without another takeover.
+        """
         self._check_for_fork()
-        if self._has_forked:
+        may_hide_repeats = self._concerns.repeats and len(self._service.cluster.takeovers) > 1
+        if self._has_forked or may_hide_repeats:
             self._note_harm()
 
     def before_takeover(self) -> None:

@@ -102,13 +102,14 @@ def test_an_update_that_stays_missing_never_gets_cheaper(numbers):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "number",
-    [19, 99, 116, 117, 145, 1392],
+    [19, 99, 116, 117, 145, 1307, 1392],
     ids=[
         "repeated transfer",
         "forced chain",
         "empty for long",
         "repeat on one replica",
         "new primary wiped",
+        "repeat on a side that gives way",
         "no seat in a fork",
     ],
 )
