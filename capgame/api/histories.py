@@ -13,6 +13,7 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODEL_ID_BY_WORKLOAD, MODELS
 from capgame.checkers.source_models import unchecked_fields, without_compactions
+from capgame.checkers.specs.declines import errors_as_declines
 from capgame.checkers.specs.model import InitialValueSpec, Model, applicable_models, require_operations
 from capgame.checkers.specs.nil_reads import flag_nil_reads, nil_reads_as_empty_strings
 from capgame.checkers.specs.skipped_input import ignore_fields
@@ -127,6 +128,7 @@ def prepare_history(
     validate_parameters(model, parameters)
     if model.begins is InitialValueSpec.TEXT and recorded.initial is None:
         recorded = nil_reads_as_empty_strings(recorded)
+    recorded = errors_as_declines(recorded, model.declines)
     recorded = without_compactions(model, flag_nil_reads(recorded, workload or recorded.workload))
     recorded = replace(
         recorded,

@@ -56,7 +56,7 @@ from capgame.history.formats.kafka import is_pair
 from capgame.history.operation import Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
-from capgame.values.sequential import BALANCE, DEPOSIT, TRANSFER, WITHDRAW, Bank
+from capgame.values.sequential import BALANCE, DEPOSIT, INSUFFICIENT, TRANSFER, WITHDRAW, Bank
 
 READ = "read"
 BANK_UPDATES = (DEPOSIT, WITHDRAW, TRANSFER)
@@ -473,4 +473,5 @@ BANK_MODEL = Model(
     things=(BANK_TYPE,),
     telling=CHECKED_BANK_OPERATIONS,
     doubt=opening_doubt,
+    declines={WITHDRAW: INSUFFICIENT, TRANSFER: INSUFFICIENT},
 )

@@ -61,7 +61,7 @@ from capgame.history.edn import to_edn
 from capgame.history.operation import Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
-from capgame.values.sequential import ACQUIRE, JOB, RELEASE
+from capgame.values.sequential import ACQUIRE, HELD, JOB, RELEASE
 
 LOCK_WORKLOAD = "lock"
 # Parameters that the game's own histories have.
@@ -416,4 +416,5 @@ LOCK_MODEL = Model(
     things=(LOCK_TYPE,),
     telling=checked_lock_operations,
     begins=InitialValueSpec.EMPTY,
+    declines={ACQUIRE: HELD},
 )

@@ -51,7 +51,7 @@ from capgame.errors import Undecided
 from capgame.history.operation import FAIL, Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
-from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE
+from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE, SOLD_OUT
 
 ANOMALY_KIND_BY_VIOLATION = {
     ViolationKind.PHANTOM: AnomalyKind.PHANTOM_READ,
@@ -389,4 +389,5 @@ TICKETS_MODEL = Model(
     telling=operations_named("list", "read", "reserve", "cancel"),
     begins=InitialValueSpec.EMPTY,
     doubt=seats_doubt,
+    declines={RESERVE: SOLD_OUT, CANCEL: ABSENT},
 )

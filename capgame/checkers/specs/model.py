@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
 from capgame.checkers.budget import CheckBudget
@@ -55,6 +55,7 @@ class Model:
     late: tuple[str, ...] = ()  # ids of weaker models of the same object that allow stale reads
     reads_etcd: bool = False  # the check accepts every request of an etcd report (`source_models.py`)
     doubt: Doubt = no_doubt  # says why a verdict of `judge` rests on a guess
+    declines: Mapping[str, str] = field(default_factory=dict)  # by operation, the word that declines it (`declines.py`)
 
     @property
     def parameters(self) -> dict[str, ValueSpec]:
