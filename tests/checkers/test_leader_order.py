@@ -47,6 +47,12 @@ class Leader(Recording):
         self.end(second)
         self.end(first)
 
+    def read_older_then_newer(self, stale_node="n2", fresh_node="n1"):
+        """Read 1 and then 2, and return the first read."""
+        stale = self.did("read", 1, node=stale_node)
+        self.did("read", 2, node=fresh_node)
+        return stale
+
     @property
     def blamed(self):
         return [part.operations[0] for anomaly in self.charges for part in anomaly.split()]
@@ -82,8 +88,7 @@ def test_read_that_began_before_the_newer_write_was_shown_is_spared(leader):
     leader.end(first)
     leader.did("read", 1, node="n2")
     leader.end(second)
-    stale = leader.did("read", 1, node="n2")
-    leader.did("read", 2)
+    stale = leader.read_older_then_newer()
     assert leader.blamed == [stale.id]
 
 
@@ -102,8 +107,7 @@ def test_stale_read_of_a_timed_out_write_is_blamed(leader):
     second = leader.begin("write", 2)
     leader.apply(second)
     leader.end(second)
-    stale = leader.did("read", 1, node="n2")
-    leader.did("read", 2)
+    stale = leader.read_older_then_newer()
     assert leader.blamed == [stale.id]
 
 
@@ -113,8 +117,7 @@ def test_unseen_discarded_write_does_not_make_the_new_leader_stale(leader):
     leader.apply(discarded)
     leader.info(discarded)
     leader.fail_over(keep=2)
-    stale = leader.did("read", 1, node="n3")
-    leader.did("read", 2, node="n2")
+    stale = leader.read_older_then_newer(stale_node="n3", fresh_node="n2")
     assert leader.blamed == [stale.id]
 
 
@@ -126,8 +129,7 @@ def test_deposed_leader_is_blamed_although_it_applied_its_write_last(leader):
     leader.apply(old)
     leader.end(new, node="n2")
     leader.end(old)
-    stale = leader.did("read", 1)
-    leader.did("read", 2, node="n2")
+    stale = leader.read_older_then_newer(stale_node="n1", fresh_node="n2")
     assert leader.blamed == [stale.id]
 
 

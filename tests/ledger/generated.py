@@ -60,15 +60,7 @@ def generated_case(number, strategy="", *, is_safe=False) -> Case:
     retry = "" if kind == "lock" else rng.choice(["", "", ", retry: 1"] + [", retry: 1, identity: off"] * (not is_safe))
     clients = f"{{0s: {rng.choice((2, 6))}/s, {TRAFFIC_ENDS_MS}ms: 0/s}}"
     text = f"""
-capgame: 1
-id: generated
-cluster:
-  regions:
-    a: {{nodes: n1, clients: {clients}}}
-    b: {{nodes: n2 n3{" n4" * (kind == "lock")}, clients: {clients}}}
-  rtt: {{a~b: 20ms}}
-  {"resource: [n4]" * (kind == "lock")}
-strategies: {{it: {{is: {strategy}}}}}
+{level_header("generated", clients, strategy, has_resource=kind == "lock")}
 workload: {{kind: {kind}, {TRAFFIC[kind]}{retry}}}
 duration: 19s
 seed: L{number}
@@ -77,6 +69,21 @@ moves: {{budget: 20, allow: [{", ".join(dict.fromkeys(verbs))}]}}
 score: {{uptime: 50%, model: {"invariant" if kind == "lock" else rng.choice(("eventual", "linearizable"))}}}
 """
     return Case(text, verbs, tuple(_random_move(rng, rng.choice(verbs)) for _ in range(rng.randrange(1, 5))))
+
+
+def level_header(level_id, clients, strategy, *, has_resource=False) -> str:
+    """Return the start of a level that has n1 in region a, and n2 and n3 in region b. A lock's resource is n4."""
+    return f"""
+capgame: 1
+id: {level_id}
+cluster:
+  regions:
+    a: {{nodes: n1, clients: {clients}}}
+    b: {{nodes: n2 n3{" n4" * has_resource}, clients: {clients}}}
+  rtt: {{a~b: 20ms}}
+  {"resource: [n4]" * has_resource}
+strategies: {{it: {{is: {strategy}}}}}
+"""
 
 
 def _random_move(rng, verb):

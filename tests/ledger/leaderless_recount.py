@@ -15,8 +15,8 @@ from capgame.strategies.gossip.states import stored_state
 from capgame.strategies.quorum import conflict
 from capgame.values.crdt import DotStore
 from capgame.values.sequential import Cart, Tickets
+from tests.ledger.generated import NODES, level_header
 
-NODES = ("n1", "n2", "n3")
 BASE, SUM_UPDATES, OPENING = 8, 10, 1_000_000
 NEVER_REPAIRS = "sloppy: off, read-repair: off, anti-entropy-every: off"
 SUMS, SETS = ("counter", "bank"), ("cart", "tickets")
@@ -91,14 +91,7 @@ def generated_level(strategy, kind, number, *, extra_requests=()):
     retry = rng.choice(("", ", retry: 1", ", retry: 1, identity: off"))
     rate = "{0s: 4/s, 7s: 0/s}" if kind in SETS else "0/s"
     text = f"""
-capgame: 1
-id: leaderless
-cluster:
-  regions:
-    a: {{nodes: n1, clients: {rate}}}
-    b: {{nodes: n2 n3, clients: {rate}}}
-  rtt: {{a~b: 20ms}}
-strategies: {{it: {{is: {strategy}}}}}
+{level_header("leaderless", rate, strategy)}
 workload: {{kind: {WORKLOADS[kind]}{retry}}}
 duration: 12s
 seed: E{number}

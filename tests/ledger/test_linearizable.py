@@ -100,17 +100,23 @@ def is_linearizable(text, operations):
     return brute.linearizable(workload_of(text).sequential, operations)
 
 
-@pytest.mark.sampled
-@pytest.mark.parametrize("seeds", SEEDS)
-@pytest.mark.parametrize("workload", QUESTIONS)
-def test_no_linearizable_history_is_charged_and_no_register_history_is_missed(workload, seeds):
+def wrong_and_found_seeds(workload, seeds, find_wrong_answers):
+    """Return the seeds whose history no order explains, and those in whose history a wrong answer is found."""
     wrong, found = set(), set()
     for seed in seeds:
         operations = random_history(workload, seed)
         if not is_linearizable(workload, operations):
             wrong.add(seed)
-        if charged(workload, operations):
+        if find_wrong_answers(workload, operations):
             found.add(seed)
+    return wrong, found
+
+
+@pytest.mark.sampled
+@pytest.mark.parametrize("seeds", SEEDS)
+@pytest.mark.parametrize("workload", QUESTIONS)
+def test_no_linearizable_history_is_charged_and_no_register_history_is_missed(workload, seeds):
+    wrong, found = wrong_and_found_seeds(workload, seeds, charged)
     assert set() < found <= wrong
     if workload in ("register", CONFIG):
         assert found == wrong
@@ -377,14 +383,8 @@ def test_an_account_is_searched_alone_if_the_joined_accounts_take_too_many_steps
 @pytest.mark.parametrize("seeds", SEEDS)
 @pytest.mark.parametrize("workload", [FEED, COUNTER, BANK, CART, TICKETS])
 def test_the_search_refutes_exactly_the_histories_that_no_order_explains(workload, seeds):
-    wrong, found = [], []
-    for seed in seeds:
-        operations = random_history(workload, seed)
-        if not is_linearizable(workload, operations):
-            wrong.append(seed)
-        if searched(workload, operations):
-            found.append(seed)
-    assert found == wrong != []
+    wrong, found = wrong_and_found_seeds(workload, seeds, searched)
+    assert found == wrong != set()
 
 
 @pytest.mark.slow
