@@ -46,6 +46,15 @@ def test_a_late_loss_excuses_no_earlier_read():
     assert min(read.at for read in waived) > first_lost > 20_000_000
 
 
+def test_a_cas_that_missed_a_lost_write_is_waived_like_a_read():
+    changes = {
+        "workload": ("kind: register", "kind: config"),
+        "second": ("op: write, key: x, value: 2", "op: cas, key: x, value: [0, 2]"),
+    }
+    run = play("hidden-loss", "4s promote n2", **changes)
+    assert charges(run.service.judge) == [("stale-read", 2, 0, True), ("lost-write", 1, 1, False)]
+
+
 def test_a_read_before_the_lost_write_stands():
     steps = ("n1", "write", 1), ("n2", "read", 0), ("n1", "write", 2), ("n2", "read", 1)
     judge = judged("register", "prices: {stale-read: 2, lost-write: 7}", *steps)

@@ -37,7 +37,7 @@ from typing import NamedTuple
 from capgame.checkers.events import precedes, took_effect
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT
 from capgame.history.operation import Operation
-from capgame.values.sequential import READ_OPERATIONS, State
+from capgame.values.sequential import CAS, READ_OPERATIONS, State
 from capgame.workloads.copies.reader import CopyReader, ReadErrors
 
 
@@ -121,9 +121,21 @@ def _reads_by_key(
     """Return the answered reads of these stored keys, each with what it shows of the key."""
     reads: dict[str, list[tuple[Operation, State]]] = {key: [] for key in keys}
     for op in operations:
-        if op.f in READ_OPERATIONS and took_effect(op) and op.value is not None:
-            # One read may show several stored keys. `split` takes values by node, so "" stands in for a node.
-            for key, values in reader.split({op.key: {"": op.value}}).items():
-                if key in reads:
-                    reads[key].append((op, values[""]))
+        value = _value_read(op)
+        if value is None:
+            continue
+        # One read may show several stored keys. `split` takes values by node, so "" stands in for a node.
+        for key, values in reader.split({op.key: {"": value}}).items():
+            if key in reads:
+                reads[key].append((op, values[""]))
     return reads
+
+
+def _value_read(op: Operation) -> State:
+    """Return the value that an operation read, or None. A successful `cas` read the value that it expected."""
+    if not took_effect(op):
+        return None
+    if op.f == CAS:
+        expected, _ = op.value
+        return expected
+    return op.value if op.f in READ_OPERATIONS else None
