@@ -5,6 +5,7 @@ import pytest
 import capgame
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
+from capgame.strategies import NodeStatus, Ok, Read, Strategy, Write, on
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.primary_backup import PrimaryBackup
 from tests.support.item_examples import example_of_item, item_of
@@ -122,6 +123,41 @@ def test_without_reports_the_ledger_is_exact_only_if_no_loss_can_be_hidden(moves
     second = (SECOND, f"{{at: 13s, to: n2, op: write, key: {second_key}, value: 2}}")
     run = play("hidden-loss", *moves, strategy=("primary-backup:", "silent:"), second=second)
     assert run.result.ledger.exact == is_exact
+
+
+def test_without_reports_the_ledger_is_not_exact_if_a_leader_restarts_and_keeps_its_term():
+    class Forgetful(Strategy):
+        id = "forgetful"
+
+        def __init__(self, machine, cluster, boot):
+            super().__init__(machine, cluster, boot)
+            self.values = {}
+
+        def view(self):
+            return NodeStatus(role="primary", leads=True, epoch=1, newest=0)
+
+        @on(Read)
+        def read(self, source, read):
+            return Ok(self.values.get(read.key, 0), self.name)
+
+        @on(Write)
+        def write(self, source, write):
+            if not self.cluster.reigns:
+                self.take_lead(1)
+            self.values[write.key] = write.value
+            return Ok(write.value, self.name)
+
+    capgame.register(Forgetful)
+    changes = {
+        "cluster": ("    west: {nodes: n2, clients: 0/s}\n", ""),
+        "strategy": ("primary-backup: {primary: n1}", "forgetful: {}"),
+        "fault": ("{at: 1s, for: 10s, cut: east | west}", "{at: 3s, for: 1s, crash: n1}"),
+        "second": ("to: n2", "to: n1"),
+        "moves": ("promote", "route"),
+    }
+    run = play("hidden-loss", **changes)
+    assert run.service.final_values == {"x": {"n1": 2}}
+    assert not run.result.ledger.exact
 
 
 @pytest.mark.slow

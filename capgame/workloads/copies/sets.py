@@ -46,24 +46,32 @@ class SetReader(CopyReader):
 
     def gaps(self, key: str, updates: Sequence[Operation], value: State, report: UpdateReport | None) -> Gaps:
         """Return the acknowledged updates that a replica's set doesn't show, as either missing or superseded."""
-        elements = set(value)
-        last = {op.value: op for op in updates if op.completion is OK and not op.no}
-        unshown = {element: op.id for element, op in last.items() if (element in elements) != (op.f == self.add)}
+        unshown = self._unshown(updates, value)
         if not unshown:
             return NO_GAPS
         # An add is simply missing if nobody tried to remove its element. The checker decides on the others.
-        contested = unshown.keys() & [op.value for op in updates if op.f != self.add]
+        removed = {op.value for op in updates if op.f != self.add}
         on_unshown = [op for op in updates if op.value in unshown]
-        missing = {op.id for op in on_unshown if op.value not in contested and op.completion is OK and not op.no}
+        contested = [op for op in on_unshown if op.value in removed]
+        missing = {op.id for op in on_unshown if op.value not in removed and took_effect(op)}
         if contested:
-            missing.update(self._certainly_missing(key, [op for op in on_unshown if op.value in contested], value))
+            missing.update(self._certainly_missing(key, contested, value))
         # An update of unknown outcome, or a concurrent one, may have undone the others.
-        superseded = {*unshown.values()} - missing
+        superseded = set(unshown.values()) - missing
         if report is None:
             return Gaps(missing, superseded)
-        superseded = superseded - report.applied - report.pending
-        replaced = _followed_by_reported([op for op in on_unshown if op.value in contested], report)
-        return Gaps((missing - report.pending) | (superseded - replaced), superseded & replaced)
+        # The report settles that: an update is superseded only if the replica has one that undoes it.
+        unreported = {op_id for op_id in superseded if not report.includes(op_id)}
+        undone = unreported & _followed_by_reported(contested, report)
+        missing -= report.pending
+        missing |= unreported - undone
+        return Gaps(missing, undone)
+
+    def _unshown(self, updates: Sequence[Operation], value: State) -> dict[State, int]:
+        """Return, by element, the id of its last acknowledged update, if the set doesn't show that update."""
+        elements = set(value)
+        last = {op.value: op for op in updates if op.completion is OK and not op.no}
+        return {element: op.id for element, op in last.items() if (element in elements) != (op.f == self.add)}
 
     def _certainly_missing(self, key: str, updates: Sequence[Operation], value: State) -> list[int]:
         """Return the ids of the lost adds and undone removes that the checker finds in `value`."""
