@@ -22,6 +22,7 @@ class FinalState(NamedTuple):
     promotions: Promotions = ()
     at: int = 0
     context: phrases.NodeContext = phrases.no_context
+    imbalances: Sequence[Anomaly] | None = None  # what is wrong with the sums, if that is known and needs no guess
 
     def operation(self, op_id: int) -> Operation:
         """Return an operation of a simulated run, whose ids count from 1."""

@@ -15,12 +15,12 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import NO_SPLIT_BRAIN
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
+from capgame.game.ledger.counted_sums import find_repeats
 from capgame.game.ledger.discards import find_half_discarded
 from capgame.game.ledger.earlier import EarlierHarms, Surplus
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import survives_wipe, update_open_removals
-from capgame.game.ledger.repeats import find_repeats
 from capgame.game.ledger.seats import allows_overbooking
 from capgame.game.ledger.sides import find_sides
 from capgame.game.replica_reports import ReplicaProbe
@@ -154,7 +154,7 @@ class HarmLog:
                 self._note_surplus(records)
             for node in records.replicas:  # among sums that differ, a repeat can pass for a disputed update
                 self._note_surplus(self._snapshots.records(node))
-        for repeat, times in find_repeats(self._reader, records, records.replicas).items():
+        for repeat, times in find_repeats(self._reader, records).items():
             self.harms.repeats[repeat] = max(times, self.harms.repeats.get(repeat, 0))
         if self._concerns.removals:
             update_open_removals(self.harms.removals, self._reader, records)

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Set
 
 
 class CountedSet(frozenset[int]):
-    """Compares and combines like any set. Only `count_in` and `has_repeats` show the repeats."""
+    """Compares and combines like any set. Only `count_in` shows the repeats."""
 
     counts: Counter[int]
 
@@ -21,7 +21,3 @@ class CountedSet(frozenset[int]):
 def count_in(elements: Set[int], element: int) -> int:
     """Return how often a set was given an element. A plain set has each of its elements once."""
     return elements.counts[element] if isinstance(elements, CountedSet) else int(element in elements)
-
-
-def has_repeats(elements: Set[int]) -> bool:
-    return isinstance(elements, CountedSet) and elements.counts.total() > len(elements)

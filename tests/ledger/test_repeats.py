@@ -16,7 +16,7 @@ WIPE = [f"19s replace {node}" for node in ("n1", "n2", "n3")]
 STRATEGIES = ["raft, leader: n1", "chain", "primary-backup", "crdt", "crdt, type: op", "escrow", "majority"]
 
 
-def play(strategy, faults, requests, moves=(), model="invariant"):
+def play(strategy, faults, requests, moves=(), model="invariant", prices=""):
     """Each request is a time in milliseconds, a node, an operation and its argument or None.
 
     The account is k0, unless the operation names another, as in "balance k1".
@@ -36,7 +36,7 @@ duration: 30s
 faults: [{", ".join(faults)}]
 requests: [{", ".join(entries)}]
 moves: {{budget: 20, allow: [replace]}}
-score: {{uptime: 10%, correctness: 10%, model: {model}}}
+score: {{uptime: 10%, correctness: 10%, model: {model}, prices: {{{prices}}}}}
 """
     return run_level(parse_level(text.encode(), "repeats.yaml"), moves=list(moves), traced=False)
 
@@ -130,6 +130,16 @@ def test_a_repeat_is_not_also_taken_for_half_of_a_transfer_that_never_arrived():
     assert blamed(run) == [(1, "money-made")]
 
 
+def test_half_of_a_transfer_is_charged_although_a_withdrawal_that_never_arrived_would_explain_the_total():
+    faults = ["{at: 3006ms, for: 8s, crash: n1}", lost_requests(3100, 9000)]
+    requests = [(1000, "n2", "deposit k1", 1), (3000, "n1", "transfer", "[k1, 10]"), (7000, "n2", "withdraw", 10)]
+    run = play("majority", faults, requests)
+    balances = {key: set(by_node.values()) for key, by_node in run.service.final_values.items()}
+    assert balances == {"k0": {OPENING - 10}, "k1": {OPENING + 1}}
+    assert blamed(run) == [(2, "money-lost")]
+    assert run.result.anomalies[0].sentence.endswith("was applied to k0 but not to k1")
+
+
 def test_a_declined_attempt_excuses_no_stale_read():
     requests = [(1000, "n1", "withdraw", 1000), (6000, "n1", "deposit", 1000), (7000, "n3", "balance", None)]
     faults = [lost_requests(900, 300), "{at: 5s, for: 5s, cut: n3 | n1 n2}"]
@@ -168,4 +178,49 @@ def test_a_subclass_that_keeps_its_data_elsewhere_has_its_repeat_blamed_and_not_
     capgame.register(Elsewhere)
     requests = [(3000, "n1", "deposit", 10), (6000, "n1", "balance", None)]
     run = play("elsewhere", [lost_replies(2900, 300)], requests, model="linearizable")
+    assert blamed(run) == [(1, "money-made")]
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+def test_a_withdrawal_that_is_applied_and_then_declined_on_its_retry_loses_money(strategy):
+    run = play(strategy, [lost_replies(2900, 300)], [(3000, "n1", "withdraw", 500)])
+    (withdrawal,) = run.service.judge.offered
+    assert withdrawal.no == "insufficient"
+    assert set(run.service.final_values["k0"].values()) == {OPENING - 500}
+    assert blamed(run) == [(1, "money-lost")]
+    assert 'declined as "insufficient"' in run.result.anomalies[0].sentence
+    assert run.result.ledger.lost == 0
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+@pytest.mark.parametrize("fault", [lost_requests, lost_replies])
+def test_a_withdrawal_that_is_declined_at_every_attempt_costs_nothing(strategy, fault):
+    run = play(strategy, [fault(2900, 300)], [(3000, "n1", "withdraw", OPENING + 1)])
+    assert run.service.judge.offered[0].anew
+    assert blamed(run) == []
+
+
+def test_a_transfer_that_is_applied_and_then_declined_is_charged_once():
+    run = play("raft, leader: n1", [lost_replies(2900, 300)], [(3000, "n1", "transfer", "[k1, 500]")])
+    assert run.service.judge.offered[0].no == "insufficient"
+    assert blamed(run) == [(1, "money-lost")]
+
+
+@pytest.mark.parametrize("account", ["k0", "k1"])
+@pytest.mark.parametrize(("prices", "cost"), [("", 1), ("double-charge: 7, money-made: 2, money-lost: 2", 7)])
+def test_a_duplicated_transfer_costs_the_same_whether_or_not_a_read_shows_it(account, prices, cost):
+    faults = ["{at: 1s, link: n1 <-> n3, duplicate: 100%}"]
+    transfer = [(2000, "n2", "deposit k1", 1), (3000, "n1", "transfer", "[k1, 10]")]
+    read = [(6000, "n3", f"balance {account}", None)]
+    for requests in (transfer, transfer + read):
+        run = play("crdt, type: op-unchecked", faults, requests, prices=prices)
+        assert sum(wrong.price for wrong in run.result.anomalies) == cost
+
+
+def test_an_attempt_that_arrives_after_the_answer_is_a_repeat_and_no_fault_of_the_reads():
+    slow_link = "{at: 2900ms, for: 200ms, link: c:hall -> n1, delay: 4s}"
+    requests = [(3000, "n1", "deposit", 10), (4500, "n1", "withdraw", 15)]
+    requests += [(at_ms, "n1", "balance", None) for at_ms in (5000, 9000)]
+    run = play("raft, leader: n1", [slow_link], requests, model="linearizable")
+    assert [op.value for op in run.service.judge.offered[2:]] == [OPENING - 5, OPENING + 5]
     assert blamed(run) == [(1, "money-made")]

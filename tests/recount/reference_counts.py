@@ -172,6 +172,19 @@ def _covers_a_declined_debit(read, changes):
     return False
 
 
+def _shows_enough(read, debit, wanted, changes):
+    """Return whether an earlier balance, with the credits and all possible debits since, covers a declined debit."""
+    if not read.done or read.end > debit.start:
+        return False
+    balance = read.value
+    for op, amount in changes:
+        is_certain_credit = amount > 0 and op.done and read.end < op.start and op.end < debit.start
+        is_possible_debit = amount < 0 and not op.rejected and read.start < op.end and op.start < debit.end
+        if is_certain_credit or is_possible_debit:
+            balance += amount
+    return balance >= wanted
+
+
 def _is_within(value, bounds):
     return bounds[0] <= value <= bounds[1]
 
@@ -219,8 +232,10 @@ def _bank(bounds, ops, finals, parameters):
     real = [(op, amount) for op, amount in changes if not op.rejected or op.attempts > 1]
     for op in (op for op in ops if op.no and op.f != "deposit"):
         wanted = op.value[1] if op.f == "transfer" else op.value
-        lows = (_sum_range(opening, changes, op.start, op.end, hindsight=flag)[0] for flag in (False, True))
-        bounds.add("declined", *(low >= wanted for low in lows))
+        low, _ = _sum_range(opening, changes, op.start, op.end)
+        inner_low, _ = _sum_range(opening, changes, op.start, op.end, hindsight=True)
+        was_shown_covered = any(_shows_enough(read, op, wanted, changes) for read in ops if read.f in READS)
+        bounds.add("declined", low >= wanted, inner_low >= wanted or was_shown_covered)
     for op, amount in changes:
         if amount < 0 and op.done:
             highest = _sum_range(opening, real, op.end, op.end)[1]

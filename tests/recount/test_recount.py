@@ -14,7 +14,7 @@ from tests.support.sampling import soak_size
 LEVELS = sorted((Path(__file__).parents[2] / "levels").glob("*/*.yaml"))
 
 
-@pytest.mark.parametrize("number", [*range(40), 99, 139, 144, 5758, 6916])
+@pytest.mark.parametrize("number", [*range(40), 99, 139, 144, 668, 1148, 5498, 5758, 6916])
 @pytest.mark.slow
 def test_generated_run_agrees_with_the_recount(number):
     assert disagreements(generated_run(number)) == []
@@ -30,8 +30,7 @@ def test_sums_without_reports_keep_to_the_bounds_that_the_history_proves(number,
 @pytest.mark.soak
 def test_many_generated_runs_agree_with_the_recount():
     numbers = range(5000, 5000 + soak_size(2000, 10))
-    # In run 5498 the checker lets one stale balance pass: it allows for every attempt of a resent, declined withdrawal.
-    assert {number for number in numbers if disagreements(generated_run(number))} <= {5498}
+    assert [number for number in numbers if disagreements(generated_run(number))] == []
 
 
 @pytest.mark.parametrize(

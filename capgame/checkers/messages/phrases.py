@@ -237,7 +237,9 @@ def operation_noun(op: Operation) -> str:
 
 def describe_outcome(op: Operation) -> str:
     """Describe an update's outcome: "acknowledged at 14.2 s by n3", "sent 3 times and acknowledged at ..."."""
-    if op.completion is Completion.OK:
+    if op.no:
+        outcome = tr("judge.declined-as", no=op.no, when=by_node(op))
+    elif op.completion is Completion.OK:
         outcome = tr("judge.acknowledged", when=by_node(op))
     elif op.completion is Completion.FAIL:
         outcome = tr("judge.refused", when=by_node(op))

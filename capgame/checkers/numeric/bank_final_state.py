@@ -50,12 +50,17 @@ def bank_final_anomalies(ending: FinalState, opening: Any = 0, applied: AppliedA
     for op in updates:
         for key, amount in postings(op):
             entries.setdefault(key, []).append(Posting(op, amount))
-    anomalies = find_imbalances(entries, ending, opening, BANK_IMBALANCE_KINDS)
-    if not anomalies:
-        anomalies = list(_torn_transfers(entries, ending, opening))
+    anomalies = _imbalances(entries, ending, opening)
     anomalies += list(hidden_repeats(BankChecker(opening), ending, postings, BANK_IMBALANCE_KINDS, anomalies))
     blamed = {op_id for anomaly in (*overdrafts, *anomalies) for op_id in anomaly.operations[:1]}
     return anomalies + late + list(_final_overdrafts(entries, ending, opening, overdrafts, blamed))
+
+
+def _imbalances(entries: Mapping[str, Sequence[Posting]], ending: FinalState, opening: Any) -> list[Anomaly]:
+    if ending.imbalances is not None:
+        return list(ending.imbalances)
+    anomalies = find_imbalances(entries, ending, opening, BANK_IMBALANCE_KINDS)
+    return anomalies or list(_torn_transfers(entries, ending, opening))
 
 
 def _find_overdrafts(updates: list[Operation], opening: Any, applied: AppliedAttempts | None) -> list[Anomaly]:

@@ -146,13 +146,19 @@ def check_counter(recorded: RecordedHistory, budget: CheckBudget) -> CheckResult
 
 def counter_final_anomalies(ending: FinalState, initial: Any = 0) -> list[Anomaly]:
     """Return the anomalies for adds that were lost or applied twice, and for diverged replicas."""
+    found = ending.imbalances
+    if found is None:
+        found = _guess_imbalances(ending, initial)
+    strict = CounterChecker(initial=initial)
+    return [*found, *hidden_repeats(strict, ending, add_postings, COUNTER_IMBALANCE_KINDS, found)]
+
+
+def _guess_imbalances(ending: FinalState, initial: Any) -> list[Anomaly]:
     entries: dict[str, list[Posting]] = {}
     for op in ending.operations:
         if op.f == ADD and is_number(op.value):
             entries.setdefault(op.key, []).append(Posting(op, op.value))
-    found = find_imbalances(entries, ending, initial_sum(initial), COUNTER_IMBALANCE_KINDS)
-    strict = CounterChecker(initial=initial)
-    return [*found, *hidden_repeats(strict, ending, add_postings, COUNTER_IMBALANCE_KINDS, found)]
+    return find_imbalances(entries, ending, initial_sum(initial), COUNTER_IMBALANCE_KINDS)
 
 
 def add_postings(op: Operation) -> list[tuple[str, Any]]:

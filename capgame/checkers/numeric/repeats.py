@@ -1,8 +1,8 @@
 """Charges an update that a retry applied again once, instead of at every later read of the sum that it changed.
 
 During a run, `RepeatTolerantChecker` accepts the reads that repeated updates explain. At the end, the final sums show
-how many were repeated (`reconciliation.py`). Updates with unknown outcomes can hide that, so `hidden_repeats` then
-charges what the reads had proved. The game replaces both with a count from the strategy's report, if there is one.
+how many were repeated (`reconciliation.py`), unless the strategy's reports count them. A read may have seen a repeat
+that the end no longer shows, so `hidden_repeats` then charges what the reads had proved.
 """
 
 from __future__ import annotations
@@ -130,7 +130,8 @@ def hidden_repeats(
         return
     explained = Counter[tuple[str, AnomalyKind]]()  # the total amount, by key and kind
     for anomaly in found:
-        explained[anomaly.key, anomaly.kind] += anomaly.amount
+        for harm in anomaly.harms:
+            explained[harm.key, harm.kind] += harm.amount
     blamed = {anomaly.operations[0] for anomaly in found if anomaly.operations}  # membership tests only
     for proof in run_online_checker(strict, RecordedHistory(list(ending.operations)), unlimited_budget()).anomalies:
         while proof.kind in WRONG_SUM_KINDS and explained[proof.key, proof.kind] < proof.amount:

@@ -1,59 +1,54 @@
-"""Names the updates of a sum that were applied more than once, by the replicas' reports.
+"""Finds what is wrong with the sums by counting, from the replicas' reports, how often each update was applied.
 
-A final sum shows only how far off it is, and updates that timed out can make up for that. The workload's checker
-therefore blames the fewest updates that explain the sums and the reads. A report counts every application.
+A final sum shows only how far off it is, and updates that timed out can make up for that. Without reports, the
+workload's checker therefore blames the fewest updates that explain the sums. With them, nothing is guessed:
+
+    the client was told   the update may be applied
+    that it happened      once
+    nothing               once to all its keys, or not at all
+    that it did not       not at all, even if it was told so only on a retry
 """
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
-from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.records import ClusterRecords
-from capgame.values.counted_set import count_in, has_repeats
+from capgame.history.operation import FAIL, Operation
+from capgame.values.counted_set import count_in
 from capgame.workloads.copies import CopyReader, SumReader
+from capgame.workloads.copies.reader import IdsByKey
+from capgame.workloads.copies.sums import one_for_each_update
 
-Repeats = Mapping[tuple[int, str], int]  # by an update's id and a key: how often it was applied, if more than once
-
-
-def find_repeats(reader: CopyReader, records: ClusterRecords, nodes: Collection[str]) -> Repeats:
-    """Return the updates that any of these replicas has more than once. A report counts only if it adds up exactly."""
-    repeats: dict[tuple[int, str], int] = {}
-    if not reader.is_sum:
-        return repeats
-    for key, by_node in records.copies.reports.items():
-        for node, report in by_node.items():
-            if node not in nodes or not has_repeats(report.applied) or not _adds_up(reader, records, key, node):
-                continue
-            for op in records.updates.get(key, ()):
-                times = count_in(report.applied, op.id)
-                if times > repeats.get((op.id, key), 1) and reader.amount(op, key):
-                    repeats[op.id, key] = times
-    return repeats
+Applications = dict[tuple[int, str], int]  # by an update's id and a key: how often it was applied
 
 
-def with_reported_repeats(
-    reader: CopyReader,
-    ending: FinalState,
-    records: ClusterRecords,
-    judged: Collection[str],
-    anomalies: Sequence[Anomaly],
+def count_imbalances(
+    reader: CopyReader, ending: FinalState, records: ClusterRecords, judged: Collection[str], lost: IdsByKey
 ) -> list[Anomaly]:
-    """Return the anomalies, with the repeats that the reports show in place of the guessed ones."""
-    repeats = {**_vanished_repeats(records, judged), **find_repeats(reader, records, judged)}
-    if not repeats:
-        return list(anomalies)
+    """Return an anomaly for each update that the `judged` replicas applied too often, in part, or never.
+
+    The records must be `counted`.
+    """
     assert isinstance(reader, SumReader)
-    reported = _repeat_anomalies(reader, ending, repeats)
-    if not _may_have_torn_update(reader, records):  # then it is the repeats that unbalance the total of all keys
-        anomalies = [anomaly for anomaly in anomalies if not _blames_unanswered_transfer(reader, ending, anomaly)]
-    return [*_without_explained(reader, ending, anomalies, reported), *reported]
+    applications = _count_applications(reader, records, judged) | _vanished_repeats(records, judged)
+    too_often = one_for_each_update(_excess_applications(reader, ending, applications))
+    torn = _torn_updates(reader, ending, records, applications)
+    return [*too_often, *torn, *reader.loss_anomalies(ending, lost)]
+
+
+def find_repeats(reader: CopyReader, records: ClusterRecords) -> Applications:
+    """Return the updates that some replica has applied more than once; none unless the records are `counted`."""
+    if not records.counted:
+        return {}
+    applications = _count_applications(reader, records, records.replicas)
+    return {application: times for application, times in applications.items() if times > 1}
 
 
 def has_same_updates(reader: CopyReader, records: ClusterRecords, key: str) -> bool:
@@ -65,19 +60,21 @@ def has_same_updates(reader: CopyReader, records: ClusterRecords, key: str) -> b
     return len({frozenset(ids & report.applied) for report in reports.values()}) == 1
 
 
-def counts_repeats(reader: CopyReader, records: ClusterRecords, key: str) -> bool:
-    """Return whether the reports account for every replica's sum, and so name all of the key's repeats."""
-    return all(_adds_up(reader, records, key, node) for node in records.copies.reports[key])
+def _count_applications(reader: CopyReader, records: ClusterRecords, nodes: Collection[str]) -> Applications:
+    """Return each update's highest count on these replicas. Leave out the keys that none of them shows."""
+    applications = {}
+    for key, by_node in records.copies.reports.items():
+        reports = [report.applied for node, report in by_node.items() if node in nodes]
+        if not reports:
+            continue
+        for op in records.updates.get(key, ()):
+            if reader.amount(op, key):
+                applications[op.id, key] = max([count_in(applied, op.id) for applied in reports])
+    return applications
 
 
-def _adds_up(reader: CopyReader, records: ClusterRecords, key: str, node: str) -> bool:
-    applied = records.copies.reports[key][node].applied
-    total = sum(reader.amount(op, key) * count_in(applied, op.id) for op in records.updates.get(key, ()))
-    return bool(records.copies.values[key][node] == reader.spec.initial + total)
-
-
-def _vanished_repeats(records: ClusterRecords, judged: Collection[str]) -> Repeats:
-    """Return the earlier repeats of the updates that have since been wiped or discarded."""
+def _vanished_repeats(records: ClusterRecords, judged: Collection[str]) -> Applications:
+    """Return the earlier counts of the repeated updates that have since been wiped or discarded."""
     vanished = {}
     for (op_id, key), times in records.copies.earlier.repeats.items():
         reports = [report for node, report in records.copies.reports.get(key, {}).items() if node in judged]
@@ -86,55 +83,58 @@ def _vanished_repeats(records: ClusterRecords, judged: Collection[str]) -> Repea
     return vanished
 
 
-def _repeat_anomalies(reader: SumReader, ending: FinalState, repeats: Repeats) -> list[Anomaly]:
-    """Return one anomaly for each repeated update. A transfer's has the other account as a further harm."""
-    kinds = reader.imbalance_kinds()
-    by_update: dict[int, Anomaly] = {}
-    for (op_id, key), times in sorted(repeats.items()):
+def _is_rejected(update: Operation) -> bool:
+    """Return whether the client was told that the update did not happen."""
+    return update.completion is FAIL or bool(update.no)
+
+
+def _excess_applications(reader: SumReader, ending: FinalState, applications: Applications) -> Iterator[Anomaly]:
+    """Yield an anomaly for each key to which an update was applied more often than its answer allows."""
+    for (op_id, key), times in sorted(applications.items()):
         update = ending.operation(op_id)
-        amount = reader.amount(update, key)
+        allowed = 0 if _is_rejected(update) else 1
+        if times > allowed:
+            yield _excess_anomaly(reader, ending, update, key, times)
+
+
+def _excess_anomaly(reader: SumReader, ending: FinalState, update: Operation, key: str, times: int) -> Anomaly:
+    amount = reader.amount(update, key)
+    kinds = reader.imbalance_kinds()
+    if _is_rejected(update):
+        kind = kinds.credit_twice if amount > 0 else kinds.credit_lost
+        text = tr("ledger.applied-anyway", update=reader.describe(update), key=key)
+        excess_amount = abs(amount) * times
+    else:
         kind = kinds.credit_twice if amount > 0 else kinds.debit_twice
         text = tr("ledger.applied-times", update=reader.describe(update), times=times, key=key)
-        message = phrases.with_node_context(text, update, ending.context)
-        anomaly = replace(make_anomaly(kind, message, update, at=ending.at, amount=abs(amount) * (times - 1)), key=key)
-        if op_id in by_update:
-            anomaly = replace(by_update[op_id], also=(anomaly,))
-        by_update[op_id] = anomaly
-    return list(by_update.values())
+        excess_amount = abs(amount) * (times - 1)
+    return replace(_anomaly(kind, text, update, ending, excess_amount), key=key)
 
 
-def _without_explained(
-    reader: CopyReader, ending: FinalState, anomalies: Sequence[Anomaly], reported: Sequence[Anomaly]
+def _torn_updates(
+    reader: SumReader, ending: FinalState, records: ClusterRecords, applications: Applications
 ) -> Iterator[Anomaly]:
-    """Yield the anomalies, except for guessed repeats up to the amount of the `reported` ones."""
-    explained = Counter[tuple[str, AnomalyKind]]()  # the total amount, by key and kind
-    for anomaly in reported:
-        for harm in anomaly.harms:
-            explained[harm.key, harm.kind] += harm.amount
-    for anomaly in anomalies:
-        is_guess = not reader.is_missing(anomaly, ending.blamed_by(anomaly))
-        if is_guess and explained[anomaly.key, anomaly.kind] > 0:
-            explained[anomaly.key, anomaly.kind] -= anomaly.amount
-        else:
-            yield anomaly
+    """Yield the unanswered updates that were applied once to one key, and never to another."""
+    kinds = reader.imbalance_kinds()
+    for update in _unanswered(reader.updates(ending.operations)):
+        keys = reader.spec.keys(update.f, update.key, update.value)
+        key_by_count = {applications.get((update.id, key)): key for key in keys}
+        if key_by_count.keys() != {0, 1}:
+            continue
+        applied_to = key_by_count[1]
+        missing_from = key_by_count[0]
+        if any(update.id in report.pending for report in records.copies.reports[missing_from].values()):
+            continue
+        amount = reader.amount(update, missing_from)
+        kind = kinds.credit_lost if amount > 0 else kinds.debit_lost
+        text = tr("ledger.half-applied", update=reader.describe(update), key=applied_to, other=missing_from)
+        yield _anomaly(kind, text, update, ending, abs(amount))
 
 
-def _may_have_torn_update(reader: CopyReader, records: ClusterRecords) -> bool:
-    """Return whether some replica may have applied an unacknowledged update more often to one key than to another."""
-    counts = defaultdict[tuple[str, int], set[int]](set)  # by node and update: its count in each key
-    for key, by_node in records.copies.reports.items():
-        if not counts_repeats(reader, records, key):
-            return True
-        unacknowledged = [op for op in records.updates.get(key, ()) if not took_effect(op)]
-        for node, report in by_node.items():
-            for op in unacknowledged:
-                counts[node, op.id].add(count_in(report.applied, op.id))
-    return any(len(by_key) > 1 for by_key in counts.values())
+def _unanswered(updates: Iterable[Operation]) -> list[Operation]:
+    return [op for op in updates if not took_effect(op) and not _is_rejected(op)]
 
 
-def _blames_unanswered_transfer(reader: CopyReader, ending: FinalState, anomaly: Anomaly) -> bool:
-    """Return whether the anomaly says that an update of several keys, whose outcome is unknown, made or lost money."""
-    op = ending.blamed_by(anomaly)
-    is_unknown = not (took_effect(op) or had_no_effect(op))
-    has_several_keys = len(reader.spec.keys(op.f, op.key, op.value)) > 1
-    return is_unknown and has_several_keys and anomaly.kind in reader.losses.values()
+def _anomaly(kind: AnomalyKind, text: str, update: Operation, ending: FinalState, amount: int) -> Anomaly:
+    message = phrases.with_node_context(text, update, ending.context)
+    return make_anomaly(kind, message, update, at=ending.at, amount=amount)

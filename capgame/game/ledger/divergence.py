@@ -11,8 +11,8 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, divergence_anomaly
 from capgame.checkers.messages.timed_text import tr
+from capgame.game.ledger.counted_sums import has_same_updates
 from capgame.game.ledger.records import ClusterRecords
-from capgame.game.ledger.repeats import counts_repeats, has_same_updates
 from capgame.game.ledger.sides import Sides
 from capgame.history.operation import Operation
 from capgame.workloads.copies import CopyReader
@@ -110,7 +110,7 @@ def _disputed(records: ClusterRecords, key: str, nodes: Sequence[str]) -> set[in
 
 
 def _is_charged_as_repeats(reader: CopyReader, records: ClusterRecords, key: str) -> bool:
-    return has_same_updates(reader, records, key) and counts_repeats(reader, records, key)
+    return records.counted and has_same_updates(reader, records, key)
 
 
 def _suspects(reader: CopyReader, operations: list[Operation]) -> list[Operation]:

@@ -13,7 +13,7 @@ Rules:
 2. Under a leader, an update that the surviving log lacks is lost, even if a later one hides that (`discards.py`).
    Without a leader, a write that a later write replaced is kept, unless only one side of a lasting fork ever had it,
    and that side was shut out or gave way to the other (`game/forks.py`).
-3. An update whose outcome the client never learned has no fate.
+3. An update that was not acknowledged has no fate. It is still charged if it unbalances a sum (`counted_sums.py`).
 4. A report can reveal a loss, but can't excuse one that the history and the values prove.
 5. A sale that ends without a seat is lost, if the level charges for that.
 6. Destroying a copy hides nothing: an update that had diverged or been doubled before it was lost is still listed for
@@ -28,13 +28,14 @@ from types import MappingProxyType
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, is_disagreement
+from capgame.game.ledger.counted_sums import count_imbalances
 from capgame.game.ledger.discards import discarded_updates
 from capgame.game.ledger.divergence import divergences, stranded_updates, unreadable_updates
 from capgame.game.ledger.earlier import as_earlier_divergence, hidden_surplus
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
+from capgame.game.ledger.exactness import is_exact
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import destroyed_removals
-from capgame.game.ledger.repeats import counts_repeats, has_same_updates, with_reported_repeats
 from capgame.game.ledger.seats import Booking, find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
 from capgame.history.operation import Operation
@@ -92,7 +93,7 @@ def close_ledger(
         missing=tuple(harmed),
         replayable=waiting - {op.id for op in declined},
         refundable=no_seat | sold_out,
-        exact=_is_exact(reader, records),
+        exact=is_exact(reader, records),
         finals=ending.finals,
         bookings=bookings,
         sales=count_sales(reader.limit, records.updates, fates, bookings),
@@ -103,18 +104,28 @@ def _find_harm(
     reader: CopyReader, ending: FinalState, records: ClusterRecords, sides: Sides, check: FinalCheck
 ) -> list[Anomaly]:
     """Return the anomalies in the final state, with at most one loss or divergence for each update."""
-    # The checker's disagreements are left out, because `divergences` finds them update by update.
-    proven = [anomaly for anomaly in check(ending) if not is_disagreement(anomaly)]
-    lost = _lost_by_key(records, sides)
-    disputed = _disputed_by_key(records, sides, lost)
-    anomalies = reader.with_losses(ending, proven, lost, disputed, is_reported=bool(records.copies.reports))
-    anomalies = with_reported_repeats(reader, ending, records, sides.judged, anomalies)
+    anomalies = _check_values(reader, ending, records, sides, check)
     blamed = set(reader.blamed_losses(ending, anomalies))
     for find in (unreadable_updates, discarded_updates, stranded_updates, divergences, destroyed_removals):
         for anomaly in find(reader, ending, records, sides, blamed):
             blamed.add(anomaly.operations[0])  # the finders are generators, and skip this update from now on
             anomalies.append(anomaly)
     return [as_earlier_divergence(reader, ending, anomaly, records.copies.earlier) for anomaly in anomalies]
+
+
+def _check_values(
+    reader: CopyReader, ending: FinalState, records: ClusterRecords, sides: Sides, check: FinalCheck
+) -> list[Anomaly]:
+    """Return what the workload's checker finds, with the losses that the records show."""
+    lost = _lost_by_key(records, sides)
+    if records.counted:
+        ending = ending._replace(imbalances=count_imbalances(reader, ending, records, sides.judged, lost))
+    # The checker's disagreements are left out, because `divergences` finds them update by update.
+    proven = [anomaly for anomaly in check(ending) if not is_disagreement(anomaly)]
+    if records.counted:
+        return proven
+    disputed = _disputed_by_key(records, sides, lost)
+    return reader.with_losses(ending, proven, lost, disputed, is_reported=bool(records.copies.reports))
 
 
 def _lost_by_key(records: ClusterRecords, sides: Sides) -> dict[str, set[int]]:
@@ -155,53 +166,3 @@ def _declined_replays(spec: SequentialSpec, values: FinalValues, replays: Sequen
     if any(op.f in CONDITIONAL_UPDATES for op in replays):
         states = {key: next(iter(by_node.values())) for key, by_node in values.items() if by_node}
         yield from (op for op in replays if apply_operation(spec, states, op.f, op.key, op.value).no)
-
-
-def _is_exact(reader: CopyReader, records: ClusterRecords) -> bool:
-    """Return whether the numbers of lost and diverged updates are certain, rather than estimates."""
-    copies = records.copies
-    if not records.updates:
-        return True
-    can_identify_updates = reader.shows_updates or (reader.is_sum and copies.reports)
-    if copies.unreadable or not can_identify_updates:
-        return False
-    if _has_unread_key(records):
-        return False
-    if reader.overwrites and _has_unknown_copy(records) and _has_undone_updates(reader, records):
-        return False
-    if copies.reports:
-        return not _has_uncounted_repeats(reader, records)
-    if copies.may_have_discarded and _has_undone_updates(reader, records):
-        return False
-    # Without reports, a replica that lags looks like one that has forked.
-    may_hide_fork = any(reader.differ(copies.values[key].values()) for key in copies.may_lag)
-    return not (records.estimated or may_hide_fork or copies.earlier.removals)
-
-
-def _has_unread_key(records: ClusterRecords) -> bool:
-    """Return whether an acknowledged update changed a key of which no copy was read."""
-    unread = (updates for key, updates in records.updates.items() if key not in records.copies.values)
-    return any(took_effect(op) for updates in unread for op in updates)
-
-
-def _has_uncounted_repeats(reader: CopyReader, records: ClusterRecords) -> bool:
-    """Return whether copies with the same updates differ, and no report says why. One update is then blamed."""
-    for key, values in records.copies.values.items():
-        differs_in_repeats = reader.differ(values.values()) and has_same_updates(reader, records, key)
-        if differs_in_repeats and not counts_repeats(reader, records, key):
-            return True
-    return False
-
-
-def _has_undone_updates(reader: CopyReader, records: ClusterRecords) -> bool:
-    """Return whether any update may have been overwritten or removed, so that the values don't show it."""
-    if reader.overwrites:
-        return any(len(updates) > 1 for updates in records.updates.values())
-    return any(reader.removes(op) for updates in records.updates.values() for op in updates)
-
-
-def _has_unknown_copy(records: ClusterRecords) -> bool:
-    """Return whether it is unknown which updates a forked or excluded node had."""
-    copies = records.copies
-    has_unknown_side = any(ids is None or not copies.reports for ids in copies.forked.values())
-    return has_unknown_side or any(node not in records.replicas for node in copies.outside)

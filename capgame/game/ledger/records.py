@@ -15,6 +15,7 @@ from capgame.game.ledger.earlier import EarlierHarms
 from capgame.history.operation import Operation
 from capgame.values.sequential import State
 from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, UpdateReport, UpdatesByKey
+from capgame.workloads.copies.sums import SumReader
 
 Reports = Mapping[str, Mapping[str, UpdateReport]]  # by key, then by node
 NodesByKey = Mapping[str, Collection[str]]
@@ -60,6 +61,7 @@ class ClusterRecords:
     updates: UpdatesByKey
     estimated: Set[str]  # the keys whose gaps are guesses
     contradicted: str  # a key whose values contradict the report, which was then ignored; or empty
+    counted: bool = False  # the values are sums, and each is exactly what the updates in its report add up to
 
     def missing_from_all(self, nodes: Collection[str]) -> dict[str, set[int]]:
         """Return, by key, the updates that none of these replicas has."""
@@ -96,7 +98,17 @@ def build_records(
         if key in updates and key not in estimates
     }
     gaps = {key: by_node for key, by_node in (gaps | estimates).items() if by_node}
-    return ClusterRecords(_by_replica(updates, copies.values, gaps), copies, updates, set(estimates), contradicted)
+    replicas = _by_replica(updates, copies.values, gaps)
+    return ClusterRecords(replicas, copies, updates, set(estimates), contradicted, _is_counted(reader, updates, copies))
+
+
+def _is_counted(reader: CopyReader, updates: UpdatesByKey, copies: Copies) -> bool:
+    if not (isinstance(reader, SumReader) and copies.reports):
+        return False
+    for key, reports in copies.reports.items():
+        if reader.reported_sums(key, updates.get(key, ()), reports) != copies.values[key]:
+            return False
+    return True
 
 
 def _contradicted_key(reader: CopyReader, updates: UpdatesByKey, copies: Copies) -> str:

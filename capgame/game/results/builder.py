@@ -194,7 +194,7 @@ def _harm_time_us(service: Service, anomaly: Anomaly, disks: Sequence[DiskLoss])
         return anomaly.at
     op = service.judge.history.operations[anomaly.operations[0] - 1]
     answered = op.at if op.ended is None else op.ended
-    if anomaly.kind not in MISSING_DATA_KINDS:
+    if anomaly.kind not in MISSING_DATA_KINDS or op.no:
         return answered
     failovers = [change.at for change in service.cluster.takeovers if change.node != op.node]
     wipes = [loss.at for loss in disks if loss.node == op.node and loss.since <= answered]

@@ -24,7 +24,7 @@ Rules:
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
@@ -69,6 +69,8 @@ LASTING_KINDS = (
 KINDS_WITHOUT_WRONG_DATA = (AnomalyKind.REFUND, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
 
 OVERDRAFT_UNIT = 100  # an overdraft is charged once per this amount, rounded up
+
+Symptom = tuple[str, AnomalyKind]  # a key, and what a read of it shows
 
 
 @dataclass(frozen=True, slots=True)
@@ -380,30 +382,41 @@ class Judge:
     def _charge_ledger(self) -> None:
         """Charge the ledger's anomalies, and waive the reads that those charges cover."""
         first_added = len(self.charges)
-        # Each lasting harm for which a read has paid stands for one of the ledger's, of the same key and kind (rule 4).
-        revealed = Counter(
-            (charge.anomaly.key, charge.anomaly.kind)
-            for charge in self.charges
-            if charge.anomaly.kind in (*LASTING_KINDS, AnomalyKind.OVERSOLD)
-            and self._parent_operation(charge.anomaly.operations[0]).f in READ_OPERATIONS
-        )
+        revealing_reads = self._revealing_reads()
         for anomaly in self.ledger.anomalies:
-            if revealed[anomaly.key, anomaly.kind]:
-                revealed[anomaly.key, anomaly.kind] -= 1
-                self._break_contracts(anomaly)
-            elif anomaly.kind is AnomalyKind.NO_SEAT:
-                self._charge_no_seat(anomaly)
+            symptoms = [_symptom(harm) for harm in anomaly.harms]
+            reads = [revealing_reads[symptom].pop() for symptom in symptoms if revealing_reads[symptom]]
+            if reads:
+                self._charge_revealed(anomaly, reads[0])
             else:
-                self._charge_dearest(anomaly)
+                self._charge_final(anomaly)
         for anomaly in self.ledger.hidden:
-            if anomaly.kind is AnomalyKind.NO_SEAT:
-                self._charge(anomaly, self._price_with_overselling(anomaly))
-            else:
-                self._charge_dearest(anomaly)
+            self._charge_final(anomaly)
         self._waive_reads(range(first_added, len(self.charges)))
 
+    def _revealing_reads(self) -> defaultdict[Symptom, list[Operation]]:
+        """Return the reads that were charged for a lasting harm. Each stands for one of the ledger's (rule 4)."""
+        reads = defaultdict[Symptom, list[Operation]](list)
+        for charge in self.charges:
+            op = self._parent_operation(charge.anomaly.operations[0])
+            if op.f in READ_OPERATIONS and charge.anomaly.kind in (*LASTING_KINDS, AnomalyKind.OVERSOLD):
+                reads[_symptom(charge.anomaly)].append(op)
+        return reads
+
+    def _charge_revealed(self, anomaly: Anomaly, read: Operation) -> None:
+        """Charge for a harm that a read has paid for only if it costs more, and then only the difference."""
+        dearest = max(anomaly.harms, key=self._price)
+        self._break_contracts(anomaly)
+        self._charge_again(read, dearest, self._price(dearest))
+
+    def _charge_final(self, anomaly: Anomaly) -> None:
+        if anomaly.kind is AnomalyKind.NO_SEAT:
+            self._charge_no_seat(anomaly)
+        else:
+            self._charge_dearest(anomaly)
+
     def _charge_no_seat(self, anomaly: Anomaly) -> None:
-        """Charge for a sale that ends without a seat (rule 5). If it has also diverged, only the dearer fate costs."""
+        """Charge for a sale that ends without a seat (rule 5). If it is missing too, only the dearer fate costs."""
         sale = self._parent_operation(anomaly.operations[0])
         if sale.id not in self.ledger.missing:
             self._charge_on_top(anomaly)
@@ -483,3 +496,10 @@ class Judge:
         if anomaly.kind is AnomalyKind.OVERDRAFT:
             price *= -(-anomaly.amount // OVERDRAFT_UNIT)
         return price
+
+
+def _symptom(harm: Anomaly) -> Symptom:
+    """Return how a harm looks to a read, which can't tell a debit that was applied twice from other missing money."""
+    if harm.kind is AnomalyKind.DOUBLE_CHARGE:
+        return harm.key, AnomalyKind.MONEY_LOST
+    return harm.key, harm.kind

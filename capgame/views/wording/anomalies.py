@@ -135,7 +135,7 @@ def _update_incident_id(anomaly: Anomaly, update: Operation) -> str:
 
 def _misbooking_id(anomaly: Anomaly, payment: Operation) -> str:
     """Return the id of the message for a payment that left too much or too little money in an account."""
-    if had_no_effect(payment):
+    if had_no_effect(payment) or payment.no:
         return "harm.payment-booked-anyway"
     is_credit = payment.f == sequential.DEPOSIT or anomaly.key != payment.key
     if anomaly.kind is AnomalyKind.MONEY_MADE and is_credit:

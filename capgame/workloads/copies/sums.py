@@ -97,35 +97,44 @@ class SumReader(CopyReader):
                     return True
         return False
 
+    def reported_sums(
+        self, key: str, updates: Sequence[Operation], reports: Mapping[str, UpdateReport]
+    ) -> dict[str, int]:
+        """Return, by node, the value that the updates in its report add up to."""
+        amounts = [(op.id, self.amount(op, key)) for op in updates]
+        sums = {}
+        for node, report in reports.items():
+            sums[node] = self.spec.initial + sum(amount * count_in(report.applied, op_id) for op_id, amount in amounts)
+        return sums
+
     def with_losses(
         self, ending: FinalState, proven: Sequence[Anomaly], lost: IdsByKey, disputed: IdsByKey, *, is_reported: bool
     ) -> list[Anomaly]:
         """Replace the checker's guess at the lost updates. The sums must then balance without those."""
         guessed = self.blamed_losses(ending, proven).keys()
-        is_confirmed = (
-            not (lost or disputed or guessed) if is_reported else all(ids <= guessed for ids in lost.values())
-        )
-        if is_confirmed:
+        if is_reported and not (lost or disputed or guessed):
+            return list(proven)
+        if not is_reported and all(ids <= guessed for ids in lost.values()):
             return list(proven)
         entries = {key: self._postings(key, ops) for key, ops in self.updates_by_key(ending.operations).items()}
-        losses: dict[int, Anomaly] = {}
-        rest: PostingsByKey = {key: [] for key in entries}
-        for key, on_key in entries.items():
-            for op, amount in on_key:
-                is_lost = op.id in lost.get(key, ())
-                if is_lost:
-                    loss = self.loss_anomaly(op, key, ending, abs(amount))
-                    if op.id in losses:  # the other account of a transfer
-                        loss = replace(losses[op.id], also=(loss,))
-                    losses[op.id] = loss
-                if op.id in disputed.get(key, ()) or (is_lost and not is_reported):  # it may or may not be in a sum
-                    rest[key].append(Posting(replace(op, completion=INFO), amount))
-                elif not is_lost:
-                    rest[key].append(Posting(op, amount))
+        if is_reported:
+            imbalances = self._repeats(_revise(entries, absent=lost, uncertain=[disputed]), ending)
+        else:
+            imbalances = self._imbalances(_revise(entries, absent={}, uncertain=[lost, disputed]), ending)
         replaced = set(self._imbalances(entries, ending))
-        others = (anomaly for anomaly in proven if anomaly not in replaced)
-        imbalances = self._repeats(rest, ending) if is_reported else self._imbalances(rest, ending)
-        return [*losses.values(), *imbalances, *others]
+        others = [anomaly for anomaly in proven if anomaly not in replaced]
+        return [*self.loss_anomalies(ending, lost), *imbalances, *others]
+
+    def loss_anomalies(self, ending: FinalState, lost: IdsByKey) -> list[Anomaly]:
+        """Return one anomaly for each of the `lost` updates."""
+        if not lost:
+            return []
+        anomalies = []
+        for key, updates in self.updates_by_key(ending.operations).items():
+            lost_updates = [op for op in updates if op.id in lost.get(key, ())]
+            for op, amount in self._postings(key, lost_updates):
+                anomalies.append(self.loss_anomaly(op, key, ending, abs(amount)))
+        return one_for_each_update(anomalies)
 
     def lasting_errors(self, key: str, updates: Sequence[Operation], reads: ShownValues) -> ErrorFinder:
         """A sum shows only the direction of its error. A replica lagged if it was later off by less.
@@ -231,6 +240,30 @@ class BankReader(SumReader):
         if update.f == TRANSFER:
             return self.losses[WITHDRAW if key == update.key else DEPOSIT]
         return super().loss_kind(update, key)
+
+
+def one_for_each_update(anomalies: Iterable[Anomaly]) -> list[Anomaly]:
+    """Return the anomalies, with that of a transfer's other account as a further harm of the first."""
+    by_update: dict[int, Anomaly] = {}
+    for anomaly in anomalies:
+        op_id = anomaly.operations[0]
+        if op_id in by_update:
+            by_update[op_id] = replace(by_update[op_id], also=(anomaly,))
+        else:
+            by_update[op_id] = anomaly
+    return list(by_update.values())
+
+
+def _revise(entries: PostingsByKey, absent: IdsByKey, uncertain: Sequence[IdsByKey]) -> PostingsByKey:
+    """Return the postings without the `absent` updates, and with an unknown outcome for the `uncertain` ones."""
+    revised: PostingsByKey = {key: [] for key in entries}
+    for key, postings in entries.items():
+        for op, amount in postings:
+            if any(op.id in ids.get(key, ()) for ids in uncertain):
+                revised[key].append(Posting(replace(op, completion=INFO), amount))
+            elif op.id not in absent.get(key, ()):
+                revised[key].append(Posting(op, amount))
+    return revised
 
 
 def _latest_adds(
