@@ -24,7 +24,8 @@ def incident(kind, f, value, completion=OK, *, key="k1", no="", nodes=("n1",)):
         ("money-made", "balance", 900, OK, "k1", "found more money in account 1 than was ever deposited"),
         ("money-made", "withdraw", 80, OK, "k1", "An acknowledged withdrawal of 80 from account 1 was lost"),
         ("money-made", "deposit", 80, OK, "k1", "paid 80 once, but it was credited more than once"),
-        ("money-made", "deposit", 80, FAIL, "k1", "had failed, but it was credited"),
+        ("money-made", "deposit", 80, FAIL, "k1", "had failed, but it went through"),
+        ("money-lost", "withdraw", 80, FAIL, "k1", "had failed, but it went through"),
         (
             "money-made",
             "transfer",
