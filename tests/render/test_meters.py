@@ -51,9 +51,10 @@ def test_at_risk_count_is_shown_beside_the_used_budget():
     night = "one-cart-two-phones", "siblings", "RAMO6", 9.3
     projection = run_stepped(project_run(run(*night)))
     seen = build_shift_view(run(*night), lambda _: projection)
-    at_risk = sum(loss.price for loss in projection.products[0].losses)
+    lost = run(*night).service.live_ledger().totals.lost
+    at_risk = sum(loss.price for loss in projection.products[0].losses) - lost
     assert seen.savable
-    assert f"{at_risk} at risk; max 6" in screen(seen)
+    assert f"{lost} lost, {at_risk} at risk" in screen(seen)
 
 
 def test_a_contract_stays_on_the_screen_once_wrong_answers_are_counted():

@@ -21,6 +21,7 @@ from capgame.views.ledger import ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from tests.support.command import capgame as run_command
 from tests.support.ledger_cases import REPLAY, case_level, play, updates
+from tests.support.three_regions import ASYNC, request, three_regions
 
 PROMOTE = "2s promote n2"
 
@@ -88,6 +89,41 @@ def test_updates_that_are_gone_are_no_longer_at_risk():
     level = case_level("bank-net", allow=(", reconcile]", "]"))
     assert view_at(level, 10, PROMOTE).at_risk.startswith("At risk")
     assert view_at(level, 16, PROMOTE).at_risk.startswith("Lost: 108 ")
+
+
+def two_failovers(score=""):
+    """n1 discards three writes when it rejoins at 6 s. n2 takes two more behind a second cut, and is replaced too."""
+    requests = [request(f"{1100 + 100 * index}ms", "n1", "write", 901 + index) for index in range(3)]
+    requests += [request(f"{8100 + 100 * index}ms", "n2", "write", 911 + index) for index in range(2)]
+    faults = "{at: 1s, for: 5s, cut: n1 | n2 n3}, {at: 8s, cut: n2 | n1 n3}"
+    return three_regions(ASYNC, "kind: register, keys: 1, reads: 100%", faults, requests=requests, score=score)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("second", "meter", "sentence"),
+    [
+        (5, "3 at risk", "At risk: 3 writes acknowledged by n1 could be lost"),
+        (7.5, "3 lost", "Lost: 3 acknowledged writes"),
+        (12, "3 lost, 2 at risk", "Lost: 3 acknowledged writes; 2 at risk"),
+    ],
+)
+def test_the_meter_calls_lost_what_the_ledger_does(second, meter, sentence):
+    view = view_at(two_failovers(), second, PROMOTE, "9s promote n3")
+    assert (view.truth.usage.label.at_risk, view.at_risk) == (meter, sentence)
+
+
+@pytest.mark.slow
+def test_the_meter_tells_the_cost_of_lost_writes_from_their_number():
+    view = view_at(two_failovers("prices: {lost-write: 4, stale-read: 2}"), 7.5, PROMOTE)
+    assert view.truth.usage.label.at_risk.endswith(" for 3 lost")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("second", "status"), [(5, "promise at risk"), (7.5, "promise broken")])
+def test_a_promise_is_broken_once_the_ledger_calls_a_write_lost(second, status):
+    view = view_at(two_failovers("contracts: [no-lost-writes]"), second, PROMOTE)
+    assert view.truth.usage.label.status[-1] == status
 
 
 @pytest.mark.slow

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 
 from capgame.game.ledger.entries import LiveTotals, UpdateState
 from capgame.game.recovery import RecoveryVerbs, can_replay, offered_recovery
+from capgame.game.results.projection import ProjectedLoss
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_sentences, region_name, tr
@@ -102,6 +103,13 @@ def name_updates(service: Service, updates: Sequence[DiscardedUpdate]) -> str:
 def has_unseen_faults(session: Session) -> bool:
     """Return whether any night of the level has one. Hiding a figure only while one lasts would give it away."""
     return any(fault.unseen_us for fault in (session.level.written or session.level).faults)
+
+
+def known_losses(session: Session, losses: Sequence[ProjectedLoss]) -> list[ProjectedLoss]:
+    """Return those of the projected losses that the ledger already calls lost, if the player may know that."""
+    if has_unseen_faults(session):
+        return []
+    return [loss for loss in losses if loss.is_certain]
 
 
 def can_hide_faults(session: Session) -> bool:

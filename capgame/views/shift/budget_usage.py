@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from functools import partial
 from heapq import merge
 from math import ceil
 
 from capgame.analyses.correctness import ANY_KIND, CorrectnessUsage, HarmUnit, displayed_budget, measure_correctness
-from capgame.game.scoring.budgets import ErrorBudget, Tally, parse_amounts
+from capgame.game.results.projection import ProjectedLoss
+from capgame.game.scoring.budgets import ZERO, ErrorBudget, Tally, parse_amounts
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr, tr_term
@@ -75,16 +76,16 @@ def uptime_label(level: Level, budget: ErrorBudget) -> MeterLabel:
     return MeterLabel(format_total(budget.spent), units, singular, limits, limits)
 
 
-def correctness_label(tally: Tally, projected: Tally, usage: CorrectnessUsage) -> MeterLabel:
+def correctness_label(
+    tally: Tally, projected: Tally, usage: CorrectnessUsage, lost: Sequence[ProjectedLoss] = ()
+) -> MeterLabel:
     """Return the correctness meter's texts: the amount spent, its unit, its limit and its status.
 
-    `usage` measures `tally`, and `projected` is the tally if the shift ended now.
+    `usage` measures `tally`, and `projected` is the tally if the shift ended now. `lost` has those of the projected
+    losses that have already happened.
     """
     unit = usage.unit
-    at_risk = projected.truth.spent - tally.truth.spent
-    if unit:
-        at_risk = Decimal(ceil(at_risk / unit.price))
-    risk = tr("display.more-at-risk", count=format_total(at_risk)) if at_risk > 0 else ""
+    risk = _describe_uncharged(projected.truth.spent - tally.truth.spent, lost, unit)
     limit = format_limit(usage.allowed)
     status = _correctness_status(tally, projected, limit, risk, unit)
     singular = anomaly_name(unit.kind, 1) if unit else tr("outlook.one-point")
@@ -93,6 +94,26 @@ def correctness_label(tally: Tally, projected: Tally, usage: CorrectnessUsage) -
     limits = (tr("outlook.limit-and-promise", limit=limit), limit) if has_promise else (limit,)
     other = tr("harm.other-points", points=format_total(usage.other)) if usage.other else ""
     return MeterLabel(format_total(usage.used), units, singular, limits, status, risk, other)
+
+
+def _describe_uncharged(cost: Decimal, lost: Sequence[ProjectedLoss], unit: HarmUnit | None) -> str:
+    """Word what ending the shift now would add to the meter, as in `3 lost, 2 at risk`; "" if that is nothing."""
+    if cost <= 0:
+        return ""
+    lost_cost = min(cost, sum((loss.price for loss in lost), ZERO))
+    parts = []
+    if lost_cost > 0:
+        count = sum(loss.count for loss in lost)
+        on_meter = _in_units(lost_cost, unit)
+        message_id = "display.more-lost" if on_meter == count else "display.cost-of-lost"
+        parts.append(tr(message_id, count=count, cost=format_total(on_meter)))
+    if cost > lost_cost:
+        parts.append(tr("display.more-at-risk", count=format_total(_in_units(cost - lost_cost, unit))))
+    return join_names(parts, "")
+
+
+def _in_units(cost: Decimal, unit: HarmUnit | None) -> Decimal:
+    return Decimal(ceil(cost / unit.price)) if unit else cost
 
 
 def is_apart_from_contracts(unit: HarmUnit | None) -> bool:
@@ -130,17 +151,20 @@ def _name_contracts(tally: Tally, *, kept: bool) -> str:
     return join_names(names) if names else ""
 
 
-def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemized: bool) -> BudgetUsage:
+def correctness_usage(
+    session: Session, tally: Tally, projected: Tally, *, itemized: bool, lost: Sequence[ProjectedLoss] = ()
+) -> BudgetUsage:
     """Return the usage as a count of the level's one harm, or else as points with their sum.
 
     `tally` is what has been charged, and `projected` what would be if the shift ended now. Don't set `itemized` if
-    `tally` is delayed: listing the charges would reveal the current one.
+    `tally` is delayed: listing the charges would reveal the current one. `lost` is as for `correctness_label`.
     """
     service, budget = _budget_owners(session)[0], tally.truth  # the first one names a shared meter
     usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
     name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else name_unit(usage)
     harm = tr("harm.count", used=format_total(usage.used), unit=name) if usage.is_priced else ""
-    described = partial(BudgetUsage, harm=harm, label=correctness_label(tally, projected, usage))
+    label = correctness_label(tally, projected, usage, lost)
+    described = partial(BudgetUsage, harm=harm, label=label)
     contracts = {tr_term(name.replace("-", " ")): kept for name, kept in tally.contracts.items()}
     if broken := [name for name, kept in contracts.items() if not kept]:
         texts = (tr("display.contract-broken", contracts=join_names(broken)), tr("display.broken"))
@@ -154,10 +178,10 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     counts = usage_wordings(usage.used, usage.allowed, *unit_names(usage))
     working = _describe_working(service, budget, usage) if itemized else ""
     if at_stake > 0:
-        more = tr("display.more-at-risk", count=count)
+        more = label.at_risk
         named = (tr("display.both", first=text, second=more) for text in counts[:2])
         brief = tr("display.with-risk", used=format_total(usage.used), allowed=format_total(usage.allowed), count=count)
-        return described((*named, brief, more), working)
+        return described((*named, more) if lost else (*named, brief, more), working)
     if contracts and not budget.spent:  # "0 of 5 allowed" would suggest that the contract may be broken five times
         texts = (tr("display.contract-kept", contracts=join_names(list(contracts))), tr("display.kept"))
         return described(texts, tr("display.other-answers", unit=name, allowed=int(usage.allowed)))

@@ -6,15 +6,16 @@ In fog both are shown with a delay.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+from capgame.checkers.contracts import suspect_kinds
 from capgame.game.recovery import RecoveryVerbs
 from capgame.game.results.projection import ProjectedLoss, RunProjection
 from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
-from capgame.views.shift.aftermath import can_hide_faults
+from capgame.views.shift.aftermath import can_hide_faults, known_losses
 from capgame.views.shift.budget_usage import correctness_usage, uptime_usage
 from capgame.views.shift.view import BudgetUsage, BudgetView, ProductView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -112,7 +113,9 @@ def budget_views(session: Session, status: BudgetStatus) -> tuple[BudgetView, Bu
     now = session.now
     is_current = VisibilityFilter(session).shows_wrong_answers
     uptime = _budget_view(tr("common.uptime"), tally.uptime, live.uptime, uptime_usage(session.service, live))
-    usage = correctness_usage(session, live, tally, itemized=is_current)
+    lost = known_losses(session, status.losses[session.shown])
+    known = _with_contracts_broken_by(lost, live, tally) if status.is_final else live
+    usage = correctness_usage(session, known, tally, itemized=is_current, lost=lost)
     truth = _budget_view(tr("common.truth"), tally.truth, live.truth, usage)
     uptime = replace(uptime, left_count=tr("scene.uptime-left", left=max(0, int(tally.uptime.left))))
     truth = replace(truth, left_count=_describe_correctness_left(session, tally.truth, live.truth))
@@ -122,6 +125,15 @@ def budget_views(session: Session, status: BudgetStatus) -> tuple[BudgetView, Bu
         replace(uptime, gone_in_us=meters.uptime_gone_in_us(now, tally.uptime.left)),
         replace(truth, gone_in_us=meters.truth_gone_in_us(now, tally.truth.left)),
     )
+
+
+def _with_contracts_broken_by(lost: Sequence[ProjectedLoss], live: Tally, projected: Tally) -> Tally:
+    """Return the live tally, in which the contracts that these losses break no longer hold."""
+    contracts = dict(live.contracts)
+    for name, is_kept in projected.contracts.items():
+        if not is_kept and any(loss.kind in suspect_kinds(name) for loss in lost):
+            contracts[name] = False
+    return replace(live, contracts=contracts)
 
 
 def _describe_correctness_left(session: Session, projected: ErrorBudget, live: ErrorBudget) -> str:

@@ -13,7 +13,7 @@ from capgame.game.scoring.budgets import Tally
 from capgame.game.service import Service
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_term
 from capgame.values.sequential import WRITE
-from capgame.views.shift.aftermath import has_unseen_faults
+from capgame.views.shift.aftermath import known_losses
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES, describe_anomaly, stores_only_totals, uses_fresh_keys
@@ -49,38 +49,64 @@ def _lost_with_disk(session: Session, service: Service, losses: Sequence[Project
 def describe_projected_losses(service: Service, losses: Sequence[ProjectedLoss], session: Session | None = None) -> str:
     """Describe the projected losses by their costliest kind, or return "" if there are none.
 
-    If `session` is given, losses caused by a wiped disk are described as unrecoverable.
+    If `session` is given, what is already lost is told apart from what is at risk.
     """
     if not losses:
         return ""
-    first = losses[0]
-    similar = [loss for loss in losses if _is_similar(loss, first)]
-    count = sum(loss.count for loss in similar)
-    what = tr_term(first.f) if count == 1 else service.workload.plural(first.f)
+    similar = [loss for loss in losses if _is_similar(loss, losses[0])]
+    if session is None:
+        return _describe_risk(service, similar)
     missing = [loss for loss in similar if loss.is_missing]
-    if session is not None and missing and _lost_with_disk(session, service, missing):
-        message_id = "harm.books.wiped" if first.kind in BALANCE_ANOMALIES else "harm.lost-write.wiped"
-        return tr(message_id, count=sum(loss.count for loss in missing), what=what)
-    if session is not None and _are_known_to_be_final(session, similar):
-        if any(loss.f != first.f for loss in similar):
-            what = tr("trouble.updates")
-        return tr("ledger.gone", count=count, what=what)
+    if missing and _lost_with_disk(session, service, missing):
+        return _describe_wiped(service, missing)
+    lost = known_losses(session, similar)
+    at_risk = [loss for loss in similar if loss not in lost]
+    if not lost:
+        return _describe_risk(service, at_risk)
+    if not at_risk:
+        return _describe_lost(service, lost)
+    more = tr("ledger.at-risk", count=_count(at_risk))
+    return tr("display.both", first=_describe_lost(service, lost), second=more)
+
+
+def _describe_wiped(service: Service, losses: Sequence[ProjectedLoss]) -> str:
+    message_id = "harm.books.wiped" if losses[0].kind in BALANCE_ANOMALIES else "harm.lost-write.wiped"
+    return tr(message_id, count=_count(losses), what=_name_updates(service, losses))
+
+
+def _describe_lost(service: Service, losses: Sequence[ProjectedLoss]) -> str:
+    return tr("ledger.gone", count=_count(losses), what=_name_updates(service, losses))
+
+
+def _describe_risk(service: Service, losses: Sequence[ProjectedLoss]) -> str:
+    """Say what would become of some similar updates if the shift ended now."""
+    first = losses[0]
+    count = _count(losses)
+    what = _name_updates(service, losses)
     if first.kind is AnomalyKind.LOST_ADD and stores_only_totals(service):
         return tr("harm.sum-short.will", count=count, what=what)
     tally = service.judge.meters.tally
     if _forecast_id(first) == DIVERGED_FORECAST_ID and _only_costs_budget(first, tally):
-        percent = ceil(100 * sum(loss.price for loss in similar) / tally.truth.size)
-        return tr("harm.apart.costs", count=count, percent=percent)
-    return tr(_forecast_id(first), count=count, what=what, whom=_name_nodes(similar))
+        price = sum(loss.price for loss in losses)
+        return tr("harm.apart.costs", count=count, percent=ceil(100 * price / tally.truth.size))
+    return tr(_forecast_id(first), count=count, what=what, whom=_name_nodes(losses))
+
+
+def _count(losses: Sequence[ProjectedLoss]) -> int:
+    return sum(loss.count for loss in losses)
+
+
+def _name_updates(service: Service, losses: Sequence[ProjectedLoss]) -> str:
+    """Return `write` or `writes`, or `updates` for a mixture."""
+    f = losses[0].f
+    if any(loss.f != f for loss in losses):
+        return tr("trouble.updates")
+    return tr_term(f) if _count(losses) == 1 else service.workload.plural(f)
 
 
 def _is_similar(loss: ProjectedLoss, other: ProjectedLoss) -> bool:
     """Return whether one sentence can count both losses."""
     return _forecast_id(loss) == _forecast_id(other) and (loss.f == other.f or loss.kind in BALANCE_ANOMALIES)
-
-
-def _are_known_to_be_final(session: Session, losses: Sequence[ProjectedLoss]) -> bool:
-    return all(loss.is_certain for loss in losses) and not has_unseen_faults(session)
 
 
 def _only_costs_budget(loss: ProjectedLoss, tally: Tally) -> bool:

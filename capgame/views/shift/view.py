@@ -218,7 +218,7 @@ class MeterLabel(NamedTuple):
     singular: str = ""  # "failed request"
     limits: tuple[str, ...] = ("",)  # "max 60"
     status: tuple[str, ...] = ("",)  # the limit, with what is at risk and how the contracts stand
-    at_risk: str = ""  # "81 at risk"
+    at_risk: str = ""  # what is yet to be charged: "81 at risk", or "3 lost, 2 at risk"
     other: str = ""  # "+3 pts other harm": what the unit doesn't count
 
 
