@@ -6,6 +6,8 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.notes import result_items
+from tests.oracle.debriefs import Night, check_reasons
+from tests.oracle.report import Report
 
 
 def views_of(run, account=None):
@@ -33,3 +35,13 @@ def items_of(level, **choices):
     level = find_level(level) if isinstance(level, str) else level
     run = run_level(level, traced=False, **choices)
     return result_items(level, run.result, account_of(run))
+
+
+def checked_views(level, *moves, check=check_reasons, **choices):
+    """Return a run's items, after the oracle's `check` has found nothing false in them."""
+    run = run_level(level, moves=moves, traced=False, **choices)
+    account = account_of(run)
+    report = Report()
+    check(account, Night(level, run), report)
+    assert not report.findings, report.summary()
+    return views_of(run, account)

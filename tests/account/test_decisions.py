@@ -12,9 +12,8 @@ from capgame.i18n import tr
 from capgame.i18n.reasons import ReasonCode, reason_code
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from tests.account.reading import cause_seconds, views_of
-from tests.oracle.debriefs import Night, check_account
-from tests.oracle.report import Report
+from tests.account.reading import cause_seconds, checked_views, views_of
+from tests.oracle.debriefs import check_account
 from tests.support.accounts import failed_item
 
 pytestmark = pytest.mark.slow
@@ -87,12 +86,7 @@ RAFT = "raft: {leader: n1, election-timeout: 5s}"
 def items(level, *moves, **choices):
     """Return the worded items, whose causes the oracle has checked with runs of its own."""
     level = load_text(level) if "\n" in level else find_level(level)
-    run = run_level(level, moves=moves, traced=False, **choices)
-    account = account_of(run)
-    report = Report()
-    check_account(account, Night(level, run), report)
-    assert not report.findings, report.summary()
-    return views_of(run, account)
+    return checked_views(level, *moves, check=check_account, **choices)
 
 
 def of_kind(views, kind):

@@ -9,45 +9,18 @@ from capgame.analyses.account.items import Basis
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
 from capgame.views.account.items import describe_theorem
 from capgame.views.debrief.notes import describe_first_case, describe_hidden_costs
-from tests.account.reading import items_of, main_view, mechanism, views_of
-from tests.oracle.debriefs import Night, check_reasons
-from tests.oracle.report import Report
+from tests.account.reading import checked_views, items_of, main_view, mechanism, views_of
 from tests.support.level_files import case
+from tests.support.three_regions import three_regions
 from tests.support.two_regions import NODES_ONLY, small
-
-FAILOVERS = """
-capgame: 1
-id: failovers
-cluster:
-  regions:
-    a: {{nodes: n1, clients: 5/s}}
-    b: {{nodes: n2, clients: 5/s}}
-    c: {{nodes: n3, clients: 5/s}}
-strategies: {{primary-backup: {{primary: n1, replication: async, reads: nearest, {knobs}}}}}
-workload: {{kind: register, keys: {keys}, reads: 50%}}
-duration: 14s
-faults: [{faults}]
-moves: {{budget: 6, allow: [promote]}}
-score: {{uptime: 10%, correctness: 99%}}
-"""
-
-
-def checked_views(level, *moves, **choices):
-    """Return a run's items, whose reasons the oracle has checked."""
-    run = run_level(level, moves=moves, traced=False, **choices)
-    account = account_of(run)
-    report = Report()
-    check_reasons(account, Night(level, run), report)
-    assert not report.findings, report.summary()
-    return views_of(run, account)
 
 
 def failovers(faults, knobs="failover: manual", keys="2"):
-    return load_text(FAILOVERS.format(faults=faults, knobs=knobs, keys=keys))
+    strategy = f"primary-backup: {{primary: n1, replication: async, reads: nearest, {knobs}}}"
+    return three_regions(strategy, f"kind: register, keys: {keys}, reads: 50%", faults)
 
 
 @pytest.mark.slow

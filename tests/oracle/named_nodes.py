@@ -6,22 +6,18 @@ import sys
 
 from capgame.analyses.account import reasons
 from capgame.history.operation import OK
-from capgame.values.sequential import JOB, READ_OPERATIONS
+from capgame.strategies.mechanisms import OLD_ANSWERS
+from capgame.values.sequential import INITIAL_VALUE, JOB, READ_OPERATIONS
+from tests.oracle.explained import ExplainedRequests
 from tests.oracle.replay import LOOK_EVERY_US
-from tests.oracle.truth import Truth
 
 
-class WrongAnswers:
+class WrongAnswers(ExplainedRequests):
     """The charged requests that an item's reason is about."""
 
     def __init__(self, item, night):
-        self.product = item.product
-        self.watched = night.watched
-        self.session = night.run.judged
-        self.service = Truth(self.session).service(item.product)
-        self.history = self.service.judge.history.operations
-        self.explained = [self.history[number - 1] for number in item.explanation.operations]
-        is_answer = [op.f in READ_OPERATIONS or bool(op.no) for op in self.explained]
+        super().__init__(item, night)
+        is_answer = [op.f in READ_OPERATIONS or bool(op.no) or item.kind in OLD_ANSWERS for op in self.explained]
         # An update may be lost at any time, but an answer is wrong when it is given.
         self.until_us = max(op.ended for op in self.explained) if all(is_answer) else sys.maxsize
 
@@ -100,6 +96,40 @@ def _answered(reason, answers):
             yield f"{node} gave none of these answers"
 
 
+def _answered_while_behind(reason, answers):
+    yield from _answered(reason, answers)
+    service = answers.service
+    if not (service.config.strategy.leaderless and service.workload.reader.stores_argument):
+        return
+    for read in answers.explained:
+        arrivals = answers.watched.first_arrivals(answers.product, read.key)
+        written_us = -1 if read.value == INITIAL_VALUE else arrivals[read.value]
+        if not any(written_us < at <= read.ended for at in arrivals.values()):
+            yield f"{read.node} answered request {read.id} with the latest write that any replica had taken"
+
+
+def _writes_overlapped(_reason, answers):
+    for read in answers.explained:
+        writes = [op for op in answers.history if op.f not in READ_OPERATIONS and op.key == read.key]
+        [source] = [op for op in writes if op.value == read.value]
+        others = [op for op in writes if op is not source and op.at < read.at]
+        if not any(op.at <= _open_until(source) and source.at <= _open_until(op) for op in others):
+            yield f"no write overlapped the one that request {read.id} returned"
+
+
+def _open_until(write):
+    return write.ended if write.completion is OK else sys.maxsize
+
+
+def _forced_apart(reason, answers):
+    looks = answers.watched.moments(answers.product, 0, answers.watched.end_us)
+    machines = [moment.machines[name] for _, moment in looks for name in reason.voters]
+    memberships = [set(machine.status.voters or machine.status.members) for machine in machines if machine.status]
+    if set(reason.voters) not in memberships or set(reason.voters) == set(answers.service.cluster.members):
+        yield f"{reason.voters} never were a cluster of their own"
+    yield from _answered(reason, answers)
+
+
 def _took_updates(reason, answers):
     for node in reason.nodes:
         if not any(node in (op.node, op.asked) for op in answers.history if op.f not in READ_OPERATIONS):
@@ -135,8 +165,8 @@ MECHANISM_CHECKS = {
     "two-leaders": _kept_acknowledging,
     "deposed-reader": _read_when_deposed,
     "outlived-lease": _read_when_deposed,
-    "own-copy": _answered,
-    "stale-mode": _answered,
+    "own-copy": _answered_while_behind,
+    "stale-mode": _answered_while_behind,
     "no-write-back": _answered,
     "skewed-timestamps": _took_updates,
     "overdrawn-share": _took_updates,
@@ -178,6 +208,8 @@ def _outlived_lease(reason, answers):
 CHECKS = {
     reasons.MechanismSeen: _mechanism,
     reasons.NoSeatLeft: _answered,
+    reasons.OverlappingWrites: _writes_overlapped,
+    reasons.ForcedCluster: _forced_apart,
     reasons.LastingFork: _still_led,
     reasons.ExpiredLease: _outlived_lease,
     reasons.DirtyReads: _names_no_node,  # `causes.dirty_reads_behind` checks its nodes

@@ -7,23 +7,14 @@ from statistics import median
 from capgame.analyses.account import reasons
 from capgame.analyses.account.obstacles import ObstacleKind
 from capgame.history.operation import FAIL, OK
-from tests.oracle.truth import Truth
+from tests.oracle.explained import ExplainedRequests
 
 RECENT_US = 10_000_000
 JITTER = 0.7  # the least part of its usual time that a request can take
 
 
-class FailedRequests:
+class FailedRequests(ExplainedRequests):
     """The requests that an item's reason is about, and the cluster's state while each was open."""
-
-    def __init__(self, item, night):
-        self.product = item.product
-        self.watched = night.watched
-        self.session = night.run.judged
-        self.service = Truth(self.session).service(item.product)
-        history = self.service.judge.history.operations
-        self.all = [history[number - 1] for number in item.operations]
-        self.explained = [history[number - 1] for number in item.explanation.operations]
 
     def states_during(self, op):
         ended = op.at + op.deadline_us if op.ended is None else op.ended

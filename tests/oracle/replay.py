@@ -74,6 +74,15 @@ class WatchedNight:
                 identities.update(self._taken_in(product, flight))
         return identities
 
+    def first_arrivals(self, product, key):
+        """Return when each value of a register first reached a replica from its customer."""
+        arrivals = {}
+        for flight in map(Flight._make, self._flights[product]):
+            if isinstance(flight.body, Write) and flight.body.key == key and not flight.is_lost:
+                value = flight.body.value
+                arrivals[value] = min(flight.arrives_us, arrivals.get(value, flight.arrives_us))
+        return arrivals
+
     def _taken_in(self, product, flight):
         [(_, moment), *_] = self.moments(product, flight.arrives_us, flight.arrives_us)
         was_cut_on_its_way = (flight.source, flight.target) in moment.down_links

@@ -7,7 +7,7 @@ from typing import get_args
 
 import pytest
 
-from capgame.analyses.account import builder, failures, reasons
+from capgame.analyses.account import builder, failures, reasons, wrong_answers
 from capgame.analyses.account.evidence import RunEvidence
 from capgame.analyses.account.harms import AFTER_SETTLING
 from capgame.analyses.account.investigation import account_of
@@ -19,6 +19,7 @@ from tests.oracle import reasons as failure_checks
 from tests.oracle.debriefs import Night, check_reasons
 from tests.oracle.mechanisms import CASES
 from tests.oracle.report import Report
+from tests.support.three_regions import overlapping_writes
 from tests.support.two_regions import CRASH, CUT, NODES_ONLY, small
 
 LATE_FAILOVER = """
@@ -66,6 +67,19 @@ def test_a_local_copy_at_the_wrong_node_is_caught(monkeypatch):
     monkeypatch.setattr(RunEvidence, "explain", blame_n2)
     level = small("{at: 2s, for: 8s, cut: us | eu}")
     assert "reason: own-copy" in false_kinds(level, strategy="pb")
+
+
+@pytest.mark.slow
+def test_a_node_that_is_called_behind_although_it_held_the_later_write_is_caught(monkeypatch):
+    assert not false_kinds(overlapping_writes())
+    monkeypatch.setattr(RunEvidence, "is_order_guessed", lambda *_: False)
+    assert false_kinds(overlapping_writes()) == {"reason: own-copy"}
+
+
+@pytest.mark.slow
+def test_writes_that_are_said_to_overlap_but_came_in_turn_are_caught(monkeypatch):
+    monkeypatch.setattr(wrong_answers, "_summarize", lambda *_: reasons.OverlappingWrites())
+    assert false_kinds(overlapping_writes(second_write_at="1500ms")) == {"reason: OverlappingWrites"}
 
 
 @pytest.mark.slow

@@ -17,6 +17,7 @@ from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.analyses.account.recording import Recording
 from capgame.analyses.account.theorem import is_due_to_theorem
 from capgame.analyses.account.wrong_answers import explain_wrong_answers
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.results.takeovers import list_takeovers
 from capgame.moves import MoveKind
 from capgame.strategies.mechanisms import LOSSES, REPEATED_RETRY
@@ -101,6 +102,7 @@ class AccountBuilder:
             is_exhaustive=finding.is_exhaustive,
             needs_more=finding.needs_more,
             began_in_calm=first.key.sent_us < calm_until_us(self._suspects),
+            stale_updates=sum(harm.kind is AnomalyKind.STALE_READ and not harm.key.is_read for harm in harms),
             anomalies=tuple(harm.anomaly for harm in harms if harm.anomaly),
             broken_contracts=tuple(dict.fromkeys(name for harm in harms for name in harm.broken_contracts)),
         )

@@ -9,6 +9,7 @@ two events of the night.
    If at least 95% of a group is absent, all of it counts as absent.
 2. A group's absent harms are *gone* in any of these cases:
    - They are at least 80% of the group.
+   - They are lost updates, at least 20% of the group, and have no substitutes. These are often too few for any test.
    - Chance is unlikely to explain them (McNemar's test).
    - They are at least 20% of a group that began while the cause was in force, and all such groups of the same product
      and family pass that test together.
@@ -31,7 +32,7 @@ from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, replace
 
-from capgame.analyses.account.harms import FAILED, WHOLE_NIGHT_FAMILIES, Harm, HarmKey, total_share
+from capgame.analyses.account.harms import FAILED, LOST, WHOLE_NIGHT_FAMILIES, Harm, HarmKey, total_share
 from capgame.i18n.reasons import reason_code
 from capgame.values.units import SECOND_US
 
@@ -229,7 +230,7 @@ def _beyond_chance(differences: Sequence[_Difference], changed: range) -> Iterat
     """
     meanwhile = defaultdict[tuple[str, str], list[_Difference]](list)
     for difference in differences:
-        if len(difference.absent) >= NEARLY_ALL * len(difference.group) or _is_significant([difference]):
+        if _is_clear(difference) or _is_significant([difference]):
             yield difference
         key = difference.group[0].key
         if key.sent_us in changed:
@@ -237,6 +238,13 @@ def _beyond_chance(differences: Sequence[_Difference], changed: range) -> Iterat
     for family in meanwhile.values():
         if _is_significant(family):
             yield from (part for part in family if len(part.absent) >= NOTABLE_PART * len(part.group))
+
+
+def _is_clear(difference: _Difference) -> bool:
+    """Return whether so much of a group is absent that it needs no statistical test."""
+    are_updates_saved = difference.group[0].key.family == LOST and not difference.substitutes
+    least_part = NOTABLE_PART if are_updates_saved else NEARLY_ALL
+    return len(difference.absent) >= least_part * len(difference.group)
 
 
 def _is_significant(differences: Sequence[_Difference]) -> bool:

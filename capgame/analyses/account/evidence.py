@@ -20,10 +20,12 @@ from itertools import groupby
 
 from capgame.analyses.account.fallbacks import find_fallbacks
 from capgame.analyses.account.harms import AFTER_SETTLING, is_only_unordered
+from capgame.analyses.account.register_history import RegisterHistory
 from capgame.checkers.anomaly import Anomaly
-from capgame.checkers.events import took_effect
+from capgame.checkers.events import group_by_key, took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
 from capgame.game.attribution import DiskLoss, disk_losses
+from capgame.game.operator.console import MoveRecord
 from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.retries import find_resent_update
 from capgame.game.service import Service
@@ -34,7 +36,9 @@ from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of
-from capgame.values.sequential import JOB, READ_OPERATIONS, TRANSFER
+from capgame.values.sequential import CAS, JOB, READ_OPERATIONS, TRANSFER
+
+MISSING_WRITE_STATES = (RareState.PROMOTED_WITHOUT_WRITE, RareState.RESTARTED_WITHOUT_WRITE)
 
 
 class RunEvidence:
@@ -89,6 +93,10 @@ class RunEvidence:
         moves = (record.move for record in reversed(self._moves) if record.due <= at)
         return next((move.args[1] for move in moves if move.verb == MoveKind.READS and move.args[0] == node), "")
 
+    def leader_at(self, at: int) -> str:
+        """Return the node that had taken over last by then, or "" if none had."""
+        return next((node for since, node in reversed(self.promotions) if since <= at), "")
+
     def involved(self, anomaly: Anomaly) -> list[Operation]:
         """Return the charged operation, then those that prove it wrong."""
         return [self.operations[number - 1] for number in anomaly.operations]
@@ -103,6 +111,29 @@ class RunEvidence:
                 if op.f == TRANSFER:
                     by_key[op.value[0]].append(op)
         return by_key
+
+    @cached_property
+    def registers(self) -> Mapping[str, RegisterHistory]:
+        """The history of each key; empty unless the keys are registers."""
+        if not self.service.workload.reader.stores_argument:
+            return {}
+        return {key: RegisterHistory(operations) for key, operations in group_by_key(self.operations).items()}
+
+    def is_order_guessed(self, read: Operation) -> bool:
+        """Return whether a register's read is charged without proof that its node lacked a later write."""
+        if read.key not in self.registers or not self.service.config.strategy.leaderless:
+            return False
+        later_writes = self.registers[read.key].later_writes(read)
+        # A node may hold a later write and still not return it, if that write has the earlier timestamp.
+        return all((RareState.STAMPED_TOO_EARLY, write.id) in self._by_identity for write in later_writes)
+
+    def forced_splits(self) -> list[MoveRecord]:
+        """Return the `force` moves that left some member out of a new cluster, earliest first."""
+        if not self.service.config.strategy.by_majority:
+            return []  # a forced primary keeps its cluster
+        members = set(self.service.cluster.members)
+        forces = [record for record in self._moves if record.move.verb == MoveKind.FORCE]
+        return [record for record in forces if not members.issubset(record.move.args)]
 
     def reported(self, mechanism: Mechanism, anomaly: Anomaly, state: RareState | None = None) -> Sighting | None:
         """Return a sighting from the run that bears on the anomaly's key or requests, as the mechanism's scope says.
@@ -136,6 +167,24 @@ class RunEvidence:
             yield from self._by_key[state, anomaly.key]
         elif scope is Scope.WRITE and self._hides_update(anomaly):
             yield from filter(self._was_acknowledged, self._by_key[state, anomaly.key])
+        elif state in MISSING_WRITE_STATES and anomaly.kind in OLD_ANSWERS and anomaly.key in self.registers:
+            yield from self._losses_behind(operations[0], state)
+
+    def _losses_behind(self, answer: Operation, state: RareState) -> Iterator[Sighting]:
+        """Yield the sightings of acknowledged writes whose loss left the answering node with the value that it used.
+
+        The checker's proof need not include such a write: it may cite a read of it, or nothing.
+        """
+        if answer.no:  # a decline doesn't show what the node held
+            return
+        if self.leader_at(answer.at) != answer.node:  # a backup may simply lag
+            return
+        used = answer.value[0] if answer.f == CAS else answer.value
+        source = self.registers[answer.key].writes.get(used)
+        for sighting in self._by_key[state, answer.key]:
+            is_value_older = source is None or source.at < sighting.at
+            if sighting.node == answer.node and is_value_older and self._was_acknowledged(sighting):
+                yield sighting
 
     def _hides_update(self, anomaly: Anomaly) -> bool:
         """Return whether an anomaly of a sum leaves open which update is missing. An exact ledger names a lost one."""
@@ -290,9 +339,10 @@ def _acknowledged_after_takeover(evidence: RunEvidence, mechanism: Mechanism, an
 def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     """Return a sighting of the charged read, unless its node was the leader or had been set to strong reads."""
     read = evidence.involved(anomaly)[0]
-    leaders = [node for at, node in evidence.promotions if at <= read.at]
-    asks_leader = leaders[-1:] == [read.node] or evidence.read_mode(read.node or "", read.at) == "strong"
-    return None if asks_leader or is_only_unordered(anomaly) else _observed(mechanism, read)
+    asks_leader = evidence.leader_at(read.at) == read.node or evidence.read_mode(read.node or "", read.at) == "strong"
+    if asks_leader or read.f == CAS or is_only_unordered(anomaly) or evidence.is_order_guessed(read):
+        return None
+    return _observed(mechanism, read)
 
 
 def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
@@ -309,7 +359,7 @@ def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Ano
 def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     """Return a sighting of the charged read if the player had set its node to stale reads."""
     read = evidence.involved(anomaly)[0]
-    if read.f not in READ_OPERATIONS or is_only_unordered(anomaly):
+    if read.f not in READ_OPERATIONS or is_only_unordered(anomaly) or evidence.is_order_guessed(read):
         return None
     if evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
         return None

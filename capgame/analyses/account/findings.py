@@ -6,7 +6,7 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass
 
 from capgame.analyses.account.causes import Causes
-from capgame.analyses.account.harms import AFTER_SETTLING, Harm, decided_by, total_share
+from capgame.analyses.account.harms import AFTER_SETTLING, LOST, Harm, decided_by, total_share
 from capgame.analyses.account.items import Basis
 from capgame.values.units import SECOND_US
 
@@ -70,7 +70,12 @@ def is_at_least(fraction: float, part: Harms, harms: Harms) -> bool:
 
 
 def is_worth_splitting(part: Harms, whole: Harms) -> bool:
-    """Return whether a part of some harms is large and lasting enough for a finding of its own."""
+    """Return whether a part of some harms is large and lasting enough for a finding of its own.
+
+    Lost updates need only be a large part: a failover loses a few at most, and all within a moment.
+    """
+    if all(harm.key.family == LOST for harm in whole):
+        return len(part) >= SPLIT_MIN_PART * len(whole)
     return len(part) >= max(SPLIT_MIN_COUNT, SPLIT_MIN_PART * len(whole)) and is_lasting(part)
 
 

@@ -29,6 +29,7 @@ from capgame.values.units import SECOND_US
 
 AFTER_SETTLING = sys.maxsize  # the time by which the final reads have been judged
 FAILED = "failed"  # the family of all failed requests
+LOST = AnomalyKind.LOST_WRITE  # the family of all lost updates
 # These fall on whoever comes first or last, or on whichever node takes them, so only the night's total can be compared.
 WHOLE_NIGHT_FAMILIES = (
     AnomalyKind.OVERSOLD,
@@ -166,7 +167,7 @@ def _key(service: Service, family: str, op: Operation) -> HarmKey:
 def _family(kind: AnomalyKind) -> str:
     """Return the name under which an anomaly of this kind is compared between runs."""
     if kind in LOSSES:
-        return AnomalyKind.LOST_WRITE
+        return LOST
     if kind in OLD_ANSWERS:
         return AnomalyKind.STALE_READ
     return kind

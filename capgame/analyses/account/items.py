@@ -57,6 +57,7 @@ class Item:
     needs_partition: bool = False  # the CAP theorem was the obstacle (`theorem.py`)
     first_operation: Operation | None = field(default=None, compare=False, repr=False)
     began_in_calm: bool = True  # before the night's first fault or move
+    stale_updates: int = 0  # how many of `operations` are charged as stale reads, but are updates such as a cas
 
     @property
     def count(self) -> int:

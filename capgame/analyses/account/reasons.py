@@ -134,6 +134,20 @@ class LastingFork:
     nodes: tuple[str, ...]
 
 
+@dataclass(frozen=True, slots=True)
+class OverlappingWrites:
+    """Reads disagreed on the order of concurrent writes. The history doesn't show which of them was behind."""
+
+
+@dataclass(frozen=True, slots=True)
+class ForcedCluster:
+    """`force` made a cluster of `voters` without the other members, and updates that `nodes` acknowledged were lost."""
+
+    nodes: tuple[str, ...]
+    voters: tuple[str, ...]
+
+
+WrongData = MechanismSeen | DirtyReads | NoSeatLeft | LastingFork | OverlappingWrites | ForcedCluster
 Reason = (
     Blocked
     | BadLink
@@ -146,10 +160,7 @@ Reason = (
     | NoReplicaInReach
     | Late
     | Refusal
-    | MechanismSeen
-    | DirtyReads
-    | NoSeatLeft
-    | LastingFork
+    | WrongData
 )
 
 

@@ -7,23 +7,26 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 
 from capgame.analyses.account import reasons
-from capgame.analyses.account.causes import Cause, FaultCause
+from capgame.analyses.account.causes import Cause, FaultCause, MoveCause
 from capgame.analyses.account.evidence import RunEvidence
 from capgame.analyses.account.harms import Harm
 from capgame.analyses.account.items import Basis, Item
 from capgame.analyses.account.reasons import Explanation, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.final_state import is_disagreement
 from capgame.game.inspection import ask
 from capgame.nemesis.kinds import FaultKind
 from capgame.sim.evidence import Sighting
 from capgame.strategies.locks import TTL
-from capgame.strategies.mechanisms import RareState
-from capgame.values.sequential import JOB
+from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS, RareState
+from capgame.values.sequential import JOB, READ, READ_OPERATIONS
 
 MAX_EXAMINED = 60  # of an item's charges, evenly spaced
 DIRTY_READ = "dirty-read"
 NO_SEAT_LEFT = "no-seat-left"
 EXPIRED_LEASE = "expired-lease"
+OVERLAPPING_WRITES = "overlapping-writes"
+FORCED_CLUSTER = "forced-cluster"
 MINOR_NODE_ONE_IN = 5  # a node is not named if another was sighted more than this many times as often
 # Only a fault or a move brings these about, so they can't explain what the strategy does anyway.
 STATES_WITH_A_CAUSE = (
@@ -97,7 +100,36 @@ def _match(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> tuple[str, Si
     if match := evidence.explain(anomaly, _ruled_out_states(item)):
         mechanism, sighting = match
         return mechanism.name, sighting
+    if sighting := _overlapping_writes(evidence, anomaly) or _forced_cluster(evidence, item, anomaly):
+        return sighting.state, sighting
     return None
+
+
+def _overlapping_writes(evidence: RunEvidence, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of a read that is charged only for the order in which it shows two overlapping writes."""
+    read = evidence.involved(anomaly)[0]
+    if anomaly.kind not in OLD_ANSWERS or read.f != READ or not evidence.is_order_guessed(read):
+        return None
+    if not evidence.registers[read.key].overlapping_writes(read):
+        return None
+    return Sighting(OVERLAPPING_WRITES, read.at, read.node or "", read.key)
+
+
+def _forced_cluster(evidence: RunEvidence, item: Item, anomaly: Anomaly) -> Sighting | None:
+    """Return a sighting of a lost update if `force` split the cluster, unless the reruns cleared that move."""
+    update = evidence.involved(anomaly)[0]
+    if anomaly.kind not in LOSSES or is_disagreement(anomaly) or update.f in READ_OPERATIONS or not update.node:
+        return None
+    splits = evidence.forced_splits()
+    if item.names_all_causes or item.basis is Basis.STRATEGY:
+        blamed = [cause.at_us for cause in item.causes if isinstance(cause, MoveCause)]
+        splits = [record for record in splits if record.at in blamed]
+    # A move can lose an update that its cluster never gets, or one that its cluster takes later.
+    splits = [record for record in splits if update.node not in record.move.args or record.due <= update.at]
+    if not splits:
+        return None
+    details = {"voters": splits[0].move.args}
+    return Sighting(FORCED_CLUSTER, splits[0].due, update.node, anomaly.key, details=details)
 
 
 def _expired_lease(evidence: RunEvidence, anomaly: Anomaly) -> Sighting | None:
@@ -141,6 +173,10 @@ def _summarize(name: str, sightings: Sequence[Sighting], shift: range) -> Reason
         return reasons.DirtyReads(nodes)
     if name == NO_SEAT_LEFT:
         return reasons.NoSeatLeft(nodes)
+    if name == OVERLAPPING_WRITES:
+        return reasons.OverlappingWrites()
+    if name == FORCED_CLUSTER:
+        return _summarize_force(sightings)
     if name == EXPIRED_LEASE:
         held_us, ttl_us = sightings[0].details.values()
         assert isinstance(held_us, int)
@@ -151,6 +187,15 @@ def _summarize(name: str, sightings: Sequence[Sighting], shift: range) -> Reason
     candidates = [tuple(sighting.details.items()) for sighting in at_main_node]
     is_after_shift = all(sighting.state in TAKEOVER_STATES and sighting.at >= shift.stop for sighting in at_main_node)
     return reasons.MechanismSeen(name, nodes, max(candidates, key=candidates.count), is_after_shift)
+
+
+def _summarize_force(sightings: Sequence[Sighting]) -> reasons.ForcedCluster:
+    """Make a reason of the `force` that most of the sightings are about."""
+    [(at_us, _)] = Counter(sighting.at for sighting in sightings).most_common(1)
+    of_move = [sighting for sighting in sightings if sighting.at == at_us]
+    voters = of_move[0].details["voters"]
+    assert isinstance(voters, tuple)
+    return reasons.ForcedCluster(_main_nodes(sighting.node for sighting in of_move), voters)
 
 
 def _main_nodes(nodes: Iterable[str]) -> tuple[str, ...]:

@@ -12,7 +12,7 @@ from capgame.analyses.account.agreement import SWITCHES
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.harms import is_lost_after_diverging, is_only_unordered
 from capgame.analyses.account.items import Account, Basis, Item, Meter
-from capgame.analyses.account.reasons import Blocked, Refusal
+from capgame.analyses.account.reasons import Blocked, OverlappingWrites, Refusal
 from capgame.analyses.correctness import ANY_KIND
 from capgame.game.config import build_topology
 from capgame.game.scoring.budgets import ONE
@@ -125,7 +125,7 @@ def _count_together(items: Sequence[ItemView]) -> str:
     """Add up items of one meter. Several kinds of wrong answer count as one, to keep the line short."""
     count = sum(view.item.count for view in items)
     if items[0].is_wrong_answer:
-        kinds = [view.item.kind or ANY_KIND for view in items]
+        kinds = [_kind_of_all(view.item) for view in items]
         kind = kinds[0] if len(set(kinds)) == 1 else ANY_KIND
         harm = describe_counts(0, {kind: count})
     else:
@@ -135,6 +135,20 @@ def _count_together(items: Sequence[ItemView]) -> str:
     if on_meter == count or not has_one_meter:
         return harm
     return tr("account.part-counted-as", harm=harm, cost=format_cost(on_meter))
+
+
+def _kind_of_all(item: Item) -> str:
+    """Return the kind whose name fits each of an item's wrong answers."""
+    if item.kind is None or item.stale_updates or _may_be_fresh(item):
+        return ANY_KIND
+    return item.kind
+
+
+def _may_be_fresh(item: Item) -> bool:
+    """Return whether an item's answers contradict others, but are not known to have been out of date."""
+    if isinstance(item.reason, OverlappingWrites):
+        return True
+    return bool(item.anomalies) and all(map(is_only_unordered, item.anomalies))
 
 
 def _count_on_meter(item: Item, unit_price: Decimal) -> Decimal:
@@ -147,8 +161,12 @@ def count_harm(item: Item) -> str:
         return describe_counts(item.count, {})
     if item.anomalies and all(map(is_lost_after_diverging, item.anomalies)):
         return tr("account.diverged-and-lost", count=item.count)
-    if item.anomalies and all(map(is_only_unordered, item.anomalies)):
+    if _may_be_fresh(item):
         return describe_counts(0, {ANY_KIND: item.count})
+    if item.kind and item.stale_updates:
+        reads = describe_counts(0, {item.kind: item.count - item.stale_updates})
+        updates = tr("account.stale-updates", count=item.stale_updates)
+        return join_names([reads, updates]) if reads else updates
     return describe_counts(0, {item.kind or ANY_KIND: item.count})
 
 

@@ -69,6 +69,16 @@ def _describe_reason(reason: Reason, start_us: int) -> str:
             return _describe_share(reason)
         case reasons.Refusal(error):
             return tr("account.error", error=tr_reason(error))
+        case (
+            reasons.ShortTimeout() | reasons.OverlongJob() | reasons.ExpiredLease() | reasons.TooFar() | reasons.Late()
+        ):
+            return _describe_timing(reason)
+        case _:
+            return _describe_wrong_data(reason, start_us)
+
+
+def _describe_wrong_data(reason: reasons.WrongData, start_us: int) -> str:
+    match reason:
         case reasons.MechanismSeen():
             return _describe_mechanism(reason, start_us)
         case reasons.NoSeatLeft(nodes):
@@ -77,8 +87,10 @@ def _describe_reason(reason: Reason, start_us: int) -> str:
             return tr("account.lasting-fork", nodes=join_names(nodes))
         case reasons.DirtyReads(nodes):
             return tr("account.dirty-reads", by=name_nodes(nodes))
-        case _:
-            return _describe_timing(reason)
+        case reasons.OverlappingWrites():
+            return tr("account.overlapping-writes")
+        case reasons.ForcedCluster(nodes, voters):
+            return tr("account.forced-cluster", voters=join_names(voters), by=name_nodes(nodes))
 
 
 def _describe_path(reason: reasons.Blocked | reasons.BadLink | reasons.NoReplicaInReach) -> str:

@@ -97,9 +97,13 @@ def describe_incident(
         "value": _describe_number(operation),
         "amount": anomaly.amount,
     }
-    if anomaly.kind is AnomalyKind.NEW_OLD_INVERSION and len(nodes := sorted({*anomaly.nodes})) > 1:
+    is_read = operation.f in sequential.READ_OPERATIONS
+    if anomaly.kind is AnomalyKind.NEW_OLD_INVERSION and is_read and not is_only_unordered(anomaly):
         # Without a leader's log, nothing shows which of two concurrent writes came last, and so which read was right.
-        return tr("trouble.disagreed", nodes=join_names(nodes), **params)
+        if len(anomaly.nodes) > 1:
+            return tr("trouble.disagreed", nodes=join_names(sorted(anomaly.nodes)), **params)
+        if anomaly.nodes:
+            return tr("trouble.reads-disagreed", node=anomaly.nodes[0], **params)
     if is_disagreement(anomaly):  # the update may never have been acknowledged, and no single node is to blame
         return capitalize(tr("harm.diverged-write.did", **params))
     description = capitalize(effect or tr(_incident_id(workload, anomaly, operation), **params))
@@ -126,6 +130,8 @@ def _incident_id(workload: WorkloadSpec, anomaly: Anomaly, operation: Operation)
 def _update_incident_id(anomaly: Anomaly, update: Operation) -> str:
     if anomaly.kind in OLD_ANSWERS and update.no:
         return ANOMALY_MESSAGES[AnomalyKind.FALSE_DECLINE].incident
+    if anomaly.kind in STALE_KINDS and update.f == sequential.CAS:
+        return "harm.stale-cas.did"
     if anomaly.kind in READ_KINDS:
         return IMPOSSIBLE_ANSWER
     if anomaly.kind in (AnomalyKind.MONEY_MADE, AnomalyKind.MONEY_LOST):

@@ -1,0 +1,64 @@
+"""An answer is called stale, and its node behind, only if it was a read and the history proves that."""
+
+from __future__ import annotations
+
+import pytest
+
+from capgame.analyses.account.evidence import RunEvidence
+from capgame.game.headless import run_level
+from capgame.i18n import tr
+from capgame.views.debrief.notes import describe_first_case
+from capgame.views.wording.anomalies import describe_anomaly
+from tests.account.reading import checked_views, mechanism, views_of
+from tests.support.three_regions import ASYNC, overlapping_writes, request, three_regions
+
+pytestmark = pytest.mark.slow
+
+ONLY_READS = "kind: config, keys: 1, read: 100%"
+
+
+def test_a_node_that_held_the_later_of_two_overlapping_writes_is_not_called_behind():
+    level = overlapping_writes()
+    run = run_level(level)
+    (view,) = views_of(run)
+    assert view.item.first_operation.value == 902  # the write that every replica keeps
+    assert (view.harm, view.why) == ("1 wrong answer", tr("account.overlapping-writes"))
+    first_case = describe_first_case(level, run.result, view.item)
+    assert first_case.startswith("First case: Reads at n1 disagreed about which version")
+
+
+def test_a_node_that_lacked_a_write_which_came_in_turn_is_called_behind():
+    (view,) = checked_views(overlapping_writes(second_write_at="1500ms"))
+    assert view.item.first_operation.value == 901
+    assert (view.harm, mechanism(view)) == ("1 stale read", ("own-copy", "n1"))
+
+
+def cas_at_deposed_primary(values):
+    """The new primary changes 0 to 901, and then the old one gets a cas. Return the run, and the item of that cas."""
+    requests = [request("6s", "n2", "cas", "0 901"), request("7s", "n1", "cas", values)]
+    level = three_regions(ASYNC, ONLY_READS, "{at: 1s, cut: a | b c}", rate=1, requests=requests)
+    run = run_level(level, moves=["2s promote n2"])
+    return run, next(view for view in views_of(run) if view.item.kind == "stale-read")
+
+
+def test_a_cas_on_a_replaced_value_is_not_told_as_a_read():
+    run, view = cas_at_deposed_primary("0 902")
+    assert view.harm.startswith("1 update based on old data")
+    incident = describe_anomaly(run.service, view.item.anomalies[0])
+    assert "the value that they expected had already been replaced" in incident
+
+
+def test_a_cas_that_an_old_copy_declined_is_not_counted_as_a_read():
+    _, view = cas_at_deposed_primary("901 902")
+    assert view.harm == "1 update based on old data"
+
+
+def test_a_failover_explains_a_cas_whose_proof_does_not_cite_the_lost_write():
+    faults = "{at: 1s, link: n1 -> n2 n3, delay: 60s}, {at: 2s, crash: n1}"
+    level = three_regions(ASYNC, "kind: config, keys: 1, cas: 30%, read: 70%", faults, rate=1)
+    run = run_level(level, moves=["2.1s promote n2"], seed="S22", traced=False)
+    evidence = RunEvidence(run.judged, run.service, range(run.judged.duration))
+    [anomaly] = [charge.anomaly for charge in run.service.judge.charges if charge.anomaly.kind == "new-old-inversion"]
+    assert [op.f for op in evidence.involved(anomaly)] == ["cas"]
+    named, sighting = evidence.explain(anomaly)
+    assert (named.name, sighting.node, sighting.details["acknowledger"]) == ("lossy-failover", "n2", "n1")
