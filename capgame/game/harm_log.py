@@ -15,7 +15,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import NO_SPLIT_BRAIN
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
-from capgame.game.ledger.counted_sums import find_repeats
+from capgame.game.ledger.counted_sums import note_misbookings
 from capgame.game.ledger.discards import find_half_discarded
 from capgame.game.ledger.earlier import EarlierHarms, Surplus
 from capgame.game.ledger.final import close_ledger
@@ -29,6 +29,7 @@ from capgame.game.scoring.prices import price_of
 from capgame.history.operation import Operation
 from capgame.nemesis.kinds import WIPE
 from capgame.values.move_kind import MoveKind
+from capgame.values.sequential import TRANSFER
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
@@ -51,7 +52,7 @@ class Concerns(NamedTuple):
 
     divergence: bool  # it has another price than a loss, or breaks another contract
     surplus: bool  # one of `SURPLUS_KINDS` is dearer than its loss, or breaks another contract
-    repeats: bool  # an update of a sum may be applied twice; if it times out, it can vanish without a charge
+    misbookings: bool  # an update of a sum may be applied twice, or in part; if unacknowledged, its loss is free
     removals: bool  # customers remove items, or the operator may refund tickets
 
 
@@ -72,7 +73,7 @@ class HarmLog:
         Note the repeats of a replaced leader too. A move can make its side give way without another takeover.
         """
         self._check_for_fork()
-        may_hide_repeats = self._concerns.repeats and len(self._service.cluster.takeovers) > 1
+        may_hide_repeats = self._concerns.misbookings and len(self._service.cluster.takeovers) > 1
         if self._has_forked or may_hide_repeats:
             self._note_harm()
 
@@ -105,8 +106,9 @@ class HarmLog:
     @cached_property
     def _concerns(self) -> Concerns:
         service = self._service
-        may_repeat = self._reader.is_sum and service.level.hazards.repeats
-        return Concerns(_minds_divergence(service), _minds_surplus(service), may_repeat, _has_removals(service))
+        return Concerns(
+            _minds_divergence(service), _minds_surplus(service), _may_misbook(service), _has_removals(service)
+        )
 
     @property
     def _may_have_rivals(self) -> bool:
@@ -143,7 +145,8 @@ class HarmLog:
         """
         self._check_for_fork()
         concerns = self._concerns
-        if not (self._has_forked or self._may_have_rivals or concerns.surplus or concerns.repeats or concerns.removals):
+        may_hide_harm = concerns.surplus or concerns.misbookings or concerns.removals
+        if not (self._has_forked or self._may_have_rivals or may_hide_harm):
             return None
         records = self._snapshots.records()
         self._note_rivals(records)
@@ -154,8 +157,7 @@ class HarmLog:
                 self._note_surplus(records)
             for node in records.replicas:  # among sums that differ, a repeat can pass for a disputed update
                 self._note_surplus(self._snapshots.records(node))
-        for repeat, times in find_repeats(self._reader, records).items():
-            self.harms.repeats[repeat] = max(times, self.harms.repeats.get(repeat, 0))
+        note_misbookings(self.harms, self._reader, records)
         if self._concerns.removals:
             update_open_removals(self.harms.removals, self._reader, records)
             if takeovers := self._service.cluster.takeovers:
@@ -255,6 +257,14 @@ def _minds_surplus(service: ServiceState) -> bool:
     if prices.get(AnomalyKind.NO_SEAT) and not allows_overbooking(prices, service.judge.meters.tally.contracts):
         return True  # the two prices add up, and may then exceed that of a loss
     return any(price_of(prices, kind) > price_of(prices, SURPLUS_KINDS[kind]) for kind in kinds)
+
+
+def _may_misbook(service: ServiceState) -> bool:
+    """Return whether a sum's update may be repeated, or reach only one of its keys for want of a leader's log."""
+    if not service.workload.reader.is_sum:
+        return False
+    may_tear = service.config.strategy.leaderless and service.workload.expects(TRANSFER)
+    return service.level.hazards.repeats or may_tear
 
 
 def _has_removals(service: ServiceState) -> bool:

@@ -27,7 +27,8 @@ def test_an_audit_charges_a_loss_once():
 def test_a_doubled_add_that_a_read_revealed_is_not_charged_again():
     judge = judged(COUNTER, "", ("n1", "add", 1), ("n1", "read", 2), *[("n1", "add", 1)] * 3)
     judge.settle({"k": {"n1": 7}}, ())
-    assert Counter(item.anomaly.kind for item in judge.charges) == {"double-add": 3}
+    assert Counter(item.anomaly.kind for item in judge.standing_charges) == {"double-add": 3}
+    assert judge.meters.tally.truth.spent == 3
 
 
 @pytest.mark.parametrize(("short", "price"), [(1, 3), (100, 3), (101, 6), (301, 12)])

@@ -6,6 +6,7 @@ import pytest
 
 import capgame
 from capgame.game.headless import run_level
+from capgame.game.replica_reports import ReplicaProbe
 from capgame.levels.parser import parse_level
 from capgame.strategies import Ok, Read, Write, on
 from capgame.strategies.crdt import Crdt
@@ -13,10 +14,12 @@ from tests.support.sampling import soak_size
 
 OPENING = 900
 WIPE = [f"19s replace {node}" for node in ("n1", "n2", "n3")]
+DUPLICATES = "{at: 1s, link: n1 <-> n3, duplicate: 100%}"
+DEAR_REPEATS = "double-charge: 7, money-made: 2, money-lost: 2"
 STRATEGIES = ["raft, leader: n1", "chain", "primary-backup", "crdt", "crdt, type: op", "escrow", "majority"]
 
 
-def play(strategy, faults, requests, moves=(), model="invariant", prices=""):
+def play(strategy, faults, requests, moves=(), model="invariant", prices="", contracts=""):
     """Each request is a time in milliseconds, a node, an operation and its argument or None.
 
     The account is k0, unless the operation names another, as in "balance k1".
@@ -35,14 +38,18 @@ workload: {{kind: bank, accounts: 2, opening: {OPENING}, deposit: 100%, retry: 2
 duration: 30s
 faults: [{", ".join(faults)}]
 requests: [{", ".join(entries)}]
-moves: {{budget: 20, allow: [replace]}}
-score: {{uptime: 10%, correctness: 10%, model: {model}, prices: {{{prices}}}}}
+moves: {{budget: 20, allow: [replace{", promote" if "primary" in strategy else ""}]}}
+score: {{uptime: 10%, correctness: 10%, model: {model}, prices: {{{prices}}}, contracts: [{contracts}]}}
 """
     return run_level(parse_level(text.encode(), "repeats.yaml"), moves=list(moves), traced=False)
 
 
 def blamed(run):
-    return sorted((wrong.operations[0], wrong.kind) for wrong in run.result.anomalies)
+    return sorted((wrong.operations[0], wrong.kind) for wrong in run.result.anomalies if not wrong.refunded)
+
+
+def cost(run):
+    return sum(wrong.price for wrong in run.result.anomalies)
 
 
 def lost_requests(at_ms, length_ms):
@@ -106,8 +113,7 @@ def test_exactly_the_updates_that_the_final_balance_has_twice_are_charged(strate
 
 
 def test_a_message_that_only_one_replica_gets_twice_is_a_repeat_and_no_divergence():
-    duplicates = "{at: 1s, link: n1 <-> n3, duplicate: 100%}"
-    run = play("crdt, type: op-unchecked", [duplicates], [(3000, "n1", "deposit", 10), (5000, "n2", "deposit", 1)])
+    run = play("crdt, type: op-unchecked", [DUPLICATES], [(3000, "n1", "deposit", 10), (5000, "n2", "deposit", 1)])
     assert run.service.final_values["k0"] == {"n1": OPENING + 11, "n2": OPENING + 11, "n3": OPENING + 21}
     assert blamed(run) == [(1, "money-made")]
     assert (run.result.ledger.kept, run.result.ledger.exact) == (2, True)
@@ -130,6 +136,18 @@ def test_a_repeat_is_not_also_taken_for_half_of_a_transfer_that_never_arrived():
     assert blamed(run) == [(1, "money-made")]
 
 
+def test_a_wipe_does_not_hide_half_of_a_transfer():
+    faults = ["{at: 3006ms, for: 8s, crash: n1}", lost_requests(3100, 9000)]
+    requests = [
+        (3000, "n1", "transfer", "[k1, 10]"),
+        (15_000, "n1", "balance", None),
+        (16_000, "n1", "balance k1", None),
+    ]
+    kept, wiped = (play("majority", faults, requests, moves) for moves in ([], WIPE))
+    assert set(wiped.service.final_values["k0"].values()) == {OPENING}
+    assert blamed(kept) == blamed(wiped) == [(1, "money-lost")]
+
+
 def test_half_of_a_transfer_is_charged_although_a_withdrawal_that_never_arrived_would_explain_the_total():
     faults = ["{at: 3006ms, for: 8s, crash: n1}", lost_requests(3100, 9000)]
     requests = [(1000, "n2", "deposit k1", 1), (3000, "n1", "transfer", "[k1, 10]"), (7000, "n2", "withdraw", 10)]
@@ -149,9 +167,8 @@ def test_a_declined_attempt_excuses_no_stale_read():
 
 
 def test_a_transfer_to_the_same_account_does_not_turn_a_repeat_into_a_divergence():
-    faults = ["{at: 1s, link: n1 <-> n3, duplicate: 100%}"]
     requests = [(3000, "n1", "deposit", 10), (5000, "n2", "transfer", "[k0, 5]")]
-    assert blamed(play("crdt, type: op-unchecked", faults, requests)) == [(1, "money-made")]
+    assert blamed(play("crdt, type: op-unchecked", [DUPLICATES], requests)) == [(1, "money-made")]
 
 
 def test_a_subclass_that_keeps_its_data_elsewhere_has_its_repeat_blamed_and_not_a_read():
@@ -207,14 +224,60 @@ def test_a_transfer_that_is_applied_and_then_declined_is_charged_once():
 
 
 @pytest.mark.parametrize("account", ["k0", "k1"])
-@pytest.mark.parametrize(("prices", "cost"), [("", 1), ("double-charge: 7, money-made: 2, money-lost: 2", 7)])
-def test_a_duplicated_transfer_costs_the_same_whether_or_not_a_read_shows_it(account, prices, cost):
-    faults = ["{at: 1s, link: n1 <-> n3, duplicate: 100%}"]
+@pytest.mark.parametrize(("prices", "price"), [("", 1), (DEAR_REPEATS, 7)])
+def test_a_duplicated_transfer_costs_the_same_whether_or_not_a_read_shows_it(account, prices, price):
     transfer = [(2000, "n2", "deposit k1", 1), (3000, "n1", "transfer", "[k1, 10]")]
     read = [(6000, "n3", f"balance {account}", None)]
     for requests in (transfer, transfer + read):
-        run = play("crdt, type: op-unchecked", faults, requests, prices=prices)
-        assert sum(wrong.price for wrong in run.result.anomalies) == cost
+        run = play("crdt, type: op-unchecked", [DUPLICATES], requests, prices=prices)
+        assert cost(run) == price
+
+
+def test_a_duplicated_transfer_covers_a_read_of_each_of_its_accounts():
+    requests = [(2000, "n2", "deposit k1", 1), (3000, "n1", "transfer", "[k1, 10]")]
+    requests += [(6000, "n3", "balance k0", None), (7000, "n3", "balance k1", None)]
+    run = play("crdt, type: op-unchecked", [DUPLICATES], requests, prices=DEAR_REPEATS)
+    assert [(wrong.kind, wrong.price) for wrong in run.result.anomalies if not wrong.refunded] == [("double-charge", 7)]
+
+
+def test_a_repeat_that_is_read_and_then_wiped_costs_what_it_would_without_the_read():
+    requests = [(3000, "n1", "withdraw", 10), (6000, "n3", "balance", None)]
+    run = play("crdt, type: op-unchecked", [DUPLICATES], requests, WIPE, prices=DEAR_REPEATS)
+    assert cost(run) == 7
+
+
+@pytest.mark.parametrize("strategy", ["raft, leader: n1", "crdt"])
+def test_a_wipe_does_not_hide_a_declined_withdrawal_that_was_applied(strategy):
+    run = play(strategy, [lost_replies(2900, 300)], [(3000, "n1", "withdraw", 500)], WIPE)
+    assert set(run.service.final_values["k0"].values()) <= {OPENING}
+    assert blamed(run) == [(1, "money-lost")]
+
+
+def test_a_declined_withdrawal_whose_first_attempt_only_a_replaced_primary_had_costs_nothing():
+    faults = ["{at: 1s, for: 25s, cut: n1 | n2 n3}", lost_replies(9900, 300)]
+    requests = [(2000, "n1", "deposit", 500), (10_000, "n1", "withdraw", OPENING + 100)]
+    run = play("primary-backup, primary: n1", faults, requests, ["3s promote n2", "15s replace n1"])
+    assert run.service.judge.offered[1].no == "insufficient"
+    assert blamed(run) == [(1, "money-lost")]
+
+
+def test_a_withdrawal_that_is_applied_twice_and_then_declined_is_still_a_double_charge():
+    run = play("raft, leader: n1", [lost_replies(2900, 800)], [(3000, "n1", "withdraw", 400)], prices=DEAR_REPEATS)
+    assert run.service.judge.offered[0].no == "insufficient"
+    assert (blamed(run), cost(run)) == ([(1, "double-charge")], 7)
+
+
+def test_a_declined_withdrawal_that_was_applied_is_no_lost_write():
+    contracts = "no-lost-writes, money-conserved"
+    run = play("raft, leader: n1", [lost_replies(2900, 300)], [(3000, "n1", "withdraw", 500)], contracts=contracts)
+    assert run.result.contracts == {"no-lost-writes": "kept", "money-conserved": "broken"}
+
+
+@pytest.mark.parametrize(("amount", "expected"), [(500, [(1, "money-lost")]), (OPENING + 1, [])])
+def test_without_reports_the_balance_shows_a_declined_withdrawal_that_was_applied(monkeypatch, amount, expected):
+    monkeypatch.setattr(ReplicaProbe, "reports", lambda *_: {})
+    run = play("raft, leader: n1", [lost_replies(2900, 300)], [(3000, "n1", "withdraw", amount)])
+    assert blamed(run) == expected
 
 
 def test_an_attempt_that_arrives_after_the_answer_is_a_repeat_and_no_fault_of_the_reads():

@@ -60,7 +60,30 @@ def _imbalances(entries: Mapping[str, Sequence[Posting]], ending: FinalState, op
     if ending.imbalances is not None:
         return list(ending.imbalances)
     anomalies = find_imbalances(entries, ending, opening, BANK_IMBALANCE_KINDS)
+    unbalanced = {anomaly.key for anomaly in anomalies}
+    for key, account_postings in entries.items():
+        if key not in unbalanced:
+            anomalies += _applied_declines(key, account_postings, ending, opening)
     return anomalies or list(_torn_transfers(entries, ending, opening))
+
+
+def _applied_declines(key: str, booked: Sequence[Posting], ending: FinalState, opening: Any) -> Iterator[Anomaly]:
+    """Yield the fewest debits that were declined on a retry, but without which the balance can't be so low."""
+    declined = [(-amount, op) for op, amount in booked if amount < 0 and op.no and op.anew]
+    replicas = ending.finals.get(key, {})
+    sums = [value for value in replicas.values() if is_number(value)]
+    if not declined or not sums:
+        return
+    low, high = final_bounds([posting for posting in booked if not posting.op.no], opening)
+    gap = low - max(sums)
+    if gap <= 0:
+        return
+    amounts = {op.id: amount for amount, op in declined}
+    for op in smallest_subset_within(declined, gap, gap + high - low) or smallest_subset_reaching(declined, gap):
+        copies = phrases.format_replica_values(replicas)
+        text = tr("judge.applied-anyway", update=phrases.describe_update(op), copies=copies)
+        message = phrases.with_node_context(text, op, ending.context)
+        yield make_anomaly(AnomalyKind.MONEY_LOST, message, op, at=ending.at, amount=amounts[op.id])
 
 
 def _find_overdrafts(updates: list[Operation], opening: Any, applied: AppliedAttempts | None) -> list[Anomaly]:

@@ -11,22 +11,20 @@ workload's checker therefore blames the fewest updates that explain the sums. Wi
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
-from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
+from capgame.game.ledger.earlier import EarlierHarms, Misbooking
 from capgame.game.ledger.records import ClusterRecords
-from capgame.history.operation import FAIL, Operation
+from capgame.history.operation import FAIL, INFO, Operation
 from capgame.values.counted_set import count_in
-from capgame.workloads.copies import CopyReader, SumReader
+from capgame.workloads.copies import CopyReader, SumReader, UpdateReport
 from capgame.workloads.copies.reader import IdsByKey
 from capgame.workloads.copies.sums import one_for_each_update
-
-Applications = dict[tuple[int, str], int]  # by an update's id and a key: how often it was applied
 
 
 def count_imbalances(
@@ -37,18 +35,24 @@ def count_imbalances(
     The records must be `counted`.
     """
     assert isinstance(reader, SumReader)
-    applications = _count_applications(reader, records, judged) | _vanished_repeats(records, judged)
-    too_often = one_for_each_update(_excess_applications(reader, ending, applications))
-    torn = _torn_updates(reader, ending, records, applications)
-    return [*too_often, *torn, *reader.loss_anomalies(ending, lost)]
+    misbookings = [*_find_misbookings(reader, records, judged), *_vanished_misbookings(records, judged)]
+    misbookings.sort()
+    harms = [harm for misbooking in misbookings for harm in _describe_harms(reader, ending, misbooking)]
+    return [*one_for_each_update(harms), *reader.loss_anomalies(ending, lost)]
 
 
-def find_repeats(reader: CopyReader, records: ClusterRecords) -> Applications:
-    """Return the updates that some replica has applied more than once; none unless the records are `counted`."""
+def note_misbookings(earlier: EarlierHarms, reader: CopyReader, records: ClusterRecords) -> None:
+    """Remember what the replicas have misbooked now, in case those updates are wiped or discarded."""
     if not records.counted:
-        return {}
-    applications = _count_applications(reader, records, records.replicas)
-    return {application: times for application, times in applications.items() if times > 1}
+        return
+    for misbooking in _find_misbookings(reader, records, records.replicas):
+        reports = _reports_on(misbooking.key, records, records.replicas)
+        is_everywhere = all(misbooking.op_id in report.applied for report in reports)
+        if misbooking.times == 1 and not is_everywhere:
+            continue  # a failover may discard this attempt, and the client's answer is then true
+        known = earlier.misbookings.get((misbooking.op_id, misbooking.key))
+        if known is None or known.times < misbooking.times:
+            earlier.misbookings[misbooking.op_id, misbooking.key] = misbooking
 
 
 def has_same_updates(reader: CopyReader, records: ClusterRecords, key: str) -> bool:
@@ -60,27 +64,42 @@ def has_same_updates(reader: CopyReader, records: ClusterRecords, key: str) -> b
     return len({frozenset(ids & report.applied) for report in reports.values()}) == 1
 
 
-def _count_applications(reader: CopyReader, records: ClusterRecords, nodes: Collection[str]) -> Applications:
-    """Return each update's highest count on these replicas. Leave out the keys that none of them shows."""
-    applications = {}
-    for key, by_node in records.copies.reports.items():
-        reports = [report.applied for node, report in by_node.items() if node in nodes]
-        if not reports:
-            continue
-        for op in records.updates.get(key, ()):
-            if reader.amount(op, key):
-                applications[op.id, key] = max([count_in(applied, op.id) for applied in reports])
-    return applications
+def _find_misbookings(reader: CopyReader, records: ClusterRecords, nodes: Collection[str]) -> Iterator[Misbooking]:
+    """Yield the updates that any of these replicas has applied in a way that their answers don't allow."""
+    for key, updates in records.updates.items():
+        reports = _reports_on(key, records, nodes)
+        for update in updates:
+            times = max([count_in(report.applied, update.id) for report in reports], default=0)
+            if not times or not reader.amount(update, key):
+                continue
+            if times > 1 or _is_rejected(update):
+                yield Misbooking(update.id, key, times)
+            elif update.completion is INFO and (other_key := _key_that_lacks(reader, records, nodes, update)):
+                yield Misbooking(update.id, key, times, missing_from=other_key)
 
 
-def _vanished_repeats(records: ClusterRecords, judged: Collection[str]) -> Applications:
-    """Return the earlier counts of the repeated updates that have since been wiped or discarded."""
-    vanished = {}
-    for (op_id, key), times in records.copies.earlier.repeats.items():
-        reports = [report for node, report in records.copies.reports.get(key, {}).items() if node in judged]
-        if reports and not any(report.includes(op_id) for report in reports):
-            vanished[op_id, key] = times
-    return vanished
+def _vanished_misbookings(records: ClusterRecords, judged: Collection[str]) -> Iterator[Misbooking]:
+    """Yield the earlier misbookings whose updates have since been wiped or discarded."""
+    for misbooking in records.copies.earlier.misbookings.values():
+        if _is_absent(misbooking.op_id, _reports_on(misbooking.key, records, judged)):
+            yield misbooking
+
+
+def _key_that_lacks(reader: CopyReader, records: ClusterRecords, nodes: Collection[str], update: Operation) -> str:
+    """Return one of the update's keys in which none of these replicas has it, or an empty string."""
+    for key in reader.spec.keys(update.f, update.key, update.value):
+        if _is_absent(update.id, _reports_on(key, records, nodes)):
+            return key
+    return ""
+
+
+def _reports_on(key: str, records: ClusterRecords, nodes: Collection[str]) -> list[UpdateReport]:
+    return [report for node, report in records.copies.reports.get(key, {}).items() if node in nodes]
+
+
+def _is_absent(op_id: int, reports: Collection[UpdateReport]) -> bool:
+    """Return whether there are reports, and none of them includes the update."""
+    return bool(reports) and not any(report.includes(op_id) for report in reports)
 
 
 def _is_rejected(update: Operation) -> bool:
@@ -88,53 +107,27 @@ def _is_rejected(update: Operation) -> bool:
     return update.completion is FAIL or bool(update.no)
 
 
-def _excess_applications(reader: SumReader, ending: FinalState, applications: Applications) -> Iterator[Anomaly]:
-    """Yield an anomaly for each key to which an update was applied more often than its answer allows."""
-    for (op_id, key), times in sorted(applications.items()):
-        update = ending.operation(op_id)
-        allowed = 0 if _is_rejected(update) else 1
-        if times > allowed:
-            yield _excess_anomaly(reader, ending, update, key, times)
-
-
-def _excess_anomaly(reader: SumReader, ending: FinalState, update: Operation, key: str, times: int) -> Anomaly:
+def _describe_harms(reader: SumReader, ending: FinalState, misbooking: Misbooking) -> Iterator[Anomaly]:
+    """Yield a misbooking's harms. An update that was applied twice and then declined has two."""
+    op_id, key, times, missing_from = misbooking
+    update = ending.operation(op_id)
+    subject = reader.describe(update)
     amount = reader.amount(update, key)
     kinds = reader.imbalance_kinds()
+    if missing_from:
+        kind = kinds.debit_lost if amount > 0 else kinds.credit_lost
+        text = tr("ledger.half-applied", update=subject, key=key, other=missing_from)
+        yield _anomaly(kind, text, update, update.key, ending, abs(amount))
+    if times > 1:
+        kind = kinds.credit_twice if amount > 0 else kinds.debit_twice
+        text = tr("ledger.applied-times", update=subject, times=times, key=key)
+        yield _anomaly(kind, text, update, key, ending, abs(amount) * (times - 1))
     if _is_rejected(update):
         kind = kinds.credit_twice if amount > 0 else kinds.credit_lost
-        text = tr("ledger.applied-anyway", update=reader.describe(update), key=key)
-        excess_amount = abs(amount) * times
-    else:
-        kind = kinds.credit_twice if amount > 0 else kinds.debit_twice
-        text = tr("ledger.applied-times", update=reader.describe(update), times=times, key=key)
-        excess_amount = abs(amount) * (times - 1)
-    return replace(_anomaly(kind, text, update, ending, excess_amount), key=key)
+        text = tr("ledger.applied-anyway", update=subject, key=key)
+        yield _anomaly(kind, text, update, key, ending, abs(amount))
 
 
-def _torn_updates(
-    reader: SumReader, ending: FinalState, records: ClusterRecords, applications: Applications
-) -> Iterator[Anomaly]:
-    """Yield the unanswered updates that were applied once to one key, and never to another."""
-    kinds = reader.imbalance_kinds()
-    for update in _unanswered(reader.updates(ending.operations)):
-        keys = reader.spec.keys(update.f, update.key, update.value)
-        key_by_count = {applications.get((update.id, key)): key for key in keys}
-        if key_by_count.keys() != {0, 1}:
-            continue
-        applied_to = key_by_count[1]
-        missing_from = key_by_count[0]
-        if any(update.id in report.pending for report in records.copies.reports[missing_from].values()):
-            continue
-        amount = reader.amount(update, missing_from)
-        kind = kinds.credit_lost if amount > 0 else kinds.debit_lost
-        text = tr("ledger.half-applied", update=reader.describe(update), key=applied_to, other=missing_from)
-        yield _anomaly(kind, text, update, ending, abs(amount))
-
-
-def _unanswered(updates: Iterable[Operation]) -> list[Operation]:
-    return [op for op in updates if not took_effect(op) and not _is_rejected(op)]
-
-
-def _anomaly(kind: AnomalyKind, text: str, update: Operation, ending: FinalState, amount: int) -> Anomaly:
+def _anomaly(kind: AnomalyKind, text: str, update: Operation, key: str, ending: FinalState, amount: int) -> Anomaly:
     message = phrases.with_node_context(text, update, ending.context)
-    return make_anomaly(kind, message, update, at=ending.at, amount=amount)
+    return replace(make_anomaly(kind, message, update, at=ending.at, amount=amount), key=key)

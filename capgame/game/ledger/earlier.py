@@ -1,7 +1,7 @@
 """The harm that updates had come to before a copy was wiped or discarded, which the final copies no longer show.
 
-It counts only for an update that ends lost. That update then costs its dearest harm, so destroying more never pays.
-`game/harm_log.py` collects it during the shift.
+It counts only for an update that is gone in the end. That update then costs its dearest harm, so destroying more never
+pays. `game/harm_log.py` collects it during the shift.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence, Set
 from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import took_effect
@@ -16,6 +17,15 @@ from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.timed_text import tr
 from capgame.history.operation import Operation
 from capgame.workloads.copies import CopyReader
+
+
+class Misbooking(NamedTuple):
+    """An update that was applied to a sum more than once, against its answer, or to only one of its keys."""
+
+    op_id: int
+    key: str
+    times: int  # how often it was applied to `key`
+    missing_from: str = ""  # its other key, if it never reached that one
 
 
 @dataclass(slots=True)
@@ -52,7 +62,7 @@ class EarlierHarms:
     rivalled: set[int] = field(default_factory=set)  # the writes of either side of a split brain
     surplus: dict[tuple[str, AnomalyKind], list[Surplus]] = field(default_factory=dict)  # by key and kind
     discarded: set[int] = field(default_factory=set)  # a leader lacked them, and had another update of their item
-    repeats: dict[tuple[int, str], int] = field(default_factory=dict)  # by id and key: how often one copy had it
+    misbookings: dict[tuple[int, str], Misbooking] = field(default_factory=dict)  # by id and key
     removals: dict[int, OpenRemoval] = field(default_factory=dict)
     erased: dict[str, set[int]] = field(default_factory=dict)  # by key: a sum's updates when every disk was wiped
 

@@ -16,8 +16,8 @@ Rules:
    lost at 5 costs 5, and is listed twice: at 0 and at 5. A loss is listed even if it is the cheaper harm, so that every
    count agrees with the ledger.
 3. An operation may have *steps*, as a job under a lock does. A step's anomaly is charged to the whole operation.
-4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end. The price of a
-   lost, doubled or diverged update also covers the reads that showed it, whose charges are *waived* (`waiver.py`).
+4. One harm is charged once. The price of a lost, doubled or diverged update also covers the reads that showed it,
+   whose charges are *waived*: a read of an impossible total, and the outdated reads that `waiver.py` finds.
 5. The operator's refunds of tickets are checked like other operations, but don't count towards uptime. A refund and a
    sale without a seat are not wrong answers, so their prices come on top of that for overselling.
 """
@@ -294,7 +294,12 @@ class Judge:
         """Return the contracts that an anomaly breaks, whether or not the level has them."""
         loss = self._loss_kind(anomaly)
         harms = {loss, *(harm.kind for harm in anomaly.harms)}
-        return [name for name, kinds in CONTRACTS.items() if harms & {*kinds} or (loss and name == NO_LOST_WRITES)]
+        broken = {name for name, kinds in CONTRACTS.items() if not harms.isdisjoint(kinds)}
+        if loss is not None:
+            broken.add(NO_LOST_WRITES)
+        elif harms.isdisjoint(DATA_LOSS_KINDS):  # money can go missing although every acknowledged update is kept
+            broken.discard(NO_LOST_WRITES)
+        return [name for name in CONTRACTS if name in broken]
 
     def _loss_kind(self, anomaly: Anomaly) -> AnomalyKind | None:
         """Return the kind for a loss of the blamed update, such as `lost-add`; None unless it is lost or diverged."""
@@ -384,30 +389,33 @@ class Judge:
         first_added = len(self.charges)
         revealing_reads = self._revealing_reads()
         for anomaly in self.ledger.anomalies:
-            symptoms = [_symptom(harm) for harm in anomaly.harms]
-            reads = [revealing_reads[symptom].pop() for symptom in symptoms if revealing_reads[symptom]]
-            if reads:
-                self._charge_revealed(anomaly, reads[0])
-            else:
-                self._charge_final(anomaly)
+            charges_before = len(self.charges)
+            self._charge_final(anomaly)
+            if len(self.charges) == charges_before:
+                continue
+            for symptom in dict.fromkeys(map(_symptom, anomaly.harms)):
+                if revealing_reads[symptom]:
+                    self._waive_revealing_read(revealing_reads[symptom].pop(), charges_before)
         for anomaly in self.ledger.hidden:
             self._charge_final(anomaly)
         self._waive_reads(range(first_added, len(self.charges)))
 
-    def _revealing_reads(self) -> defaultdict[Symptom, list[Operation]]:
-        """Return the reads that were charged for a lasting harm. Each stands for one of the ledger's (rule 4)."""
-        reads = defaultdict[Symptom, list[Operation]](list)
-        for charge in self.charges:
+    def _revealing_reads(self) -> defaultdict[Symptom, list[int]]:
+        """Return the indexes of the charges for reads that showed a lasting harm. Each stands for one such harm."""
+        indexes = defaultdict[Symptom, list[int]](list)
+        for index, charge in enumerate(self.charges):
             op = self._parent_operation(charge.anomaly.operations[0])
-            if op.f in READ_OPERATIONS and charge.anomaly.kind in (*LASTING_KINDS, AnomalyKind.OVERSOLD):
-                reads[_symptom(charge.anomaly)].append(op)
-        return reads
+            is_lasting = charge.anomaly.kind in (*LASTING_KINDS, AnomalyKind.OVERSOLD)
+            if is_lasting and op.f in READ_OPERATIONS and not charge.refunded:
+                indexes[_symptom(charge.anomaly)].append(index)
+        return indexes
 
-    def _charge_revealed(self, anomaly: Anomaly, read: Operation) -> None:
-        """Charge for a harm that a read has paid for only if it costs more, and then only the difference."""
-        dearest = max(anomaly.harms, key=self._price)
-        self._break_contracts(anomaly)
-        self._charge_again(read, dearest, self._price(dearest))
+    def _waive_revealing_read(self, read_index: int, update_index: int) -> None:
+        """Waive a read's charge, up to what the charge for the harm that it showed has added (rule 4)."""
+        update_charge = self.charges[update_index]
+        added = DECIMAL_CONTEXT.subtract(update_charge.price, update_charge.replaces)
+        if amount := min(added, self.charges[read_index].price):
+            self._waive(read_index, update_index, amount)
 
     def _charge_final(self, anomaly: Anomaly) -> None:
         if anomaly.kind is AnomalyKind.NO_SEAT:
@@ -455,14 +463,18 @@ class Judge:
             return
         prices = {op_id: self.charges[index].price for op_id, index in index_by_read.items()}
         for op_id, update_index, amount in find_waivers(self.workload.reader, self.history.operations, prices, harmed):
-            read_index = index_by_read[op_id]
-            read_charge = self.charges[read_index]
-            update_charge = self.charges[update_index]
-            replaces = DECIMAL_CONTEXT.add(update_charge.replaces, amount)
-            still_due = DECIMAL_CONTEXT.subtract(read_charge.price, amount)
-            self.charges[update_index] = replace(update_charge, replaces=replaces)
-            self.charges[read_index] = replace(read_charge, price=still_due or ZERO, refunded=not still_due)
-            self.meters.waive(self._parent_operation(op_id), amount, is_whole=not still_due)
+            self._waive(index_by_read[op_id], update_index, amount)
+
+    def _waive(self, read_index: int, update_index: int, amount: Decimal) -> None:
+        """Take an amount off a read's charge, because an update's charge covers it."""
+        read_charge = self.charges[read_index]
+        update_charge = self.charges[update_index]
+        replaces = DECIMAL_CONTEXT.add(update_charge.replaces, amount)
+        still_due = DECIMAL_CONTEXT.subtract(read_charge.price, amount)
+        self.charges[update_index] = replace(update_charge, replaces=replaces)
+        self.charges[read_index] = replace(read_charge, price=still_due or ZERO, refunded=not still_due)
+        read = self._parent_operation(read_charge.anomaly.operations[0])
+        self.meters.waive(read, amount, is_whole=not still_due)
 
     def _harmed_update(self, charge: Charge) -> HarmedUpdate | None:
         """Return the update that a final charge blames, with the amount that may go towards waiving reads.

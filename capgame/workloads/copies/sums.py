@@ -243,12 +243,13 @@ class BankReader(SumReader):
 
 
 def one_for_each_update(anomalies: Iterable[Anomaly]) -> list[Anomaly]:
-    """Return the anomalies, with that of a transfer's other account as a further harm of the first."""
+    """Return the anomalies, with each update's later ones as further harms of its first."""
     by_update: dict[int, Anomaly] = {}
     for anomaly in anomalies:
         op_id = anomaly.operations[0]
         if op_id in by_update:
-            by_update[op_id] = replace(by_update[op_id], also=(anomaly,))
+            first = by_update[op_id]
+            by_update[op_id] = replace(first, also=(*first.also, anomaly))
         else:
             by_update[op_id] = anomaly
     return list(by_update.values())
