@@ -134,13 +134,13 @@ class AttackSearch:
         """Try the level's script, no faults, single faults and pairs. Return whether one broke the claim."""
         singles: list[IndexedScript] = [(), *(((number, FIRST_FAULT_US),) for number, _ in enumerate(self._candidates))]
         singles = sorted(filter(self._is_affordable_guess, singles), key=self._price)
-        return (
-            self._try_guesses(filter(self._is_affordable_guess, self._known_script()))
-            or self._try_guesses(singles)
-            or self._try_guesses(
-                self._pair_guesses([script for script in singles if script in self._answered_by_guess])
-            )
-        )
+        if self._try_guesses(filter(self._is_affordable_guess, self._known_script())):
+            return True
+        if self._try_guesses(singles):
+            return True
+        if self._out_of_runs:  # pairs are ordered by the results of all the singles
+            return False
+        return self._try_guesses(self._pair_guesses(singles))
 
     def _known_script(self) -> list[IndexedScript]:
         """Return a list with the level's own script, or an empty list if it has a fault that is not a candidate."""

@@ -47,6 +47,16 @@ def test_search_tries_the_par_script_first() -> None:
     assert found.violation is not None
 
 
+@pytest.mark.parametrize(("runs", "safe_up_to"), [(1, -1), (2, 1)])
+def test_search_that_runs_out_after_the_par_script_is_undecided(runs: int, safe_up_to: int) -> None:
+    """The second run is the one without faults."""
+    known = "  par: 5\n  script: [{at: 3s, clock: n1, drift: -80%}, {at: 4s, cut: n1 | *}]\n"
+    holds = puzzle(SMALL.replace("reads: lease", "reads: log") + known)
+    result = AttackSearch(holds, 5, runs_max=runs).run()
+    assert (result.violation, result.tried) == (None, runs)
+    assert result.safe_up_to == safe_up_to
+
+
 @pytest.mark.slow
 def test_search_certifies_a_safe_claim_up_to_a_price() -> None:
     found = AttackSearch(puzzle(SMALL.replace("reads: lease", "reads: log")), 4).run()
