@@ -20,7 +20,7 @@ from hypothesis import HealthCheck, settings
 
 from capgame.i18n import ENGLISH, NO_WORDS, set_language, set_level_words
 from capgame.reruns import forking
-from capgame.runtime.files import SAVES_VARIABLE
+from capgame.runtime.saves_folder import SAVES_VARIABLE
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
 from tests.support import run_guard

@@ -17,7 +17,7 @@ from importlib import import_module
 from capgame import __version__
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED
-from capgame.cli.ascii_fallback import replace_unencodable
+from capgame.cli.ascii_fallback import replace_unencodable, use_locale_encoding
 from capgame.cli.language import choose_language
 from capgame.cli.load_option import apply_load_option
 from capgame.cli.output import print_error
@@ -111,8 +111,9 @@ def run(argv: Sequence[str], language: str = "") -> int:
 
     `language` overrides the usual choice. The game passes it to get translated messages from `--json`.
     """
-    replace_unencodable(sys.stdout)
-    replace_unencodable(sys.stderr)
+    for stream in (sys.stdout, sys.stderr):
+        use_locale_encoding(stream)
+        replace_unencodable(stream)
     if COMPLETION_VARIABLE in os.environ:
         return _answer_completion()
     with guarded_streams() as stdout, printing_notices_with(print_error):

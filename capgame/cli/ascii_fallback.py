@@ -8,7 +8,11 @@
 from __future__ import annotations
 
 import codecs
+import locale
+import os
 import re
+import sys
+from contextlib import suppress
 from typing import TextIO
 
 from capgame.render.glyphs import ASCII_SUBSTITUTES, to_ascii
@@ -18,6 +22,22 @@ _FIRST_SYMBOL = "←"  # the glyphs before it in Unicode are punctuation and dig
 _SYMBOLS = "".join(glyph for glyph in ASCII_SUBSTITUTES if glyph >= _FIRST_SYMBOL)
 _DRAWING = re.compile(f"[{_SYMBOLS}·]{{2,}}|[{_SYMBOLS}]")  # a single dot is punctuation
 _SPELLED_OUT = str.maketrans({"≤": "<=", "≥": ">="})  # in a sentence, their one-cell substitutes would be false
+
+
+def use_locale_encoding(stream: TextIO | None) -> None:
+    """Undo Python's UTF-8 mode, the default since 3.15, on a stream whose reader expects the locale's encoding.
+
+    An encoding that the environment asks for stays. So does UTF-8 in the C locale, which says nothing about the reader.
+    """
+    if not sys.flags.utf8_mode or sys.platform == "win32":
+        return
+    if os.environ.get("PYTHONUTF8") or os.environ.get("PYTHONIOENCODING", "").partition(":")[0]:
+        return
+    if locale.setlocale(locale.LC_CTYPE) in ("C", "POSIX"):
+        return
+    if stream is not None and hasattr(stream, "reconfigure"):
+        with suppress(LookupError):  # Python has no codec for this locale
+            stream.reconfigure(encoding=locale.getencoding(), errors=stream.errors)
 
 
 def replace_unencodable(stream: TextIO | None) -> None:

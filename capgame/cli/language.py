@@ -24,10 +24,9 @@ from capgame.i18n import (
     native_name,
     tr,
 )
-from capgame.runtime.files import saves_folder
+from capgame.runtime.saves_folder import saves_folder
 
 LANGUAGE_FLAG = "--lang"
-MAX_SAVE_BYTES = 4_000_000
 
 
 def choose_language(argv: Sequence[str]) -> tuple[str, list[str]]:
@@ -69,8 +68,8 @@ def _requested_language(requested: str | None) -> str | None:
 def _saved_language(folder: str | None) -> str | None:
     """Return the language in the player's settings, or None."""
     try:  # `Progress` would import the whole game. A damaged save is reported by the commands that need it.
-        with (saves_folder(folder) / "progress.json").open("rb") as file:
-            language = json.loads(file.read(MAX_SAVE_BYTES))["player"]["settings"]["language"]
+        save = (saves_folder(folder) / "progress.json").read_bytes()
+        language = json.loads(save)["player"]["settings"]["language"]
     except (BadInput, OSError, ValueError, LookupError, TypeError, RuntimeError):
         return None
     return language if language in languages() else None

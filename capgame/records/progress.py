@@ -49,9 +49,11 @@ from capgame.records.save_file import (
     InMemorySave,
     SaveDocument,
     SaveFile,
+    format_save,
     is_count,
 )
 from capgame.records.save_merge import merge_saves
+from capgame.records.tutorial_state import is_tutorial_due
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,6 +108,10 @@ class Progress:
     def won_any(self) -> bool:
         """Whether any level was ever won. This decides whether the game starts in the first shift or at home."""
         return any(self.best(level).won for level in self._levels)
+
+    @property
+    def is_tutorial_due(self) -> bool:
+        return is_tutorial_due(self._document)
 
     def for_text(self, level: Level) -> Progress:
         """Return the results that can be compared with a run of the level as it is now. They are only to be read."""
@@ -282,7 +288,11 @@ class Progress:
             self._file.change(lambda document: update_player_values(document, {name: {key: change(entry(document))}}))
 
     def take_in(self, other: SaveDocument) -> bool:
-        """Merge another save into this one. Return whether the result was written to disk."""
+        """Merge another save into this one. Return whether the result was written to disk.
+
+        Raises OSError, with nothing changed, if the result would be past the size limit.
+        """
+        format_save(merge_saves(deepcopy(self._document), deepcopy(other)))
         self._file.change(lambda document: document.update(merge_saves(document, deepcopy(other))))
         return not self._file.waiting
 

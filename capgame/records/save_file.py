@@ -3,10 +3,12 @@
 1. A change is applied to the file's current content under a lock, so two games running at once lose nothing.
 2. A change that cannot be written is retried with the next change and when the game ends.
 3. A file from a newer capgame is read as far as possible and never written. A damaged file is renamed and kept.
+4. Nothing is written that could not be read again. A file past the size limit is left as it is.
 """
 
 from __future__ import annotations
 
+import errno
 import json
 from collections.abc import Callable
 from pathlib import Path
@@ -24,7 +26,7 @@ from capgame.runtime.files import locked, resolve_link, retry_on_windows, unused
 
 SAVE_FILE_NAME = "progress.json"
 SAVE_FORMAT = 1  # a file with a higher version is read but never written
-SAVE_BYTES_MAX = 4_000_000
+SAVE_BYTES_MAX = 64_000_000  # of a save, and of an export; `page.js` has the same limit
 COUNTER_KEYS = ("played", "won", "stars", "score")
 RUN_COUNTER_KEYS = ("moves", "uptime", "truth")
 
@@ -113,19 +115,29 @@ class InMemorySave(SaveFile):
         self.waiting.clear()
 
 
+def check_save_size(size_bytes: int) -> None:
+    """Raise OSError if a save or an export of this size is past the limit."""
+    if size_bytes > SAVE_BYTES_MAX:
+        raise OSError(errno.EFBIG, tr("saves.too-large", size=size_bytes, bytes_max=SAVE_BYTES_MAX))
+
+
 def read_save_bytes(path: Path) -> bytes:
-    with path.open("rb") as file:
-        return file.read(SAVE_BYTES_MAX + 1)
+    """Return the whole file. Raises OSError, also if it is past the size limit."""
+    check_save_size(path.stat().st_size)
+    return path.read_bytes()
 
 
 def format_save(document: SaveDocument) -> str:
-    return json.dumps({"capgame": SAVE_FORMAT} | with_order_stamp(document), indent=1, ensure_ascii=True) + "\n"
+    """Return the text of the save file. Raises OSError if the game would refuse to read it."""
+    text = json.dumps({"capgame": SAVE_FORMAT} | with_order_stamp(document), indent=1, ensure_ascii=True) + "\n"
+    check_save_size(len(text))
+    if parse_save(text.encode()) is None:
+        raise OSError(errno.EINVAL, tr("saves.would-be-corrupt"))
+    return text
 
 
 def parse_save(data: bytes) -> SaveDocument | None:
     """Return the document if the bytes are a valid save or come from a newer capgame, otherwise None."""
-    if len(data) > SAVE_BYTES_MAX:
-        return None
     try:
         document = json.loads(data)
     except (ValueError, RecursionError):

@@ -27,6 +27,7 @@ from capgame.records.save_entries import (
     update_player_values,
 )
 from capgame.records.save_file import COUNTER_KEYS, SaveDocument
+from capgame.records.tutorial_state import TUTORIAL_SAVE_KEY, merge_tutorial_states
 
 
 def merge_saves(ours: SaveDocument, theirs: SaveDocument) -> SaveDocument:
@@ -35,6 +36,8 @@ def merge_saves(ours: SaveDocument, theirs: SaveDocument) -> SaveDocument:
     merged = _fill_missing(ours, theirs, depth=3)  # the save, its settings, and each dict in those
     if puzzles := _merge_puzzles(ours, theirs):
         update_player_values(merged, {PUZZLES_KEY: puzzles})
+    if tutorial := merge_tutorial_states(ours, theirs):
+        update_player_values(merged, {TUTORIAL_SAVE_KEY: tutorial})
     return {
         **merged,
         "levels": {

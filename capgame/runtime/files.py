@@ -1,4 +1,4 @@
-"""Atomic file writes that survive a kill, a full disk and concurrent writers; and the location of the saves.
+"""Atomic file writes that survive a kill, a full disk and concurrent writers.
 
 1. New content is written beside the old file (`.progress.json.new`) and renamed over it once it is on disk. The next
    write removes what a kill left behind.
@@ -24,7 +24,6 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import TypeAlias, TypeVar
 
-from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 
 if sys.platform == "win32":
@@ -213,31 +212,3 @@ def _try_lock(handle: int) -> bool:
     except OSError as error:
         return error.errno not in _LOCK_HELD
     return True
-
-
-SAVES_VARIABLE = "CAPGAME_SAVES"
-
-
-def saves_folder(chosen: str | None = None) -> Path:
-    """Return the folder of saves: `--saves`, else $CAPGAME_SAVES, else the checkout's, else the user's data folder.
-
-    Raise BadInput if the chosen path isn't a folder.
-    """
-    for source, value in (("--saves", chosen), (f"${SAVES_VARIABLE}", os.environ.get(SAVES_VARIABLE))):
-        if value:
-            folder = Path(value).expanduser()
-            if "\0" in value or (folder.exists() and not folder.is_dir()):
-                raise BadInput(Problem(source, value, tr("errors.a-folder"), tr("errors.folder-advice")))
-            return folder
-    root = Path(__file__).parents[2]
-    # In site-packages a `saves` folder would be another project's; only a checkout also has our pyproject.toml.
-    if (root / "saves").is_dir() and (root / "pyproject.toml").is_file():
-        return root / "saves"
-    from platformdirs import user_data_path  # imported late: most commands don't need it
-
-    try:
-        return user_data_path("capgame", appauthor=False)
-    except (RuntimeError, KeyError):  # the user has no home
-        raise BadInput(
-            Problem("--saves", "", tr("errors.a-folder"), tr("errors.folder-advice"), missing=True)
-        ) from None

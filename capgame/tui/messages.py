@@ -102,6 +102,10 @@ class GoHome(Navigation):
     """Return to the home screen."""
 
 
+class SaveImported(Navigation):
+    """Another save was merged into the player's, which may change where they left off."""
+
+
 @dataclass
 class TutorialOver(Navigation):
     """The tutorial was finished, which leads to the first level, or skipped, which leads home."""

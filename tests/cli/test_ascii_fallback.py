@@ -2,7 +2,8 @@
 
 import io
 import re
-from contextlib import redirect_stdout
+from contextlib import redirect_stderr, redirect_stdout
+from types import SimpleNamespace
 
 import pytest
 
@@ -46,3 +47,27 @@ def test_a_run_has_ascii_meters_and_stars(encoding):
 )
 def test_drawings_are_replaced_whole_and_other_text_only_if_it_must_be(encoding, text, expected):
     assert written(text, encoding) == expected
+
+
+@pytest.mark.parametrize(
+    ("platform", "ctype", "variables", "expected"),
+    [
+        ("linux", "de_DE", {}, "iso8859-1"),
+        ("linux", "de_DE", {"PYTHONIOENCODING": ":replace"}, "iso8859-1"),
+        ("linux", "de_DE", {"PYTHONIOENCODING": "utf-8"}, "utf-8"),
+        ("linux", "de_DE", {"PYTHONUTF8": "1"}, "utf-8"),
+        ("linux", "C", {}, "utf-8"),
+        ("win32", "German_Germany.1252", {}, "utf-8"),
+    ],
+)
+def test_utf8_mode_yields_to_the_locale_unless_it_was_asked_for(monkeypatch, platform, ctype, variables, expected):
+    python = SimpleNamespace(flags=SimpleNamespace(utf8_mode=1), platform=platform)
+    latin_1 = SimpleNamespace(LC_CTYPE=0, setlocale=lambda _: ctype, getencoding=lambda: "iso8859-1")
+    monkeypatch.setattr("capgame.cli.ascii_fallback.sys", python)
+    monkeypatch.setattr("capgame.cli.ascii_fallback.locale", latin_1)
+    for name in ("PYTHONUTF8", "PYTHONIOENCODING"):
+        monkeypatch.setenv(name, variables.get(name, ""))
+    stream = io.TextIOWrapper(io.BytesIO(), "utf-8")
+    with redirect_stdout(stream), redirect_stderr(io.StringIO()):
+        run(["save", "path"])
+    assert stream.encoding == expected

@@ -21,6 +21,7 @@ DONE = (
     "checkers/numeric/reconciliation.py",
     "errors.py",
     "runtime/files.py",
+    "runtime/saves_folder.py",
     "cli/app.py",
     "cli/commands/break_claim.py",
     "cli/commands/soak.py",

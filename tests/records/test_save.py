@@ -13,9 +13,9 @@ from capgame.game.results.schema import RunResult
 from capgame.levels.campaign import CampaignRecord, required_level
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.records.progress import BestRun, LevelStats, Progress
-from capgame.records.save_file import COUNTER_KEYS, SAVE_BYTES_MAX, SAVE_FILE_NAME
+from capgame.records.save_file import COUNTER_KEYS, SAVE_FILE_NAME
 from capgame.runtime import files
-from capgame.runtime.files import saves_folder
+from capgame.runtime.saves_folder import saves_folder
 from tests.released.unlock_rules import FIRST_ORDER, ON_CALL_ACTS, SECOND_ORDER, open_on_line
 from tests.support.quotes import QuotableText, quote
 from tests.support.results import make_result
@@ -93,9 +93,8 @@ def test_first_win_unlocks_an_offer_and_a_loss_does_not(tmp_path: Path) -> None:
         b'{"levels": {"first-cut": {"offers": {"raft": 3}}}}',
         b'{"capgame": "new"}',
         b'{"levels": {"x": {"won": ' + b"9" * 5_000 + b"}}}",
-        b" " * (SAVE_BYTES_MAX + 1),
     ],
-    ids=range(12),
+    ids=range(11),
 )
 def test_damaged_save_is_backed_up_with_a_warning(tmp_path: Path, damage: bytes) -> None:
     (tmp_path / SAVE_FILE_NAME).write_bytes(damage)
@@ -339,7 +338,9 @@ def test_saves_folder_precedence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     assert saves_folder() == tmp_path / "named"
     monkeypatch.setenv("CAPGAME_SAVES", "")
     assert saves_folder() == Path(__file__).parents[2] / "saves"
-    monkeypatch.setattr("capgame.runtime.files.__file__", str(tmp_path / "site-packages" / "capgame" / "files.py"))
+    monkeypatch.setattr(
+        "capgame.runtime.saves_folder.__file__", str(tmp_path / "site-packages" / "capgame" / "files.py")
+    )
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "data"))
     assert saves_folder().name == "capgame"
     assert not saves_folder().is_relative_to(tmp_path / "site-packages")

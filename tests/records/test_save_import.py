@@ -83,9 +83,7 @@ def test_import_appends_playground_drafts_without_duplicates(
     assert run(["save", "export", file, "--saves", str(here)]) == 0
     for _ in range(2):
         assert run(["save", "import", file, "--saves", str(there)]) == 0
-    assert capsys.readouterr().out.endswith(
-        tr("building.runs-and-playgrounds-in", runs=tr("building.runs", count=0), count=6, place=there) + "\n"
-    )
+    assert capsys.readouterr().out.endswith(f"0 runs and 6 playgrounds are in {there}\n")
     assert [stage for _, stage in list(DraftStore(there))] == [ours, *reversed(theirs)]
     mine = DraftStore(there)
     mine.save(next_one)

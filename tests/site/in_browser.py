@@ -16,9 +16,12 @@ import pytest
 
 from capgame.i18n import set_language, tr
 from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.playground.codes import encode_playground
+from capgame.playground.own_levels import register_own_level
 from capgame.playground.state import PlaygroundState
+from capgame.records.progress import Progress
 from capgame.render.text import text_width
 from tests.site.browser import CHROMIUM, Visitor, profile, served
 from tests.support.command import capgame
@@ -30,6 +33,7 @@ MEASURE_WIDTHS = f"""glyphs => {{
   const canvas = Object.assign(document.createElement("canvas").getContext("2d"), {{ font: '{FONT}' }});
   return [...glyphs].map((glyph) => Math.round(canvas.measureText(glyph).width));
 }}"""
+BACKGROUND = "getComputedStyle(document.querySelector('.xterm-rows > div:nth-child(3) > span')).backgroundColor"
 WAIT_FOR_CACHE = "navigator.serviceWorker.ready.then(() => true)"
 
 pytestmark = pytest.mark.skipif(not (CHROMIUM and shutil.which("npm")), reason="needs Chromium and npm")
@@ -188,6 +192,36 @@ def test_a_level_file_is_opened_and_stored_offline(site: Path, tmp_path: Path) -
         player.page.set_input_files("#drawer input", tmp_path / "my-night.yaml")
         player.until("My night")
         player.page.wait_for_function("() => localStorage.getItem('capgame/my-night.yaml')")
+
+
+@pytest.mark.soak
+def test_an_imported_save_is_shown_at_once_and_exported_again(site: Path, tmp_path: Path) -> None:
+    progress = Progress(tmp_path / "saves")
+    progress.choose(theme="cap-day", tutorial="finished")
+    for number in range(5):
+        file = tmp_path / f"big-{number}.yaml"
+        file.write_text(f"# {number}" + "x" * 850_000)
+        register_own_level(progress, file, "Big")
+    OpenFile(file, progress.folder / DRAFTS_FOLDER).keep_draft("half an idea")
+    assert capgame("save", "export", str(tmp_path / "mine.json"), "--saves", str(progress.folder)).returncode == 0
+    first_title = next(level.title for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN)
+    with profile() as context, served(site) as address:
+        player = Visitor(context, address)
+        player.until(tr("tutorial.no-price"))
+        dark = player.page.evaluate(BACKGROUND)
+        player.page.set_input_files("#drawer input", tmp_path / "mine.json")
+        player.until(first_title)
+        light = player.page.evaluate(BACKGROUND)
+        assert light != dark
+        player.page.wait_for_function("() => Object.keys(localStorage).some((key) => key.includes('drafts/'))")
+        player.page.reload()
+        player.until(first_title)
+        assert player.page.evaluate(BACKGROUND) == light
+        player.page.click("#files")
+        with player.page.expect_download() as download:
+            player.page.click("#export")
+        imported = capgame("save", "import", str(download.value.path()), "--saves", str(tmp_path / "back"))
+    assert imported.stdout.startswith("0 runs, 5 levels and 1 editor draft are in")
 
 
 def test_a_reload_returns_to_the_linked_level_and_seed(site: Path) -> None:

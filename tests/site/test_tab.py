@@ -15,6 +15,8 @@ from textual.app import App
 
 from capgame.errors import BadInput
 from capgame.i18n import tr
+from capgame.levels.catalogue import load_catalogue
+from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.template import new_level_text
 from capgame.playground.codes import decode_playground, encode_playground
 from capgame.playground.state import PlaygroundState
@@ -26,6 +28,7 @@ from capgame.tui.home.screen import HomeScreen
 from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.sharing import share_playground
+from capgame.tui.progress.campaign import Campaign
 from capgame.values.seed import canonical_seed
 from capgame.web.static.adapters import MirroredFolder, WebWorkers
 from capgame.web.static.tab import BrowserTab
@@ -178,12 +181,44 @@ def test_save_round_trips_between_terminal_and_page(visit, tmp_path: Path) -> No
         page.tab.handle_message("export")
         (tmp_path / "saves" / "my-night.yaml").unlink()  # a terminal cannot see it
         back = capgame("save", "import", "-", "--saves", str(tmp_path / "back"), given=page.posted["download"][1])
-        assert back.stdout.startswith(quote("building.runs-in", count=1))
+        assert back.stdout.startswith("1 run and 1 level are in")
         assert (tmp_path / "back" / "my-night.yaml").read_text(encoding="utf-8") == new_level_text("my-night")
         assert "left-pad" not in page.stored["progress.json"]
         assert json.loads(page.stored["progress.json"])["levels"]["first-cut"]["stars"] == 2
 
     visit(play)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_won", [True, False])
+def test_import_into_a_fresh_profile_opens_the_home_screen_as_it_was(visit, tmp_path: Path, has_won: bool) -> None:
+    there = Progress(tmp_path / "there")
+    there.choose(theme="cap-day", tutorial="skipped", settings={"stop_at_pages": False, "keys": {"r": "x"}})
+    if has_won:
+        there.record(winning_result())
+        there.choose(level=FIRST_CUT.id)
+    campaign = Campaign(FIRST_CUT, there, load_catalogue)
+    campaign.select_where_left_off()
+    exported = capgame("save", "export", "-", "--saves", str(there.folder)).stdout
+
+    async def play(page: Page) -> None:
+        await page.shows(quote("tutorial.title"))
+        app = page.tab.app
+        page.tab.handle_message("open", "mine.json", exported.encode())
+        await page.until(lambda: isinstance(app.screen, HomeScreen))
+        assert (app.theme, app.options.stop_at_pages, app.options.keymap.rebound) == ("cap-day", False, {"r": "x"})
+        assert app.campaign.key == campaign.key
+        assert not Progress(tmp_path / "saves").is_tutorial_due
+
+    visit(play)
+
+
+def test_editor_drafts_survive_a_reload(tmp_path: Path) -> None:
+    after = MirroredFolder(print, tmp_path / "after")
+    before = MirroredFolder(lambda _, *file: after.receive_file(*file), tmp_path / "before")
+    OpenFile(tmp_path / "new.yaml", before.folder / DRAFTS_FOLDER).keep_draft("half an idea")
+    before.sync()
+    assert OpenFile(tmp_path / "new.yaml", after.folder / DRAFTS_FOLDER).draft() == "half an idea"
 
 
 def test_two_tabs_keep_both_their_changes(tmp_path: Path) -> None:

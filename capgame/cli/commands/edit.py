@@ -18,7 +18,7 @@ from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.editions import PIN_SEPARATOR
 from capgame.levels.level import Level
 from capgame.levels.template import copied_level_text, level_id_for_path, new_level_text
-from capgame.runtime.files import saves_folder
+from capgame.runtime.saves_folder import saves_folder
 
 EDIT_ARGUMENTS = (
     CliArgument("LEVEL", tr_lazy("usage.edit-level")),

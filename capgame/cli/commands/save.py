@@ -16,9 +16,10 @@ from capgame.playground.own_levels import OWN_LEVELS_KEY
 from capgame.records.progress import Progress
 from capgame.records.reset import reset_progress
 from capgame.records.save_file import SAVE_BYTES_MAX, SAVE_FILE_NAME, parse_save
+from capgame.records.tutorial_state import PREFERENCE_SAVE_KEYS
 from capgame.runtime import shell
-from capgame.runtime.files import saves_folder
 from capgame.runtime.named_files import read_text, write_text
+from capgame.runtime.saves_folder import find_saves_folders
 
 FILE_ACTIONS = ("export", "import")
 ACTIONS = (*FILE_ACTIONS, "reset", "path")
@@ -34,7 +35,10 @@ SAVE_EXAMPLES = ("capgame save export mine.json", "capgame save import mine.json
 
 def run_save(options: argparse.Namespace) -> int:
     _check_arguments(options)
-    folder = saves_folder(options.saves)
+    folder, *older_folders = find_saves_folders(options.saves)
+    for older in older_folders:
+        command = shell.join(["capgame", "save", "export", "older.json", "--saves", str(older)])
+        print_error(tr("saves.older-folder", folder=older, command=command))
     if options.action == "path":
         print(sanitize(str(folder.absolute())))
         return 0
@@ -66,8 +70,6 @@ def _check_arguments(options: argparse.Namespace) -> None:
 
 def _reset(progress: Progress, *, confirmed: bool) -> int:
     """Return 1 if the player declines."""
-    from capgame.tui.progress.first_launch import PREFERENCE_SAVE_KEYS
-
     if not (progress.folder / SAVE_FILE_NAME).exists():
         print(sanitize(tr("saves.nothing-to-reset", folder=progress.folder)))
         return 0
@@ -91,15 +93,17 @@ def _confirm_reset(progress: Progress) -> bool:
 
 
 def _export(progress: Progress, file: str) -> None:
-    text = export_archive(progress)
+    export = export_archive(progress)
     if file == STDOUT:
-        print(text, end="")
+        print(export.text, end="")
     else:
         if not _is_safe_to_overwrite(Path(file)):
             advice = tr("cli.export-advice")
             raise BadInput(Problem("save", file, tr("cli.an-export-file"), advice))
-        write_text(file, "save", [text])
-        print(describe_contents(progress, file))
+        write_text(file, "save", [export.text])
+        print(sanitize(export.contents.describe(file)))
+    for warning in export.warnings:
+        print_error(warning)
 
 
 def _is_safe_to_overwrite(path: Path) -> bool:

@@ -19,8 +19,8 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import STDIN, find_level
 from capgame.levels.index import level_key
 from capgame.render.text import pad
-from capgame.runtime.files import saves_folder
 from capgame.runtime.installation import install_command
+from capgame.runtime.saves_folder import saves_folder
 from capgame.values.units import parse_whole_number
 
 if TYPE_CHECKING:

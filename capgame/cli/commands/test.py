@@ -278,7 +278,7 @@ def _export_files(options: argparse.Namespace, recording: MaelstromRecording) ->
 
 def _open_save(options: argparse.Namespace) -> Progress:
     from capgame.records.progress import Progress
-    from capgame.runtime.files import saves_folder
+    from capgame.runtime.saves_folder import saves_folder
 
     return Progress(saves_folder(options.saves))
 

@@ -40,7 +40,7 @@ class OpenFile:
         self._stamp = self._polled_stamp = _file_stamp(path)
         self.known = _read_whole_file(path) if self._stamp is not None else None  # None: no file yet
         self.manuscript = EncodedText.of(begins.encode() if self.known is None else self.known)
-        name = hashlib.sha256(str(resolve_link(path)).encode("utf-8", "surrogateescape")).hexdigest()[:12]
+        name = path_digest(path)
         self._draft_pattern = f"*.{name}*.yaml"
         self._draft_path = drafts / f"{path.stem[:50]}.{name}.{os.urandom(6).hex()}.yaml"
 
@@ -139,6 +139,11 @@ class OpenFile:
     def drop_draft(self) -> None:
         with suppress(OSError):
             self._draft_path.unlink(missing_ok=True)
+
+
+def path_digest(path: Path) -> str:
+    """Return the part of a draft's name that says which level file it belongs to."""
+    return hashlib.sha256(str(resolve_link(path)).encode("utf-8", "surrogateescape")).hexdigest()[:12]
 
 
 def _read_whole_file(path: Path) -> bytes:

@@ -26,7 +26,7 @@ from capgame.records.progress import Progress
 from capgame.render.actions import INSPECT
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.glyphs import RenderMode
-from capgame.runtime.files import saves_folder
+from capgame.runtime.saves_folder import saves_folder
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints, bind
 from capgame.tui.preferences.options import default_options

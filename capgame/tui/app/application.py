@@ -191,11 +191,21 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self._appearance: tuple[object, Appearance] | None = None
         for theme in game_themes():
             self.register_theme(theme)
-        saved_theme = progress.chosen("theme")
+        self._apply_saved_theme()
+        self.apply_language()
+
+    def reload_preferences(self) -> None:
+        """Apply the theme and the settings that the save holds now, as after an import."""
+        self.settings.reload()
+        self.clock.fps = self.options.map_fps
+        self._apply_saved_theme()
+        self.apply_language()
+
+    def _apply_saved_theme(self) -> None:
+        saved_theme = self.progress.chosen("theme")
         self.theme = (
             saved_theme if isinstance(saved_theme, str) and saved_theme in self.available_themes else DARK_THEME_NAME
         )
-        self.apply_language()
 
     def apply_language(self) -> None:
         """Switch to the player's language, or to English in ASCII mode, and retranslate the open screens."""

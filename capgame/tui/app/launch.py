@@ -17,7 +17,7 @@ from capgame.levels.index import with_pack_of
 from capgame.levels.level import Level
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
-from capgame.runtime.files import saves_folder
+from capgame.runtime.saves_folder import saves_folder
 from capgame.runtime.user_errors import holding_notices
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.options import default_options, external_overrides

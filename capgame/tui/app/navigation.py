@@ -37,6 +37,7 @@ from capgame.tui.messages import (
     PlanOnServers,
     PlayTonight,
     ResumeRun,
+    SaveImported,
     ShiftOver,
     StartShift,
     TutorialOver,
@@ -122,6 +123,7 @@ class Navigator:
             OpenPlayground: self.open_playground,
             OpenEnding: self.open_ending,
             GoHome: self.go_home,
+            SaveImported: self.save_imported,
             TutorialOver: self.tutorial_over,
             OpenEditor: self.open_editor,
         }
@@ -564,6 +566,14 @@ class Navigator:
         if is_finished and self.home_screen is None and self.campaign is self._player_campaign:
             self.campaign.select_where_left_off(self.campaign.current_list)
         await self._open_home()
+
+    async def save_imported(self, _: SaveImported) -> None:
+        """Open the home screen where the merged save left off, unless a shift would be lost or the tutorial is due."""
+        self._owes_tutorial = self._owes_tutorial and is_first_launch(self._progress)
+        await asyncio.to_thread(self._player_campaign.preload)
+        if not (self._owes_tutorial or self.has_unsaved_shift):
+            self._player_campaign.select_where_left_off()
+            await self._open_home()
 
     async def _open_home(self) -> None:
         from capgame.tui.home.screen import HomeScreen

@@ -79,12 +79,19 @@ class PreferenceStore:
         if options.language:  # the command has already chosen, taking the saved language into account
             saved = {name: value for name, value in saved.items() if name != "language"}
         options.language = self._defaults.language = options.language or current_language()
+        self._apply_saved(saved)
+
+    def reload(self) -> None:
+        """Apply the preferences that the save holds now."""
+        self._apply_saved(self._saved)
+
+    def _apply_saved(self, saved: Mapping[str, Any]) -> None:
         for spec in (*DISPLAY_PREFERENCES, *AUTOPAUSE_PREFERENCES):
-            if spec.name in saved and spec.name not in overrides:
+            if spec.name in saved and spec.name not in self.overrides:
                 self._apply(spec, saved[spec.name])
         keys = saved.get(KEYMAP_SAVE_KEY)
         if isinstance(keys, dict):
-            options.keymap = Keymap(
+            self.options.keymap = Keymap(
                 {key: player_key for key, player_key in keys.items() if isinstance(player_key, str)}
             )
 

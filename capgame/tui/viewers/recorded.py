@@ -15,7 +15,7 @@ from capgame.levels.catalogue import find_level
 from capgame.playback.pasted_code import replayed_code_view
 from capgame.records.progress import Progress
 from capgame.records.replay_file import Replay
-from capgame.runtime.files import saves_folder
+from capgame.runtime.saves_folder import saves_folder
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.app.launch import run_app
 from capgame.tui.preferences.options import default_options

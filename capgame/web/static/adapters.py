@@ -12,6 +12,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any, TypeVar
 
+from capgame.levels.editing.open_file import DRAFTS_FOLDER
 from capgame.runtime import files
 from capgame.runtime.pools.base import Pool, WorkerLost, pack_task, unpack_result
 from capgame.runtime.pools.processes import MAX_ATTEMPTS
@@ -114,18 +115,20 @@ class MirroredFolder:
     def __init__(self, post: PostMessage, folder: Path) -> None:
         self._post, self.folder = post, folder
         self._stored: dict[str, tuple[int, ...]] = {}  # each file's stamp when it was last synchronized
+        self._mirrored = (folder, folder / DRAFTS_FOLDER)  # imported drafts are kept for the next export
         folder.mkdir(parents=True, exist_ok=True)
 
     def receive_file(self, name: str, text: str | None) -> None:
         """Write a file that the page has from an earlier visit or another tab. None deletes it."""
         path = self.folder / name
-        if path.parent != self.folder or name.startswith("."):
+        if path.parent not in self._mirrored or path.name.startswith("."):
             return
         with suppress(OSError, ValueError):
             if text is None:
                 self._stored.pop(name, None)
                 path.unlink()
             else:
+                path.parent.mkdir(exist_ok=True)
                 files.write_atomically(path, text)
                 self._stored[name] = _file_stamp(path)
 
@@ -136,8 +139,8 @@ class MirroredFolder:
 
     def sync(self) -> None:
         """Send changed and deleted files to the page."""
-        saves = (path for path in self.folder.iterdir() if path.is_file() and not path.name.startswith("."))
-        stamps = {path.name: _file_stamp(path) for path in saves}
+        paths = (path for folder in self._mirrored for path in folder.glob("[!.]*") if path.is_file())
+        stamps = {path.relative_to(self.folder).as_posix(): _file_stamp(path) for path in paths}
         for name, stamp in stamps.items():
             if self._stored.get(name) != stamp:
                 self._post("store", name, (self.folder / name).read_text("utf-8", "replace"))

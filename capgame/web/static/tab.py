@@ -25,7 +25,7 @@ from capgame.runtime.pools.base import run_packed_task
 from capgame.submissions.extraction import find_recordings
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.compat.page_driver import PageTerminal
-from capgame.tui.messages import CodePasted, FollowLink, GoHome, OpenEditor
+from capgame.tui.messages import CodePasted, FollowLink, OpenEditor, SaveImported
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import FIRST_LEVEL_ID
 from capgame.tui.terminal.capabilities import Platform
@@ -120,7 +120,11 @@ class BrowserTab:
     def _export(self) -> None:
         progress = self.app.progress
         progress.catch_up()
-        self._post("download", EXPORT_FILE_NAME, export_archive(progress))
+        export = export_archive(progress)
+        self._post("download", EXPORT_FILE_NAME, export.text)
+        self._notify(export.contents.describe(EXPORT_FILE_NAME))
+        for warning in export.warnings:
+            self._notify(warning, warning=True)
 
     def _open_file(self, name: str, data: bytes | memoryview) -> None:
         """Open a file that the player chose: a level, a replay or an exported save."""
@@ -132,14 +136,22 @@ class BrowserTab:
         except UnicodeDecodeError:
             text = ""
         if name.lower().endswith(".json"):
-            import_archive(self.app.progress, text, name)
-            self._notify(tr("site.imported", what=describe_contents(self.app.progress, tr("site.this-browser"))))
-            if self.app.progress.won_any and self.app.may_leave:
-                self.app.post_message(GoHome())
+            self.app.call_later(self._import_save, name, text)
         elif find_recordings(text, name):
             self.app.post_message(CodePasted(text))
         else:
             raise BadInput(Problem("file", name, tr("site.openable"), tr("site.openable-advice")))
+
+    def _import_save(self, name: str, text: str) -> None:
+        """Merge a save, and show the game as it would open with it. Must run in the app's context."""
+        try:
+            import_archive(self.app.progress, text, name)
+        except CapgameError as error:
+            self._notify(str(error), warning=True)
+            return
+        self.app.reload_preferences()
+        self._notify(tr("site.imported", what=describe_contents(self.app.progress, tr("site.this-browser"))))
+        self.app.post_message(SaveImported())
 
     def _add_level(self, name: str, data: bytes) -> None:
         level = load_bytes(data, name)

@@ -8,7 +8,8 @@ import { load, opened } from "./archives.js";
 let linkOnReload = history.state?.linkOnReload ?? "";
 
 const STORED = "capgame/"; // prefix of each file's key in localStorage
-const MAX_FILE_BYTES = 4_000_000; // for opened files; no save is larger
+const MAX_FILE_BYTES = 4_000_000; // of an opened level or run
+const SAVE_BYTES_MAX = 64_000_000; // as in records/save_file.py
 const STORE_RETRY_MS = 3_000; // after the browser has refused to store a file
 const MIN_SCREEN_LENGTH = 1_000; // characters: shorter output is only terminal setup
 const KEYS = {
@@ -218,7 +219,8 @@ function download(name, text) {
 }
 
 async function open(file) {
-  if (file.size > MAX_FILE_BYTES) note(say("tab.too-large", { name: file.name }));
+  const limit = file.name.toLowerCase().endsWith(".json") ? SAVE_BYTES_MAX : MAX_FILE_BYTES;
+  if (file.size > limit) note(say("tab.too-large", { name: file.name }));
   else tell("open", file.name, new Uint8Array(await file.arrayBuffer()));
 }
 
