@@ -4,13 +4,14 @@ A play is a script of moves with claims about its result, such as `stars is 3`.
 
 What is collected:
 1. `*.playtest.yaml` and `.yml`, everywhere, if it is recognizably capgame's: other tools use the same suffix.
-2. The plays inside a level (a `.yaml` with the line `capgame: 1`), if the file is named on the command line, is in
-   the working directory (where `capgame new` writes it), or is in a pack, or in a folder listed in the ini option
-   `capgame_levels` (by default `levels`, relative to the root directory). Other YAML files are not opened.
+2. The plays inside a level (a `.yaml` with the key `capgame: 1`), if the file or a folder above it is named on the
+   command line or in `testpaths`. Also if it is in the working directory (where `capgame new` writes it), in a pack, or
+   in a folder listed in the ini option `capgame_levels` (by default `levels`, relative to the root directory). Other
+   YAML files are not opened.
 
-A collection error aborts the whole run, so a file that cannot be read or is another tool's is skipped in silence. If
-a playtest cannot be loaded and is probably ours, it becomes a failing test; if that is less likely, a skipped one.
-It is a collection error only if it is named on the command line and its level is a capgame level.
+A collection error would abort the whole run, so there is none. A file that cannot be read or is another tool's is
+skipped in silence. A level that cannot be loaded becomes a failing test, and so does a playtest that is probably ours;
+if that is less likely, it becomes a skipped one.
 
 With `--capgame-update`, a claim that fails only because of its number passes, and the number is rewritten. That happens
 at the end, in the reporting process, because xdist runs several. Claims about the outcome, the stars or the leader are
@@ -49,6 +50,7 @@ if TYPE_CHECKING:
 
 PLAYTEST = (".playtest.yaml", ".playtest.yml")  # the suffixes of playtest files
 SUFFIX = ".yaml"  # the suffix of level files
+WRONG_SUFFIX = ".yml"
 FOLDERS = "capgame_levels"  # the ini option that lists folders of levels
 UPDATE = "--capgame-update"  # the option that rewrites outdated numbers in claims
 SEEDS_OPTION, SEED_OPTION, REPLAYS_OPTION = "--capgame-seeds", "--capgame-seed", "--capgame-replays"
@@ -57,11 +59,16 @@ MANIFEST = "pack.toml"  # marks a folder of levels
 STALE = "capgame-stale"  # report property: a claim to rewrite
 NOTICE = "capgame-notice"  # report property: a line for the summary. A warning would fail under `-W error`
 REPORTER = "capgame-plays"  # the plugin name of the `PlayReporter`
-BEGINNING = 10_000  # bytes read to recognize a file
+BEGINNING = 10_000  # bytes read to recognize a playtest
+LEVEL_BYTES_MAX = 1_000_000  # the loader's limit; a level may have its `capgame` key anywhere
 BYTE_ORDER_MARK = re.compile(rb"\A(\xef\xbb\xbf|\xff\xfe|\xfe\xff)")
 # Patterns instead of a parser: a file of ours with broken YAML has to be reported, and other projects import nothing.
 # `A_LEVEL` matches the line `capgame: 1`, which marks a level file.
-A_LEVEL = re.compile(r"""^capgame: *["']?\d+["']?\s*(#.*)?$""", re.MULTILINE)
+A_LEVEL = re.compile(r"""^["']?capgame["']? *: *["']?\d+["']?\s*(#.*)?$""", re.MULTILINE)
+# An indented level, or one in braces as in JSON, is known by its keys. Another tool may list `capgame: 1` as a version.
+NESTED_LEVEL_KEYS = tuple(
+    re.compile(rf"""(?:^|[{{,]) *["']?{key}["']? *:""", re.MULTILINE) for key in ("capgame", "cluster", "regions")
+)
 LEVEL_KEY_PATTERN = re.compile(r"""(?:^|[{,]) *["']?level["']? *:\s*["']?(?P<name>[^\n"'#,}]*)""", re.MULTILINE)
 PLAYS_KEY_PATTERN = re.compile(r"""(?:^|[{,]) *["']?plays?["']? *:""", re.MULTILINE)
 CLAIM_PATTERN = re.compile(
@@ -206,13 +213,13 @@ def _capgame_recorder(pytestconfig: pytest.Config, tmp_path_factory: pytest.Temp
 
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Collector | None:
     if file_path.name.lower().endswith(PLAYTEST):
-        confidence = _recognize(file_path, named=parent.session.isinitpath(file_path))
+        confidence = _recognize(file_path, named=bool(_selections(file_path, parent.config)))
         return (
             None
             if confidence is Confidence.NO
             else PlaytestFile.from_parent(parent, path=file_path, confidence=confidence)
         )
-    if file_path.suffix.lower() == SUFFIX and _is_in_collection_scope(file_path, parent) and _is_level(file_path):
+    if _is_in_collection_scope(file_path, parent) and _is_level(file_path):
         return LevelFile.from_parent(parent, path=file_path)
     return None
 
@@ -222,7 +229,11 @@ if int(pytest.__version__.partition(".")[0]) < 7:
 
 
 def _is_in_collection_scope(path: Path, parent: pytest.Collector) -> bool:
-    if parent.session.isinitpath(path) or path.parent == parent.config.invocation_params.dir:
+    if path.suffix.lower() == WRONG_SUFFIX:
+        return _is_requested(path, parent.session)  # it fails, and the message says to rename it
+    if path.suffix.lower() != SUFFIX:
+        return False
+    if _is_requested(path, parent.session) or path.parent == parent.config.invocation_params.dir:
         return True
     folders = [parent.config.rootpath / folder for folder in parent.config.getini(FOLDERS)]
     if any(path.is_relative_to(folder) for folder in folders):
@@ -231,8 +242,32 @@ def _is_in_collection_scope(path: Path, parent: pytest.Collector) -> bool:
     return any(os.path.isfile(folder / MANIFEST) for folder in path.parents)  # noqa: PTH113
 
 
+def _is_requested(path: Path, session: pytest.Session) -> bool:
+    """Return whether the file, or a folder above it, is named on the command line or in `testpaths`."""
+    config = session.config
+    if not config.getoption("file_or_dir") and config.args == [str(config.invocation_params.dir)]:
+        return False  # nothing is named, so pytest has put in the working directory
+    return any(map(session.isinitpath, (path, *path.parents)))
+
+
+def _selections(path: Path, config: pytest.Config) -> list[str]:
+    """Return what follows `::` in each argument that names this file, or an empty string for the whole file.
+
+    `Session.isinitpath` forgets a file that is inside another argument.
+    """
+    selections = []
+    for argument in config.args:
+        name, _, selection = argument.partition("::")
+        if Path(os.path.normpath(config.invocation_params.dir / name)) == path:
+            selections.append(selection)
+    return selections
+
+
 def _is_level(path: Path) -> bool:
-    return A_LEVEL.search(_read_start(path)) is not None
+    text = _read_start(path, LEVEL_BYTES_MAX)
+    if "capgame" not in text:
+        return False
+    return A_LEVEL.search(text) is not None or all(key.search(text) for key in NESTED_LEVEL_KEYS)
 
 
 def _recognize(path: Path, *, named: bool) -> Confidence:
@@ -241,7 +276,7 @@ def _recognize(path: Path, *, named: bool) -> Confidence:
     Either is enough, so that one typo is reported instead of hiding the file. `named` is true if the file
     was named on the command line.
     """
-    text = _read_start(path)
+    text = _read_start(path, BEGINNING)
     level, plays = LEVEL_KEY_PATTERN.search(text), PLAYS_KEY_PATTERN.search(text)
     name = level["name"].strip() if level and plays else ""
     if name and _names_a_level(name, path.parent):
@@ -281,13 +316,13 @@ def _shipped_ids() -> list[str]:
     return [path.stem for path in shipped]
 
 
-def _read_start(path: Path) -> str:
+def _read_start(path: Path, size: int) -> str:
     """Return the start of a regular file, or an empty string if there is none that can be read."""
     try:
         if not path.is_file():
             return ""
         with path.open("rb") as file:
-            data = file.read(BEGINNING)
+            data = file.read(size)
     except (OSError, ValueError):
         return ""
     # UTF-16 has a NUL in every ASCII letter.
@@ -365,17 +400,16 @@ class PlayFile(pytest.File):
         raise NotImplementedError  # each kind of file reads its own
 
     def collect(self) -> Iterator[pytest.Item | pytest.Collector]:
-        """Yield one item per play. An invalid file is one error that lists all its problems."""
+        """Yield one item per play. An invalid file is one test that lists all its problems."""
         from capgame.errors import BadInput
 
         try:
             level, plays = self.plays()
         except BadInput as error:
-            if self.confidence is Confidence.YES:
-                raise self.CollectError(str(error)) from None
-            yield UnloadedItem.from_parent(
-                self, name="load", why=str(error), fails=self.confidence is Confidence.PROBABLY
-            )
+            # If a node id selects a play, the test takes its name. Otherwise pytest would only say "not found".
+            selected = dict.fromkeys(filter(None, _selections(self.path, self.config)))
+            for name in selected or ["load"]:
+                yield UnloadedItem.from_parent(self, name=name, why=str(error), confidence=self.confidence)
             return
         for play in plays:
             yield _play_node(self, play.name, level, play)
@@ -440,15 +474,18 @@ class PlayFailed(Exception):
 
 
 class UnloadedItem(pytest.Item):
-    """Reports a playtest that cannot be loaded without aborting the run, because it could be another tool's."""
+    """Reports a file that cannot be loaded, without aborting the run."""
 
-    def __init__(self, *, why: str, fails: bool, **rest: Any) -> None:
+    def __init__(self, *, why: str, confidence: Confidence, **rest: Any) -> None:
         super().__init__(**rest)
-        self._why, self._fails = why, fails
+        self._why = why
+        self._confidence = confidence
 
     def runtest(self) -> None:
+        if self._confidence is Confidence.YES:
+            pytest.fail(self._why, pytrace=False)
         message = f"{self._why}\nIf this file is not capgame's, run pytest with -p no:capgame.pytest_plugin."
-        if self._fails:
+        if self._confidence is Confidence.PROBABLY:
             pytest.fail(message, pytrace=False)
         self.user_properties.append((NOTICE, f"skipped: {message}"))
         pytest.skip(self._why)

@@ -179,3 +179,10 @@ def _mark_named_tests(config: pytest.Config, items: list[pytest.Item]) -> None:
             named = [item for item in named if not item.get_closest_marker("soak")] or named
         for item in named:
             item.add_marker("named")
+
+
+def pytest_ignore_collect(collection_path: Path) -> bool | None:
+    """Keep capgame's own plugin from running the level files here. They are inputs, and some are invalid."""
+    if collection_path.suffix in (".yaml", ".yml") and ".playtest." not in collection_path.name:
+        return True
+    return None

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import ast
+import json
 import os
 import re
 import subprocess
 import sys
+import textwrap
 from pathlib import Path
 
 import pytest
 
 from capgame.i18n import tr
 from capgame.levels.template import new_level_text
+from capgame.levels.yaml.reader import read_yaml
 
 pytest_plugins = ["pytester"]
 ROOT = Path(__file__).parents[2]
@@ -126,12 +129,12 @@ def test_failure_of_a_level_play_suggests_the_play_option(project: pytest.Pytest
 
 
 @pytest.mark.slow
-def test_broken_playtest_is_one_collection_error_with_all_positions(project: pytest.Pytester) -> None:
+def test_broken_playtest_is_one_failing_test_with_all_positions(project: pytest.Pytester) -> None:
     """Other files are still collected."""
     project.makefile(".playtest.yaml", broken="level: mine.yaml\nplays: [{name: a, moves: [soon], seed: U}]\n")
     both = ("mine.playtest.yaml", "broken.playtest.yaml")
-    found = project.runpytest_inprocess(*PLUGIN, "--continue-on-collection-errors", *both)
-    found.assert_outcomes(errors=1, passed=1, failed=1)
+    found = project.runpytest_inprocess(*PLUGIN, *both)
+    found.assert_outcomes(passed=1, failed=2)
     found.stdout.fnmatch_lines(["*broken.playtest.yaml:2:*moves*", "*broken.playtest.yaml:2:*seed*"])
     found.stdout.no_fnmatch_line("*Traceback*")
 
@@ -309,3 +312,93 @@ def test_last_failed_reruns_a_play_with_a_bracket_in_its_name(project: pytest.Py
     project.runpytest_inprocess(*arguments).assert_outcomes(failed=2)
     write_plays("score >= 0")
     project.runpytest_inprocess(*arguments, "--lf").assert_outcomes(failed=1, passed=1)
+
+
+LOSING_CLAIM = """\
+capgame: 1
+id: drill
+cluster: {regions: {us: {nodes: n1, clients: 1/s}}}
+strategies: {raft: {}}
+workload: {kind: register}
+duration: 2s
+score: {uptime: 1%}
+plays: [{name: wrong, expect: [score > 1000]}]
+"""
+
+
+@pytest.fixture
+def drills(other_project: pytest.Pytester) -> Path:
+    """A folder in `other_project`, with one failing play two folders down, and other tools' YAML."""
+    folder = other_project.mkdir("drills")
+    (folder / "deep").mkdir()
+    (folder / "deep" / "drill.yaml").write_text(LOSING_CLAIM, encoding="utf-8")
+    (folder / "versions.yaml").write_text("tools:\n  capgame: 1\ncluster: main\n", encoding="utf-8")
+    (folder / "compose.yml").write_text("services: {capgame: {image: capgame}}\n", encoding="utf-8")
+    other_project.mkdir("ci").joinpath("pytest.ini").write_text("[pytest]\n", encoding="utf-8")
+    return folder
+
+
+@pytest.mark.sampled
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        ".",
+        ". drills",
+        "drills/ test_theirs.py",
+        "{root}/drills test_theirs.py",
+        "ci/../drills test_theirs.py",
+        "drills drills drills/deep test_theirs.py",
+        ". drills/deep/drill.yaml",
+        ". drills/deep/drill.yaml::wrong",
+        "-c ci/pytest.ini drills test_theirs.py",
+        "--rootdir ci drills test_theirs.py",
+        "--pyargs drills test_theirs.py",
+    ],
+)
+def test_a_level_below_a_named_folder_runs_once(other_project: pytest.Pytester, drills: Path, arguments: str) -> None:
+    if "--pyargs" in arguments:
+        (drills / "__init__.py").touch()
+        other_project.syspathinsert()
+    words = [word.format(root=other_project.path) for word in arguments.split()]
+    other_project.runpytest_inprocess(*PLUGIN, *words).assert_outcomes(passed=1, failed=1)
+
+
+def test_testpaths_names_folders_and_a_plain_run_does_not(other_project: pytest.Pytester, drills: Path) -> None:
+    other_project.runpytest_inprocess(*PLUGIN).assert_outcomes(passed=1)
+    other_project.makeini(f"[pytest]\ntestpaths = {drills.name} test_theirs.py")
+    other_project.runpytest_inprocess(*PLUGIN).assert_outcomes(passed=1, failed=1)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("drills")
+@pytest.mark.parametrize(("arguments", "failed"), [((), 0), ((".", "drills"), 1)])
+def test_xdist_workers_collect_the_same_levels(other_project, monkeypatch, arguments, failed) -> None:
+    monkeypatch.setenv("PYTHONPATH", str(ROOT))
+    found = other_project.runpytest_subprocess(*PLUGIN, "-p", "xdist.plugin", "-n1", *arguments)
+    found.assert_outcomes(passed=1, failed=failed)
+
+
+@pytest.mark.sampled
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("json.yaml", json.dumps(read_yaml(LOSING_CLAIM.encode(), "level"))),
+        ("indented.yaml", textwrap.indent(LOSING_CLAIM, "  ")),
+        ("long-preface.yaml", "# a comment\n" * 2_000 + LOSING_CLAIM),
+        ("wrong-suffix.yml", LOSING_CLAIM),
+        ("invalid.yaml", LOSING_CLAIM.replace("raft", "rfat")),
+        ("malformed.yaml", "capgame: 1\nid: [\n"),
+    ],
+    ids=lambda value: value if "." in value[-5:] else "",
+)
+def test_an_unusual_or_invalid_level_is_one_failing_test(other_project: pytest.Pytester, name: str, text: str) -> None:
+    (other_project.mkdir("drills") / name).write_text(text, encoding="utf-8")
+    other_project.runpytest_inprocess(*PLUGIN, "drills", "test_theirs.py").assert_outcomes(passed=1, failed=1)
+
+
+@pytest.mark.parametrize("selection", ["", "::a play"])
+def test_a_named_invalid_playtest_fails_with_its_problem(other_project: pytest.Pytester, selection: str) -> None:
+    other_project.makefile(".playtest.yaml", bad="level: first-cut\nplays: [{name: a play, strategy: RFAT}]\n")
+    found = other_project.runpytest_inprocess(*PLUGIN, f"bad.playtest.yaml{selection}", "test_theirs.py")
+    found.assert_outcomes(passed=1, failed=1)
+    found.stdout.fnmatch_lines(["*bad.playtest.yaml:2:*RFAT*"])
