@@ -7,18 +7,21 @@ share codes and rewinds have it without a format of their own.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
-from typing import Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from capgame.api.argument_types import require_type
 from capgame.api.durations import to_microseconds
-from capgame.api.levels import raw_keys, with_events
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.values.units import format_duration
+
+if TYPE_CHECKING:
+    from capgame.levels.editing.draft import LevelDraft
 
 FaultSource: TypeAlias = str | Mapping[str, Any]
 FaultKeys: TypeAlias = dict[str, Any]  # as in a level file: {"at": "2s", "cut": "n1 | n2 n3"}
@@ -53,26 +56,43 @@ def parse_fault_keys(fault: FaultSource) -> FaultKeys:
 
 
 def add_faults(level: Level, faults: Sequence[FaultSource]) -> Level:
-    """Return the level with these faults after its own, so that `fault 1` keeps its meaning. Raises BadInput."""
+    """Return the level with these faults after its own, so that `fault 1` keeps its meaning. Raises BadInput.
+
+    Its plays are dropped, because their claims are about the original script.
+    """
     if not faults:
         return level
+    from capgame.levels.editing.draft import LevelDraft  # imported late: most runs need no YAML
+
     added = [parse_fault_keys(fault) for fault in faults]
+    draft = LevelDraft.of(level)
+    with _reported_as_argument():
+        return draft.reloaded(faults=[*draft.items("faults"), *added], plays=None).level
+
+
+def add_fault(draft: LevelDraft, keys: FaultKeys) -> LevelDraft:
+    """Return the draft with one more fault. Raises BadInput."""
+    with _reported_as_argument():
+        return draft.with_fault(parse_fault_keys(keys))
+
+
+def shorten_faults(draft: LevelDraft, durations_us: Mapping[int, int]) -> LevelDraft:
+    """Return the draft with new durations for some faults, given by their index in its file."""
+    for index, duration_us in durations_us.items():
+        draft = draft.with_fault({**draft.items("faults")[index], "for": format_duration(duration_us)}, index)
+    return draft
+
+
+@contextmanager
+def _reported_as_argument() -> Iterator[None]:
+    """Speak of the argument `fault`, and not of an item of the level's `faults`, which nobody wrote."""
     try:
-        amended = with_events(level, "faults", [*raw_keys(level).get("faults", ()), *added])
+        yield
     except BadInput as error:
         problems = (
             replace(problem, thing=_POSITION_IN_SCRIPT.sub("fault", problem.thing)) for problem in error.problems
         )
         raise BadInput(*problems) from None
-    return amended
-
-
-def shorten_faults(level: Level, durations_us: Mapping[int, int]) -> Level:
-    """Return the level with new durations for some faults, given by their index in its file."""
-    faults = list(raw_keys(level)["faults"])
-    for index, duration_us in durations_us.items():
-        faults[index] = {**faults[index], "for": format_duration(duration_us)}
-    return with_events(level, "faults", faults)
 
 
 def _as_flow_mapping(text: str) -> str:

@@ -9,8 +9,7 @@ from typing import Self
 
 from capgame.api.argument_types import require_type
 from capgame.api.durations import TimeSpan, to_microseconds
-from capgame.api.faults import FaultSource, add_faults, parse_fault_keys, shorten_faults
-from capgame.api.levels import with_events
+from capgame.api.faults import FaultSource, add_fault, parse_fault_keys, shorten_faults
 from capgame.api.observation import Observation, Page, observe, product_index, read_page
 from capgame.api.request_result import RequestResult
 from capgame.api.result import Result
@@ -188,11 +187,11 @@ class Game:
                 raise BadInput(Problem(argument, str(span), tr("cli.given-once"), tr("cli.leave-one-out")))
             if span is not None:
                 keys[key] = format_duration(to_microseconds(span, argument))
-        level = add_faults(self._simulation.level, [{"at": format_duration(self._now_us), **keys}])
-        *earlier, added = with_all_causes(draw_night(level, self.seed)).faults
+        draft = add_fault(self._simulation.draft, {"at": format_duration(self._now_us), **keys})
+        *earlier, added = with_all_causes(draw_night(draft.level, self.seed)).faults
         self._check_not_past("at", added.at)
         self._check_not_past("warn", added.at - (added.warn_us or 0))
-        self._simulation.change_level(level)
+        self._simulation.change_level(draft)
         self._injected.append(InjectedFault(len(earlier), added.at / SECOND_US))
         return self._injected[-1]
 
@@ -217,7 +216,7 @@ class Game:
             self._simulation.advance(self._now_us + 1)  # a fault cannot last no time at all
         if indices:
             durations_us = {index: self._now_us - script[index].at for index in indices}
-            self._simulation.change_level(shorten_faults(self._simulation.level, durations_us))
+            self._simulation.change_level(shorten_faults(self._simulation.draft, durations_us))
         return len(indices)
 
     def read(self, node: str, key: str, *, group: str | None = "", product: str | None = None) -> RequestResult:
@@ -255,20 +254,20 @@ class Game:
         names = [service.name for service in self._session.services]
         product = names[product_index(names, product)]
         request = ManualRequest(self._now_us + 1, node, operation, key, value, group or "", product)
-        level = self._simulation.level
-        requests = [request.as_keys() for request in (*level.requests, request)]
+        level = self._session.level
         try:
-            self._simulation.change_level(with_events(level, "requests", requests))
+            self._simulation.change_level(self._simulation.draft.with_request(request))
         except BadInput as error:
             raise BadInput(*(_as_argument_problem(problem, level, request) for problem in error.problems)) from None
+        index = len(level.requests)
+        sender = self._session.services[names.index(product)].requests
         while True:
             self._simulation.advance(self._now_us + MILLISECOND_US)
-            report = self._session.request_report(len(level.requests))
-            assert report is not None, "the loader accepts only requests within the shift"
+            sent = sender.sent[index].operation
             # Stop after the reply's instant, so that a fault injected next cannot come before the reply.
-            if self.ended or (report.operation.ended or self._now_us) < self._now_us:
-                answer = RequestResult.of(report.operation)
-                self._sent[len(level.requests)] = answer
+            if self.ended or (sent.ended or self._now_us) < self._now_us:
+                answer = RequestResult.of(sent)
+                self._sent[index] = answer
                 return answer
 
     def result(self) -> Result:

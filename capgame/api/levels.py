@@ -1,4 +1,4 @@
-"""Loads a level from whatever a caller has, and derives levels with other keys or strategies."""
+"""Loads a level from whatever a caller has, and derives levels with other strategies."""
 
 from __future__ import annotations
 
@@ -69,24 +69,6 @@ def with_user_strategies(level: Level, user_strategies: Sequence[str]) -> Level:
     # A play that names no strategy runs on the first offer, and may tune a knob that the user's strategy lacks.
     plays = [{**play, "strategy": play.get("strategy", level.offers[0].name)} for play in tree["plays"]]
     return _load_generated(replace_keys(text, {"plays": plays}), f"{name}.yaml")
-
-
-def raw_keys(level: Level) -> Mapping[str, Any]:
-    """Return the keys of the level's file as they are written."""
-    from capgame.levels.yaml.reader import read_yaml  # imported late: most runs need no YAML
-
-    return read_yaml(level.source.encode(), level.path)
-
-
-def with_events(level: Level, key: str, events: Sequence[Mapping[str, Any]]) -> Level:
-    """Return the level with these `faults` or `requests`, as a level of its own that replays embed. Raises BadInput.
-
-    Its plays are dropped, because their claims are about the original script.
-    """
-    from capgame.levels.editing.rewrite import replace_keys
-
-    keys = {key: list(events), **({"plays": None} if level.plays else {})}
-    return _load_generated(replace_keys(level.source, keys), level.path)
 
 
 def _load_generated(text: str, name: str) -> Level:

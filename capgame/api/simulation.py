@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import cached_property
+from typing import TYPE_CHECKING
 
 from capgame.game.config import RunConfig
 from capgame.game.fog import TALLY_INTERVAL_US
@@ -20,6 +22,9 @@ from capgame.moves import Move
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US
+
+if TYPE_CHECKING:
+    from capgame.levels.editing.draft import LevelDraft
 
 
 class Simulation:
@@ -35,7 +40,8 @@ class Simulation:
         hooks: Sequence[tuple[int, SessionHook]] = (),
         begun: SessionHook = no_hook,
     ) -> None:
-        self.level = level
+        self._original = level
+        self._draft: LevelDraft | None = None  # None until the level changes
         self._choices = choices
         self._keep_trace, self._traced, self._hooks, self._begun = keep_trace, traced, hooks, begun
         config = choices.config(level)
@@ -52,6 +58,23 @@ class Simulation:
     @property
     def now(self) -> int:
         return self.session.now
+
+    @property
+    def level(self) -> Level:
+        """The level with all changes. This writes its text, which takes longer with every change."""
+        return self._original if self._draft is None else self._draft.written
+
+    @property
+    def draft(self) -> LevelDraft:
+        """The level to make the next change to."""
+        return self._draft or self._first_draft
+
+    @cached_property
+    def _first_draft(self) -> LevelDraft:
+        """A level of its own, which replays embed. It has no plays, because their claims are about the original."""
+        from capgame.levels.editing.draft import LevelDraft  # imported late: most runs need no YAML
+
+        return LevelDraft.of(self._original).reloaded(plays=None)
 
     @property
     def choices(self) -> RunChoices:
@@ -72,28 +95,30 @@ class Simulation:
 
     def _stops_before(self, until: int) -> list[int]:
         """Return the last microsecond before `until`, preceded in fog by the times at which budgets are sampled."""
-        if not self.level.cluster.fog:
+        if not self.session.level.cluster.fog:
             return [until - 1]
         first = self.now - self.now % TALLY_INTERVAL_US + TALLY_INTERVAL_US
         return [*range(first, until, TALLY_INTERVAL_US), until - 1]
 
-    def change_level(self, level: Level) -> None:
+    def change_level(self, draft: LevelDraft) -> None:
         """Continue on a level that differs in its faults or requests from now on."""
-        config = self._choices.config(level)
+        config = self._choices.config(draft.level)
         if self._can_extend_to(config):
             self.session.extend(config)
             run_stepped(self._runner.advance(self.now))  # starts a fault that is due now
         else:
             self._run_again(config)
-        self.level = level
+        self._draft = draft
 
     def _can_extend_to(self, config: RunConfig) -> bool:
         """Return whether the session can take the change and stay identical to a run that had it from the start."""
         old, new = self.session.level.faults, config.level.faults
         if new[: len(old)] != old or self.session.why_not_extendable(config):
             return False
+        if new == old:
+            return True
         has_refusals = not all(record.accepted for record in self.session.operator.records)
-        if new != old and (has_refusals or offered_moves(config) != self.session.legal_moves):
+        if has_refusals or offered_moves(config) != self.session.legal_moves:
             return False  # which moves are accepted can depend on the script
         for fault in new[len(old) :]:
             if fault.unseen_us or fault.warn_us:  # the first changes what a move reveals; the second may page now
@@ -123,6 +148,8 @@ class Simulation:
     def finish(self) -> HeadlessRun:
         """Run to the end of the shift, settle and judge."""
         session = self.session
+        if self._draft is not None:
+            session.extend(self._choices.config(self.level))  # the result needs the level's text and hash
         try:
             with gc.gc_paused():
                 run_stepped(self._runner.advance(session.duration))

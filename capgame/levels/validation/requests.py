@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import join_names, tr
@@ -27,27 +27,63 @@ EXAMPLE_VALUES = {
 }
 
 
+@dataclass(frozen=True, slots=True)
+class Writers:
+    """The indices of a level's requests, by their product and the unique number that they write."""
+
+    indices: Mapping[tuple[str, int], tuple[int, ...]]
+
+    @classmethod
+    def of(cls, level: Level) -> Writers:
+        indices: dict[tuple[str, int], tuple[int, ...]] = {}
+        for index in range(len(level.requests)):
+            _note_writer(indices, level, index)
+        return cls(indices)
+
+    def with_last_request(self, level: Level) -> Writers:
+        """Return the writers of `level`, which has one more request."""
+        indices = dict(self.indices)
+        _note_writer(indices, level, len(level.requests) - 1)
+        return Writers(indices)
+
+
 def check_requests(level: Level, tree: YamlMapping, name: str) -> None:
     """Raise BadInput with the first problem of each request, at its position in the file."""
     problems = []
-    for index, request in enumerate(level.requests):
-        if problem := next(_request_problems(level, request, level.requests[:index]), None):
+    writers = Writers.of(level)
+    for index in range(len(level.requests)):
+        if problem := find_request_problem(level, index, writers):
             mark = node_at(tree, ("requests", index, problem.thing)).mark
             problems.append(locate_problem(mark, replace(problem, thing=f"requests[{index}].{problem.thing}"), name)[1])
     if problems:
         raise BadInput(*problems)
 
 
+def find_request_problem(level: Level, index: int, writers: Writers) -> Problem | None:
+    """Return the first problem of one of the level's requests. Its `thing` is a key of the request."""
+    return next(_request_problems(level, index, writers), None)
+
+
 def workload_for(level: Level, product: str = "") -> Workload:
     """Return a new workload of the named product, or of a level that has only one."""
-    spec: WorkloadSpec = next(
-        (candidate.workload for candidate in level.products if candidate.name == product), level.workload
-    )
+    spec = _workload_spec(level, product)
     return WORKLOADS[spec.kind](WorkloadConfig({**spec.parameters, "keys": spec.keys}, shares=dict(spec.shares)))
 
 
-def _request_problems(level: Level, request: ManualRequest, before: Sequence[ManualRequest]) -> Iterator[Problem]:
+def _workload_spec(level: Level, product: str) -> WorkloadSpec:
+    return next((candidate.workload for candidate in level.products if candidate.name == product), level.workload)
+
+
+def _note_writer(indices: dict[tuple[str, int], tuple[int, ...]], level: Level, index: int) -> None:
+    request = level.requests[index]
+    workload = WORKLOADS[_workload_spec(level, request.product).kind]
+    if (number := workload.number_in(request.operation, request.value)) is not None:
+        indices[request.product, number] = (*indices.get((request.product, number), ()), index)
+
+
+def _request_problems(level: Level, index: int, writers: Writers) -> Iterator[Problem]:
     """Yield problems in order. Each check assumes that those before it have passed."""
+    request = level.requests[index]
     if not any(region.clients for region in level.cluster.regions):
         yield Problem("from", "", tr("requests.no-clients"), tr("loader.add", example="clients: 0/s"), missing=True)
     products = [product.name for product in level.products]
@@ -64,7 +100,7 @@ def _request_problems(level: Level, request: ManualRequest, before: Sequence[Man
         yield Problem("client", "", tr("requests.no-named-workers"), tr("requests.remove", key="client"), missing=True)
     yield from _check_key_exists("key", request.key, workload)
     yield from _value_problems(request, workload)
-    yield from _conflict_problems(request, workload, level.requests, before)
+    yield from _conflict_problems(level, index, workload, writers)
 
 
 def _missing_key_problem(key: str, example: str) -> Problem:
@@ -98,23 +134,18 @@ def _value_problems(request: ManualRequest, workload: Workload) -> Iterator[Prob
         yield from _check_key_exists("value", first, workload)
 
 
-def _conflict_problems(
-    request: ManualRequest, workload: Workload, requests: Sequence[ManualRequest], before: Sequence[ManualRequest]
-) -> Iterator[Problem]:
+def _conflict_problems(level: Level, index: int, workload: Workload, writers: Writers) -> Iterator[Problem]:
     """Reject a number that is written twice or removed before it is added. Checkers identify writes by their number."""
-
-    def writers(number: object, among: Sequence[ManualRequest]) -> list[ManualRequest]:
-        same_product = (other for other in among if other.product == request.product)
-        return [other for other in same_product if workload.number_in(other.operation, other.value) == number]
-
+    request = level.requests[index]
     number = workload.number_in(request.operation, request.value)
-    if number is not None and (earlier := writers(number, before)):
-        at = format_duration(earlier[0].at)
+    if number is not None and (first := writers.indices[request.product, number][0]) < index:
+        at = format_duration(level.requests[first].at)
         advice = tr("requests.unique-advice")
         if request.operation == CART_ADD:
             advice = tr("requests.tag-advice", number=number, twin=number + len(CART_ITEMS))
         yield Problem("value", str(number), tr("requests.an-unused-number", at=at), advice)
-    if workload.arguments.get(request.operation) is ArgumentKind.EXISTING and not any(
-        other.key == request.key and other.at < request.at for other in writers(request.value, requests)
-    ):
+    if workload.arguments.get(request.operation) is not ArgumentKind.EXISTING or not isinstance(request.value, int):
+        return
+    adds = (level.requests[writer] for writer in writers.indices.get((request.product, request.value), ()))
+    if not any(add.key == request.key and add.at < request.at for add in adds):
         yield Problem("value", format_request_value(request.value), tr("requests.an-added-number", key=request.key))

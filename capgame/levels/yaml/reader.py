@@ -121,6 +121,7 @@ class YamlTreeBuilder:
         document = YamlDocument(root)
         document.mark, document.key_marks = root.mark, root.key_marks
         document.keys_with_anchors = tuple(self._keys_with_anchors)
+        document.node_count = self._node_count
         document.notices = tuple(self._notices)
         return document
 

@@ -68,6 +68,7 @@ class YamlDocument(YamlMapping):
     """A file's top-level mapping, which also records the keys under which anchors are defined."""
 
     keys_with_anchors: tuple[str, ...]
+    node_count: int  # as the reader's limit counts them, with aliases expanded
     notices: tuple[Notice, ...] = ()  # about text that YAML reads otherwise than it was probably meant
 
 
