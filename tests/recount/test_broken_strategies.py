@@ -64,8 +64,7 @@ def test_applying_updates_twice_loses_unless_they_are_idempotent(kind, model):
     result = play(AppliesTwice, kind, model)
     assert result.won == (kind not in ("counter", "bank"))
     if kind == "counter":
-        charged = result.counts["double-add"] - result.waived.get("double-add", 0)
-        assert charged == sum(op.f == "add" for op in result.history().operations)
+        assert result.counts["double-add"] == sum(op.f == "add" for op in result.history().operations)
 
 
 def test_lock_that_is_granted_to_everybody_loses_when_a_holder_pauses():

@@ -101,12 +101,12 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
         uptime=_uptime_result(tally.uptime, judge.meters.totals(), bounds),
         truth=_truth_result(tally.truth, judge.answered),
         contracts={name: "kept" if kept else "broken" for name, kept in tally.contracts.items()},
-        counts=_count_kinds(judge.charges),
+        counts=_count_kinds(judge.distinct_charges),
         anomalies=_wrong_answers(session, service),
         refusals=group_refusals(offered, bounds.lowest, service.workload.plural),
         timeline=tuple(_timeline_row(second) for second in judge.meters.seconds()),
         uncharged={str(AnomalyKind.FALSE_DECLINE): len(judge.free_declines)} if judge.free_declines else {},
-        waived=_count_kinds([charge for charge in judge.charges if charge.refunded]),
+        waived=_count_kinds([charge for charge in judge.distinct_charges if charge.refunded]),
         ledger=judge.ledger.totals,
     )
 
@@ -165,7 +165,7 @@ def _wrong_answers(session: Session, service: Service) -> tuple[WrongAnswer, ...
     disks, dirty_reads = disk_losses(session.nemesis), find_dirty_reads(service)
     answers = (
         _wrong_answer(charge, _harm_time_us(service, charge.anomaly, disks), dirty_reads)
-        for charge in service.judge.charges
+        for charge in service.judge.distinct_charges
     )
     return tuple(sorted(answers, key=lambda answer: (answer.at_us, answer.operations[0])))
 

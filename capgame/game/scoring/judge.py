@@ -65,6 +65,7 @@ LASTING_KINDS = (
     AnomalyKind.DOUBLE_ADD,
     AnomalyKind.RESURRECTED_ITEM,
 )
+REVEALED_KINDS = (*LASTING_KINDS, AnomalyKind.OVERSOLD)  # a read can show these before the final check finds them
 # Charges that don't say that an answer or a replica's data was wrong.
 KINDS_WITHOUT_WRONG_DATA = (AnomalyKind.REFUND, AnomalyKind.NO_SEAT, AnomalyKind.SPLIT_BRAIN)
 
@@ -116,6 +117,11 @@ class Judge:
     def free_declines(self) -> list[Anomaly]:
         """The customers who were turned away on stale data, where the model allows it and the level sets no price."""
         return getattr(self._checker, "stale_declines", [])
+
+    @property
+    def distinct_charges(self) -> list[Charge]:
+        """The charges that a result lists. A waived read of an impossible total is the same anomaly as its update."""
+        return [charge for charge in self.charges if not (charge.refunded and charge.anomaly.kind in REVEALED_KINDS)]
 
     @property
     def standing_charges(self) -> list[Charge]:
@@ -405,8 +411,7 @@ class Judge:
         indexes = defaultdict[Symptom, list[int]](list)
         for index, charge in enumerate(self.charges):
             op = self._parent_operation(charge.anomaly.operations[0])
-            is_lasting = charge.anomaly.kind in (*LASTING_KINDS, AnomalyKind.OVERSOLD)
-            if is_lasting and op.f in READ_OPERATIONS and not charge.refunded:
+            if charge.anomaly.kind in REVEALED_KINDS and op.f in READ_OPERATIONS and not charge.refunded:
                 indexes[_symptom(charge.anomaly)].append(index)
         return indexes
 

@@ -67,7 +67,7 @@ def read_outcome(service: Service) -> Outcome:
 
 def _at_the_end(service: Service, count: Count) -> Count:
     """Say when the oversold count was taken, if cancellations made it differ from the one that was charged."""
-    charged = sum(charge.anomaly.kind is AnomalyKind.OVERSOLD for charge in service.judge.charges)
+    charged = sum(charge.anomaly.kind is AnomalyKind.OVERSOLD for charge in service.judge.distinct_charges)
     if count.mark is not Mark.OVER or count.number == charged:
         return count
     return count._replace(label=tr("copies.count-over-at-end", figure=count.figure))
