@@ -13,7 +13,9 @@ from capgame.history.events import History
 from capgame.history.recorded import HistoryMetadata
 from capgame.history.write import edn_lines, json_lines
 from capgame.i18n import join_names, tr
-from capgame.runtime.named_files import require_parent_folder, write_text
+from capgame.runtime.file_kinds import HISTORY
+from capgame.runtime.named_files import write_text
+from capgame.runtime.output_guard import check_output
 
 HistoryWriter = Callable[[History, HistoryMetadata | None], Iterator[str]]
 
@@ -43,20 +45,27 @@ def history_metadata(service: Service) -> HistoryMetadata:
 
 
 def history_writer(path: str, argument: str) -> HistoryWriter:
-    """Return the writer for a file's suffix. Raises BadInput, naming `argument`, also if its folder is missing."""
-    require_parent_folder(path, argument)
+    """Return the writer for a file's suffix. Raises BadInput, naming `argument`."""
     if Path(path).suffix not in HISTORY_WRITERS:
         known = join_names(list(HISTORY_WRITERS), "or")
         raise BadInput(Problem(argument, path, tr("cli.a-file-ending", endings=known), tr("cli.ending-advice")))
     return HISTORY_WRITERS[Path(path).suffix]
 
 
+def history_paths(products: Sequence[str], path: str, argument: str) -> list[Path]:
+    """Return each product's file, such as `run.bank.edn`. Raises BadInput if one of them can't be written."""
+    history_writer(path, argument)
+    requested = Path(path)
+    paths = [requested.with_suffix(f".{name}{requested.suffix}") if name else requested for name in products]
+    for target in paths:
+        check_output(str(target), argument, HISTORY)
+    return paths
+
+
 def write_histories(histories: Sequence[ProductHistory], path: str, argument: str) -> list[Path]:
-    """Write the histories and return their paths. Each product gets a file of its own, such as `run.bank.edn`."""
-    writer, requested = history_writer(path, argument), Path(path)
-    paths = []
-    for entry in histories:
-        target = requested.with_suffix(f".{entry.product}{requested.suffix}") if entry.product else requested
+    """Write the histories, and return their paths."""
+    paths = history_paths([entry.product for entry in histories], path, argument)
+    writer = history_writer(path, argument)
+    for entry, target in zip(histories, paths, strict=True):
         write_text(str(target), argument, (f"{line}\n" for line in writer(entry.history, entry.metadata)))
-        paths.append(target)
     return paths

@@ -27,7 +27,7 @@ class RealResult(Result):
     def to_dict(self) -> dict[str, Any]:
         return {**Result.to_dict(self), "backend": dict(self.backend)}
 
-    def save_replay(self, path: str | PathLike[str]) -> Path:  # noqa: ARG002
+    def save_replay(self, path: str | PathLike[str], *, include_answers: bool = False) -> Path:  # noqa: ARG002
         """Raise BadInput: a real run cannot be replayed."""
         raise BadInput(_simulator_only("save_replay", self.backend["name"]))
 
@@ -35,7 +35,7 @@ class RealResult(Result):
         """Raise BadInput: a real run cannot be played again."""
         raise BadInput(_simulator_only("account", self.backend["name"]))
 
-    def share_code(self) -> str:
+    def share_code(self, *, include_answers: bool = False) -> str:  # noqa: ARG002
         """Raise BadInput: a real run cannot be replayed."""
         raise BadInput(_simulator_only("share_code", self.backend["name"]))
 

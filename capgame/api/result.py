@@ -23,7 +23,9 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.schema.suggestions import suggest_word
 from capgame.levels.schema.vocabulary import ANOMALY_NAMES
+from capgame.runtime.file_kinds import REPLAY
 from capgame.runtime.named_files import write_text
+from capgame.runtime.output_guard import check_output
 from capgame.values.wire import wire_fields
 
 if TYPE_CHECKING:
@@ -101,18 +103,28 @@ class Result(RunResult):
         """Return the document that `capgame run --json` prints, without `wall_s`."""
         return {key: as_json(getattr(self, name)) for name, key in wire_fields(RunResult).items()}
 
-    def save_replay(self, path: str | PathLike[str]) -> Path:
-        """Write a `.capreplay` file and return its path. It includes injected faults and requests."""
+    def save_replay(self, path: str | PathLike[str], *, include_answers: bool = False) -> Path:
+        """Write a `.capreplay` file and return its path. It includes injected faults and requests.
+
+        It leaves out the level's plays, lesson and comments, unless `include_answers` is set.
+        Raises BadInput if the path names an existing file that is not a replay.
+        """
         from capgame.records.replay_file import format_replay
 
-        write_text(fspath(path), "path", [format_replay(self, self._level, self._went_back)])
+        check_output(fspath(path), "path", REPLAY)
+        write_text(fspath(path), "path", [format_replay(self, self._level_to_share(include_answers), self._went_back)])
         return Path(path)
 
-    def share_code(self) -> str:
+    def share_code(self, *, include_answers: bool = False) -> str:
         """Return the replay as one line. Raises BadInput if the level is too large for a code."""
         from capgame.records.share_code import encode_run
 
-        return encode_run(self, self._level, self._went_back)
+        return encode_run(self, self._level_to_share(include_answers), self._went_back)
+
+    def _level_to_share(self, include_answers: bool) -> Level:
+        from capgame.levels.answers import without_answers
+
+        return self._level if include_answers else without_answers(self._level)
 
     def save_history(self, path: str | PathLike[str]) -> list[Path]:
         """Write the history as `.edn` or `.jsonl`, one file per product, and return the paths."""

@@ -21,6 +21,7 @@ from capgame.cli.ascii_fallback import replace_unencodable, use_locale_encoding
 from capgame.cli.language import choose_language
 from capgame.cli.load_option import apply_load_option
 from capgame.cli.output import print_error
+from capgame.cli.outputs import check_declared_outputs
 from capgame.cli.streams import guarded_streams, is_broken_pipe
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, Undecided, suggest_name
 from capgame.i18n import set_language, tr, tr_lazy
@@ -171,6 +172,7 @@ def _dispatch(argv: Sequence[str]) -> int:
     elif options.version:
         print(f"capgame {__version__}")
     else:
+        check_declared_outputs(command.arguments, options)
         return command.run(apply_load_option(options))
     return 0
 

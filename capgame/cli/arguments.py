@@ -16,6 +16,7 @@ from typing import NoReturn, TypeVar
 
 from capgame.errors import BadInput, CapgameError, Problem, suggest_name
 from capgame.i18n import tr, tr_lazy
+from capgame.runtime.file_kinds import FileKind
 from capgame.values.units import parse_whole_number
 
 T = TypeVar("T")
@@ -31,10 +32,16 @@ class CliArgument:
     repeatable: bool = False  # an option that may be repeated, or a positional that takes any number of values
     optional: bool = False  # a positional that may be omitted
     listed: bool = True  # shown in `--help`, which is limited to one screen; the man page shows all
+    writes: FileKind | None = None  # what the command writes to the path that it names; see `outputs.py`
 
     @property
     def positional(self) -> bool:
         return not self.name.startswith("-")
+
+    @property
+    def may_name_input(self) -> bool:
+        """Whether its value can be a file that the command reads."""
+        return self.writes is None and (self.positional or self.metavar.startswith(("FILE", "LEVEL")))
 
     @property
     def dest(self) -> str:

@@ -10,8 +10,8 @@ from capgame.cli.output import column_headings, print_error, print_json, print_t
 from capgame.errors import sanitize
 from capgame.i18n import tr
 from capgame.report.html import escape_html, html_document, html_table
-from capgame.report.ranking_page import RANKING_GENERATOR
 from capgame.report.spreadsheet import csv_line, join_lines
+from capgame.runtime.file_kinds import RANKING_GENERATOR
 from capgame.runtime.named_files import write_text
 from capgame.submissions.recording import Recording
 from capgame.submissions.roster import ClassRuns, NotedRun

@@ -1,4 +1,4 @@
-"""The flag `--hide-answers`, with which a command shares a run of somebody's own level without its solutions."""
+"""The flags that say whether a shared run of somebody's own level includes its solutions and comments."""
 
 from __future__ import annotations
 
@@ -10,21 +10,27 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 
-HIDE_ANSWERS = CliArgument("--hide-answers", tr_lazy("answers.usage"))
+INCLUDE_ANSWERS = CliArgument("--include-answers", tr_lazy("answers.usage-include"))
+HIDE_ANSWERS = CliArgument("--hide-answers", tr_lazy("answers.usage"), listed=False)
+ANSWER_FLAGS = (INCLUDE_ANSWERS, HIDE_ANSWERS)
 
 
-def refuse_unused_flag(options: argparse.Namespace, advice: str) -> None:
-    """Raise BadInput if the flag is given. Call this when the command will write nothing that holds a level."""
-    if options.hide_answers:
-        raise BadInput(Problem("--hide-answers", "", tr("answers.needs-output"), advice, missing=True))
+def check_answer_flags(options: argparse.Namespace, *, shares_level: bool, advice: str) -> None:
+    """Raise BadInput if both flags are given, or if one is although the command writes nothing that holds a level."""
+    if options.include_answers and options.hide_answers:
+        expected = tr("cli.with", other=INCLUDE_ANSWERS.name)
+        raise BadInput(Problem(HIDE_ANSWERS.name, "", expected, tr("cli.leave-one-out")))
+    for flag in ANSWER_FLAGS:
+        if getattr(options, flag.dest) and not shares_level:
+            raise BadInput(Problem(flag.name, "", tr("answers.needs-output"), advice, missing=True))
 
 
 def level_to_share(level: Level, options: argparse.Namespace) -> Level:
-    """Return the level as a replay, a code or a report is to hold it. Say so if the flag has nothing to hide."""
-    if not options.hide_answers:
+    """Return the level as a replay, a code or a report is to hold it. Say so if a flag has nothing to act on."""
+    if level.shipped:
+        if options.include_answers or options.hide_answers:
+            print_error(tr("answers.shipped", level=level.id))
         return level
     from capgame.levels.answers import without_answers  # `run` doesn't need the YAML writer otherwise
 
-    if level.shipped:
-        print_error(tr("answers.shipped", level=level.id))
-    return without_answers(level)
+    return level if options.include_answers else without_answers(level)

@@ -12,7 +12,7 @@ from capgame.api.history_export import product_histories, write_histories
 from capgame.api.real_runs import play_real, reject_simulator_options
 from capgame.cli.output import print_error, print_json
 from capgame.cli.progress import DelayedProgressBar, RunProgress
-from capgame.cli.run_options import resolve_run_request
+from capgame.cli.run_options import check_history_option, resolve_run_request
 from capgame.errors import Undecided, sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import rerun_command
@@ -33,6 +33,7 @@ def run_on_real_servers(options: argparse.Namespace) -> int:
     reject_simulator_options(options.backend, {f"--{name}": getattr(options, name) for name in SIMULATOR_OPTIONS})
     resolved = resolve_run_request(options, lambda _: True)
     request = resolved.value
+    check_history_option(options, request.level)
     claims = request.claims()
     for message in filter(None, (resolved.notice, *claim_warnings(request.level, request.expect, stopped=False))):
         print_error(message)

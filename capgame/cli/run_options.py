@@ -229,3 +229,11 @@ def allow_partial_results() -> Iterator[None]:
         pass
     except PoolUnavailable as error:
         print_error(str(error))
+
+
+def check_history_option(options: argparse.Namespace, level: Level) -> None:
+    """Raise BadInput before the run if `--history` can't be written for each of the level's products."""
+    if options.history is not None:
+        from capgame.api.history_export import history_paths  # most runs write no history
+
+        history_paths([product.name for product in level.products] or [""], options.history, "--history")

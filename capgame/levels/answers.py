@@ -1,7 +1,8 @@
-"""Takes the answers out of a level's text, so that a run of it can be shared as a challenge."""
+"""Takes the answers and the comments out of a level's text, so that it can be shared as a challenge."""
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from capgame.levels.level import Level
@@ -16,18 +17,25 @@ ANSWER_KEYS = ("plays", "lesson")  # a lesson names the moves that the plays nee
 def without_answers(level: Level) -> Level:
     """Return the level without its plays, its lesson and its comments. It has the same hash.
 
-    The level itself is returned if it has none of those, or if a recording doesn't hold it as its author wrote it.
+    The level itself is returned if it has none of those, or if it is shipped, since its text is then never shared.
     """
-    if level.shipped or level.is_attack:
+    return _rewrite(level, ANSWER_KEYS)
+
+
+def without_comments(level: Level) -> Level:
+    """Like `without_answers`, but keep the plays and the lesson."""
+    return _rewrite(level, ())
+
+
+def _rewrite(level: Level, left_out: Collection[str]) -> Level:
+    if level.shipped:
         return level
     keys = read_layout(level.source).root.data
-    if "#" not in level.source and not any(key in keys for key in ANSWER_KEYS):
+    # The keys that only hold anchors go too, because every alias is written out. They may hold parts of the plays.
+    kept = {key: value for key, value in keys.items() if key not in left_out and not key.startswith(ANCHOR_KEY_PREFIX)}
+    if "#" not in level.source and len(kept) == len(keys):
         return level
-    # The keys that only hold anchors go too, because every alias is written out.
-    kept = {
-        key: value for key, value in keys.items() if key not in ANSWER_KEYS and not key.startswith(ANCHOR_KEY_PREFIX)
-    }
     text = "\n".join([*format_block(kept), ""])
-    challenge = load_text(text, level.path)
-    assert challenge.hash == level.hash, "the answers are no part of the hash"
-    return replace(level, source=text, plays=challenge.plays, lesson=challenge.lesson)
+    rewritten = load_text(text, level.path)
+    assert rewritten.hash == level.hash, "the answers and the comments are no part of the hash"
+    return replace(level, source=text, plays=rewritten.plays, lesson=rewritten.lesson)

@@ -17,6 +17,7 @@ from capgame.views.share_code import (
     CodeView,
     attack_facts,
     code_verdict_view,
+    design_facts,
     is_attack_run,
     result_facts,
 )
@@ -64,5 +65,8 @@ def replayed_code_view(
     notice = older_rules_notice(replay, result)
     view = code_verdict_view(0 if verified else Undecided.exit_code, result, f"{notice}\n{message}")
     outcome = format_outcome(result.outcome, result.stars, result.score, went_back=bool(replay.went_back))
-    facts = result_facts(result, load_replay_level(replay), replay.went_back)
-    return replace(view, target=describe_target(outcome, player), facts=facts, notice=notice, player=player)
+    facts = result_facts(result, replay.went_back)
+    design = design_facts(result, load_replay_level(replay))
+    return replace(
+        view, target=describe_target(outcome, player), facts=facts, design=design, notice=notice, player=player
+    )

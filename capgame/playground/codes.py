@@ -2,7 +2,7 @@
 
     moves, time since the last move, pins, level text
 
-It claims no result, so there is nothing to verify.
+It claims no result, so there is nothing to verify. The text has none of the level's plays and comments.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from capgame.errors import BadInput, Problem
 from capgame.game.operator.rules import check_move
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import tr
+from capgame.levels.answers import without_answers
 from capgame.levels.level import Level
 from capgame.moves.parser import parse_immediate_move
 from capgame.playground.fault_list import reduce_to_one_cause
@@ -101,7 +102,7 @@ def _write_body(state: PlaygroundState) -> bytes:
     for pin in pins:
         body += strings.write(pin.strategy) + encode_varint(len(pin.knobs))
         body += b"".join(strings.write(name) + strings.write(value) for name, value in pin.knobs)
-    return body + state.text.encode()
+    return body + without_answers(state.level).source.encode()
 
 
 def _read_content(content: bytes) -> PlaygroundState:

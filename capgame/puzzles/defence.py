@@ -51,6 +51,7 @@ def build_defence_level(puzzle: Level, script: FaultScript) -> Level:
 
 
 def _defence_from_raw_faults(puzzle: Level, faults: Any, name: str) -> Level:
+    from capgame.levels.answers import without_answers
     from capgame.levels.editing.rewrite import replace_keys
     from capgame.levels.yaml.writer import InlineMapping
 
@@ -65,7 +66,7 @@ def _defence_from_raw_faults(puzzle: Level, faults: Any, name: str) -> Level:
         "hints": None,  # they are for the attacker
         "chair": chair,
     }
-    return load_text(replace_keys(puzzle.source, keys), name)
+    return without_answers(load_text(replace_keys(puzzle.source, keys), name))  # an attack is made to be sent
 
 
 def _moves_section(puzzle: Level) -> dict[str, Any]:

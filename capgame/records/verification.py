@@ -24,6 +24,7 @@ from capgame.game.results.schema import RULES_VERSION, MoveResult, RunResult
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr
+from capgame.levels.answers import without_answers
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -269,7 +270,7 @@ def _name_for_command(replay: Replay, today: RunResult) -> str:
     has_file = replay.name.endswith(REPLAY_SUFFIX) and os.path.isfile(replay.name)  # noqa: PTH113 (takes any name)
     if has_file or not today.digest:
         return shell.as_operand(replay.name)
-    return encode_run_if_it_fits(today, load_replay_level(replay), replay.went_back) or replay.name
+    return encode_run_if_it_fits(today, without_answers(load_replay_level(replay)), replay.went_back) or replay.name
 
 
 def _summarize_replay(replay: Replay) -> str:

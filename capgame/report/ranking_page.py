@@ -12,9 +12,9 @@ from capgame.records.share_text import format_outcome, format_stars
 from capgame.report.html import escape_html, html_document
 from capgame.report.spreadsheet import join_lines, night_label, outcome_label
 from capgame.report.trade_off import AXIS_HEIGHT, OUTCOME_CLASSES, ScatterPlot
+from capgame.runtime.file_kinds import RANKING_GENERATOR
 from capgame.submissions.ranking import RankingEntry
 
-RANKING_GENERATOR = "capgame rank"  # marks a page as a ranking in any language, so that `rank` may overwrite it
 HISTOGRAM_BINS = 10
 MAX_POINTS = 1000
 CHART_WIDTH = 560

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import errno
 import os
 import sys
 from collections.abc import Iterable
@@ -47,12 +46,6 @@ def require_python_file(path: str, argument: str) -> None:
         raise BadInput(Problem(argument, path, tr("strategies.python-file"), tr("api.no-such-file")))
 
 
-def require_parent_folder(path: str, argument: str) -> None:
-    """Raise the BadInput that `write_text` would for a missing folder, before the work whose result it would lose."""
-    if not os.path.isdir(Path(path).parent):  # noqa: PTH112 (this one takes any name)
-        raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), os.strerror(errno.ENOENT)))
-
-
 def _read_bytes(path: str, max_bytes: int) -> bytes:
     if path == "-":
         return sys.stdin.buffer.read(max_bytes) if sys.stdin else b""
@@ -61,9 +54,10 @@ def _read_bytes(path: str, max_bytes: int) -> bytes:
 
 
 def write_text(path: str, argument: str, lines: Iterable[str]) -> None:
-    """Write newline-terminated lines to a file atomically. Raises BadInput, naming `argument`."""
-    if path == "-":  # the user meant standard output, not a file called `-`
-        raise BadInput(Problem(argument, path, tr("errors.a-file"), tr("cli.stdout-advice")))
+    """Write newline-terminated lines to a file atomically. Raises BadInput, naming `argument`.
+
+    The path must have passed `output_guard.check_output`.
+    """
     try:
         write_atomically(Path(path), lines)
     except OSError as error:

@@ -128,17 +128,16 @@ class Opponent(NamedTuple):
     def knobs(self) -> dict[str, str]:
         return plan_knob_values(self.result, self.level)
 
-    @property
-    def description(self) -> str:
-        """A summary such as `won ★★★ 905 with raft`."""
+    def describe(self, *, with_design: bool) -> str:
+        """Return a summary such as `won ★★★ 905`, or `won ★★★ 905 with raft 2-2-1`."""
         result = self.result
-        return tr(
-            "console.came-with",
-            endings=tr_term(OUTCOME_LABELS[result.outcome]),
-            stars=format_stars(result.stars),
-            score=result.score,
-            offer=name_with_design(result.offer, RunChoices.of_result(result, self.level).config(self.level).design),
-        )
+        ending = tr_term(OUTCOME_LABELS[result.outcome])
+        stars = format_stars(result.stars)
+        if not with_design:
+            return f"{ending} {stars} {result.score}"
+        design = RunChoices.of_result(result, self.level).config(self.level).design
+        offer = name_with_design(result.offer, design)
+        return tr("console.came-with", endings=ending, stars=stars, score=result.score, offer=offer)
 
     def played_same_night(self, level: Level, night: str) -> bool:
         return level.hash == self.level.hash and canonical_seed(night) == canonical_seed(self.result.seed)

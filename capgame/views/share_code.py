@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 
 from capgame.errors import BadInput
@@ -56,11 +56,15 @@ class CodeView:
     target: str = ""  # names the score to beat
     files: tuple[str, ...] = ()  # a line about each file that the player has saved
     heading: str = ""  # of `line`, if that is not a run's code
+    design: tuple[tuple[str, str], ...] = ()  # more facts, which would spoil the run for a reader who takes it on
 
     @property
     def settled(self) -> bool:
         """Whether the replay of the code has ended."""
         return self.state is not CodeState.PLAYING
+
+    def with_design_shown(self) -> CodeView:
+        return replace(self, facts=(*self.facts, *self.design), design=())
 
 
 def own_code_view(
@@ -86,14 +90,14 @@ def own_code_view(
         sentences = (str(error),)
     if is_attack_run(level, result):
         return CodeView(tr("puzzles.share-title"), CodeState.SHARED, sentences, attack_facts(level, result), line)
-    facts = result_facts(result, level, went_back, is_own=True)
+    facts = (*result_facts(result, went_back, is_own=True), *design_facts(result, level))
     return CodeView(tr("shared.title"), CodeState.SHARED, sentences, facts, line)
 
 
 def pending_code_view(replay: Replay) -> CodeView:
     """Return the view shown while a code is being replayed, which presents its claims as unverified."""
     claims = replay.claims
-    what = tr("shared.run", level=replay.level, offer=replay.offer, seed=replay.seed)
+    what = tr("shared.run", level=replay.level, seed=replay.seed)
     stars = min(STARS_MAX, int(float(claims["stars"])))  # a replay may claim any number
     outcome = format_outcome(claims["outcome"], stars, claims["score"], went_back=bool(replay.went_back))
     claim = tr("shared.claim", what=what, claims=outcome)
@@ -130,14 +134,10 @@ def attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...]
     )
 
 
-def result_facts(
-    result: RunResult, level: Level, went_back: bool | None, *, is_own: bool = False
-) -> tuple[tuple[str, str], ...]:
+def result_facts(result: RunResult, went_back: bool | None, *, is_own: bool = False) -> tuple[tuple[str, str], ...]:
     """A replay can't show whether its player rewound, so for somebody else's run that is only their word."""
     unassisted = tr("shared.unassisted" if is_own else "verdict.in-one-go")
     how = tr("records.assisted") if went_back else unassisted
-    done = [move.display_text for move in result.moves_done]
-    more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
     return (
         (tr("shared.level"), f"{tr_prose(result.level.title)} ({result.level.id})"),
         (
@@ -149,6 +149,14 @@ def result_facts(
         ),
         *([] if went_back is None else [(tr("verdict.fact-how"), how)]),
         (tr("shared.points"), tr("shared.halves", points=result.uptime.points, points2=result.truth.points)),
+    )
+
+
+def design_facts(result: RunResult, level: Level) -> tuple[tuple[str, str], ...]:
+    """Return how a run was played: its strategy, its settings and its moves."""
+    done = [move.display_text for move in result.moves_done]
+    more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
+    return (
         (tr("shared.with"), tr("shared.offer-night", offer=result.offer, seed=result.seed)),
         *([(tr("shared.settings"), " · ".join(plan))] if (plan := describe_plan(level, result)) else []),
         (tr("screens.moves-row"), " · ".join([*done[:MAX_MOVES_SHOWN], *more]) or tr("report.none")),

@@ -20,7 +20,7 @@ QUICK = ("run", "first-cut", "--until", "1s", "--save")
 def test_a_full_disk_leaves_the_old_replay(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """The error names the file, and no temporary file remains."""
     path = tmp_path / "mine.capreplay"
-    path.write_text("old")
+    path.write_text("capgame replay 1, old")
     soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (300, hard))
     try:
@@ -30,9 +30,9 @@ def test_a_full_disk_leaves_the_old_replay(tmp_path: Path, capsys: pytest.Captur
     assert quote("errors.is-not", value="…mine.capreplay'", expected=quote("errors.a-writable-file")) in QuotableText(
         capsys.readouterr().err
     )
-    assert [file.read_text() for file in tmp_path.iterdir()] == ["old"]
+    assert [file.read_text() for file in tmp_path.iterdir()] == ["capgame replay 1, old"]
     assert run([*QUICK, str(path)]) == 0
-    assert path.read_text().startswith("capgame replay 1")
+    assert path.read_text().startswith("capgame replay 1\n")
 
 
 def test_dash_is_rejected_as_an_output_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

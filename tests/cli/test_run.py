@@ -124,7 +124,7 @@ def test_history_and_trace_are_written(tmp_path: Path, capsys: pytest.CaptureFix
         (["--until", "90"], "90s"),
         (["--expect", "stars are nice"], quote("loader.an-expectation")),
         (["--history", "run.txt"], ".edn or .jsonl"),
-        (["--save", "no/such/folder"], quote("errors.a-writable-file")),
+        (["--save", "no/such/folder"], quote("cli.a-file-in-folder")),
     ],
 )
 def test_bad_input_says_what_was_expected(words: list[str], expected: str, capsys: pytest.CaptureFixture[str]) -> None:

@@ -44,7 +44,7 @@ def test_unknown_format_is_rejected(
 
 
 @pytest.mark.slow
-def test_existing_file_is_overwritten_only_with_replace(
+def test_a_file_of_another_kind_is_overwritten_only_with_replace(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:  # fmt: skip
     """If one output exists, none is written."""
@@ -54,7 +54,7 @@ def test_existing_file_is_overwritten_only_with_replace(
     old.write_text("my drawing")
     report = ["report", str(replay), "--out", str(new), "--out", str(old)]
     assert run(report) == 2
-    assert quote("cli.file-there") in QuotableText(capsys.readouterr().err)
+    assert quote("cli.other-file-there") in QuotableText(capsys.readouterr().err)
     assert (old.read_text(), new.exists()) == ("my drawing", False)
     run([*report, "--replace"])
     assert old.read_text("utf-8") == new.read_text("utf-8") != "my drawing"

@@ -218,11 +218,10 @@ def test_verification_times_out_and_later_runs_are_still_judged(monkeypatch: pyt
     assert judge_recording(extract_recordings(encode_run(short(us=20_000), FIRST), "Ben")[0]).result
 
 
-def test_ranking_is_printed_even_if_the_csv_cannot_be_written(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+@pytest.mark.skipif(not Path("/dev/full").exists(), reason="it needs a device that is always full")
+def test_ranking_is_printed_even_if_the_csv_cannot_be_written(capsys: pytest.CaptureFixture[str]) -> None:
     code = encode_run(short(us=20_000), FIRST)
-    assert run(["rank", code, "--csv", str(tmp_path / "nowhere" / "o.csv")]) == 2
+    assert run(["rank", code, "--csv", "/dev/full"]) == 2
     assert "first-cut" in capsys.readouterr().out
 
 

@@ -152,7 +152,7 @@ def test_a_run_is_shown_with_its_settings_in_the_levels_words(value, unoffered):
     words = tr("whatif.not-offered", setting="Ask 2") if unoffered else "Ask 1"
     assert words in capgame("rank", shared, "--csv=a.csv", "--html=a.html").stdout
     assert [*csv.reader(Path("a.csv").read_text("utf-8").splitlines())][1][15:18] == [f"r={value}", unoffered, words]
-    assert (tr("shared.settings"), words) in verify_pasted_code(shared).facts
+    assert (tr("shared.settings"), words) in verify_pasted_code(shared).design
     capgame("report", shared, "--out=a.md", "--out=a.svg")
     assert all(f"Ask {value}" in Path(f"a.{suffix}").read_text("utf-8") for suffix in ("html", "md", "svg"))
 

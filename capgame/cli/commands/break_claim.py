@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -34,8 +33,9 @@ from capgame.puzzles.attempt import EXTRA_NIGHT_SEEDS
 from capgame.puzzles.puzzle import ANY_CLAIM, Puzzle, build_puzzle, script_to_level_text
 from capgame.puzzles.runner import run_attack
 from capgame.puzzles.search import AttackSearch, AttackSearchResult
-from capgame.runtime import shell
+from capgame.runtime import file_kinds, shell
 from capgame.runtime.named_files import write_text
+from capgame.runtime.output_guard import check_output
 from capgame.values.seed import canonical_seed
 
 DEFAULT_MAX_PRICE = 2  # for a level that is not a puzzle
@@ -54,7 +54,7 @@ BREAK_ARGUMENTS = (
     arguments.LOAD,
     CliArgument("--jobs", tr_lazy("usage.jobs"), "N"),
     DASK,
-    CliArgument("--out", tr_lazy("usage.break-out"), "FILE.yaml"),
+    CliArgument("--out", tr_lazy("usage.break-out"), "FILE.yaml", writes=file_kinds.ATTACK),
     arguments.JSON,
     arguments.LEVELS,
 )
@@ -125,9 +125,7 @@ def _output_file(options: argparse.Namespace, level: Level) -> str:
     """Return the path for the attack's level file, validating it now because the search can be long."""
     file = options.out or f"{level.id}-broken.yaml"
     level_id_for_path(Path(file))
-    folder = Path(file).parent
-    if not folder.is_dir() or not os.access(folder, os.W_OK):
-        raise BadInput(Problem("--out", file, tr("cli.a-file-in-writable-folder"), tr("cli.name-another")))
+    check_output(file, "--out", file_kinds.ATTACK, [level.path])
     return file
 
 
@@ -139,7 +137,9 @@ def _progress_text(result: AttackSearchResult) -> str:
 def _save_attack(puzzle: Puzzle, result: AttackSearchResult, file: str, loads: Sequence[str]) -> dict[str, Any]:
     """Write the successful attack as a level file, and return its description for `--json`."""
     assert result.violation is not None, "only a successful attack can be saved"
-    write_text(file, "--out", [script_to_level_text(puzzle, result.script, Path(file).stem)])
+    mark = f"{file_kinds.ATTACK_MARK}\n"
+    text = script_to_level_text(puzzle, result.script, Path(file).stem)
+    write_text(file, "--out", [mark, text.removeprefix(mark)])
     load_flags = [word for path in loads for word in ("--load", path)]
     seeds = [puzzle.level.seed, *EXTRA_NIGHT_SEEDS]
     violation = result.violation

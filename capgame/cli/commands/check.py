@@ -28,6 +28,7 @@ from capgame.cli.output import print_json, print_log, print_table
 from capgame.errors import BadInput, Problem
 from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import punctuate, tr, tr_lazy
+from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
 
 CHECK_ARGUMENTS = (
@@ -45,7 +46,7 @@ CHECK_ARGUMENTS = (
     CliArgument("--jobs", tr_lazy("check.help-jobs"), "N"),
     CliArgument("--models", tr_lazy("usage.check-models")),
     CliArgument("--look", tr_lazy("usage.check-look")),
-    CliArgument("--junit", tr_lazy("usage.check-junit"), "FILE"),
+    CliArgument("--junit", tr_lazy("usage.check-junit"), "FILE", writes=file_kinds.JUNIT_REPORT),
     arguments.JSON,
 )
 CHECK_EXAMPLES = ("capgame check history.edn --model cas-register", "capgame check run.jsonl --workload bank --json")

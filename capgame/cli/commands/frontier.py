@@ -24,13 +24,14 @@ from capgame.levels.editing.found_plays import load_without_found_scripts
 from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
 from capgame.report.frontier_chart import frontier_svg, frontier_text
+from capgame.runtime import file_kinds
 from capgame.runtime.files import decode_text
-from capgame.runtime.named_files import require_parent_folder, write_text
+from capgame.runtime.named_files import write_text
 from capgame.runtime.user_files import load_arguments
 from capgame.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS
 from capgame.values.units import format_fraction
 
-SVG = arguments.CliArgument("--svg", tr_lazy("usage.frontier-svg"), "FILE")
+SVG = arguments.CliArgument("--svg", tr_lazy("usage.frontier-svg"), "FILE", writes=file_kinds.CHART)
 SEARCH = arguments.CliArgument("--search", tr_lazy("search.usage-search"))
 SEARCH_ARGUMENTS = (
     arguments.CliArgument("--runs", tr_lazy("search.usage-runs", runs=DEFAULT_RUNS), "N"),
@@ -52,8 +53,6 @@ def run_frontier(options: argparse.Namespace) -> int:
     Return 70 if an offer's run crashed. The others are still reported.
     """
     _reject_unused_search_options(options)
-    if options.svg is not None:
-        require_parent_folder(options.svg, "--svg")
     loaded = _load_for_search(options) if options.search else load_level(options)
     level = with_user_strategies(loaded, options.user_strategies)
     if options.search:

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import argparse
-import re
 from collections.abc import Container, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
@@ -20,9 +18,9 @@ from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
-from capgame.report.ranking_page import RANKING_GENERATOR, ranking_charts, ranking_page
+from capgame.report.ranking_page import ranking_charts, ranking_page
 from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
-from capgame.runtime.files import STREAM_PREFIXES, encoding_of
+from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_bytes, write_text
 from capgame.submissions.copies import is_handed_in
 from capgame.submissions.decoding import Decoder, check_encoding
@@ -48,8 +46,8 @@ RANK_ARGUMENTS = (
     CliArgument("--roster", tr_lazy("roster.usage"), "FILE"),
     CliArgument("--column", tr_lazy("roster.usage-column"), "HEADING"),
     CliArgument("--encoding", tr_lazy("roster.usage-encoding"), "NAME"),
-    CliArgument("--csv", tr_lazy("usage.rank-csv"), "FILE"),
-    CliArgument("--html", tr_lazy("usage.rank-html"), "FILE"),
+    CliArgument("--csv", tr_lazy("usage.rank-csv"), "FILE", writes=file_kinds.RANKING_TABLE),
+    CliArgument("--html", tr_lazy("usage.rank-html"), "FILE", writes=file_kinds.RANKING_PAGE),
     CliArgument("--replace", tr_lazy("usage.rank-replace")),
     arguments.JOBS,
     DASK,
@@ -60,13 +58,7 @@ RANK_EXAMPLES = (
     "capgame rank replays/ --level first-cut --seed KIWI --csv evening.csv",
     "capgame rank chat.txt --html evening.html",
 )
-RANKING_FILE_PATTERNS = {
-    "--csv": re.compile(r"\W*rank\W+who\W"),
-    # Pages from earlier releases have no generator tag, but always an English title.
-    "--html": re.compile(rf'(?s).*(?:"generator" content="{RANKING_GENERATOR}"|<title>\d+ runs · capgame</title>)'),
-}
 ROSTER_BYTES_MAX = 4_000_000
-SNIFF_BYTES = 1_000  # enough to recognize an earlier ranking
 TABLE_COLUMNS = ("score", "ended", "level", "night", "strategy", "moves", "who")
 
 
@@ -92,9 +84,6 @@ def run_rank(options: argparse.Namespace) -> int:
         print_error(sanitize(doubt))
     for file, encoding in decoder.guesses.items():
         print_error(tr("records.guessed-encoding", file=sanitize(file), encoding=encoding))
-    for option, path in (("--csv", options.csv), ("--html", options.html)):
-        if path and not options.replace:
-            _refuse_to_overwrite(option, Path(path))
     if assignment == Assignment() and week_codes.has_week_codes(recordings):
         exit_code = week_codes.rank_weeks(recordings, roster, skipped, options)
     else:
@@ -228,17 +217,6 @@ def _print_ranking(entries: Sequence[RankingEntry], with_sender: Container[str])
         elif not entry.judged.result:
             why = f"{recording.who}: {entry.note}" if recording.name in with_sender else entry.note
             print(tr("cli.refused", why=sanitize(why)))
-
-
-def _refuse_to_overwrite(option: str, path: Path) -> None:
-    """Raise BadInput if the file holds anything but an earlier ranking, since it may be someone's only copy."""
-    if not path.is_file() or str(path).startswith(STREAM_PREFIXES):
-        return
-    with suppress(OSError), path.open("rb") as file:  # reported later, when the file is written
-        data = file.read(SNIFF_BYTES)
-        if data and not RANKING_FILE_PATTERNS[option].match(data.decode(encoding_of(data), "replace")):
-            advice = tr("cli.other-file-there")
-            raise BadInput(Problem(option, str(path), tr("cli.a-ranking-file"), advice))
 
 
 def _ranking_table_row(entry: RankingEntry, result: RunResult) -> tuple[str, ...]:

@@ -9,7 +9,7 @@ from typing import Any
 
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
-from capgame.cli.hidden_answers import HIDE_ANSWERS, level_to_share, refuse_unused_flag
+from capgame.cli.hidden_answers import ANSWER_FLAGS, check_answer_flags, level_to_share
 from capgame.cli.invitation import print_invitation, quote_arguments, recording_arguments
 from capgame.cli.output import print_error, print_json
 from capgame.cli.recordings import (
@@ -31,7 +31,9 @@ from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import clean_code, encode_run_if_it_fits
 from capgame.records.verification import Unverified, VerifiedRun
 from capgame.render.text import to_printable
+from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
+from capgame.runtime.output_guard import check_output
 from capgame.submissions.recording import Recording
 
 FORMAT = "capgame-replays-1"
@@ -39,8 +41,8 @@ REPLAY_ARGUMENTS = (
     CliArgument("FILE|CODE", tr_lazy("usage.replay-file"), repeatable=True),
     CliArgument("--verify", tr_lazy("usage.replay-verify")),
     CliArgument("--look", tr_lazy("usage.replay-look")),
-    CliArgument("--save", tr_lazy("saving.usage-save"), "FILE"),
-    HIDE_ANSWERS,
+    CliArgument("--save", tr_lazy("saving.usage-save"), "FILE", writes=file_kinds.REPLAY),
+    *ANSWER_FLAGS,
     arguments.LOAD,
     arguments.JSON,
 )
@@ -62,9 +64,10 @@ def run_replay(options: argparse.Namespace) -> int:
         recordings = narrow_to_one(recordings)
     if options.save and (len(recordings) > 1 or week_codes.has_week_codes(recordings)):
         raise BadInput(Problem("--save", options.save, tr("saving.one-run"), tr("cli.leave-out")))
+    if options.save:  # the run may have been found in a folder
+        check_output(options.save, "--save", file_kinds.REPLAY, [recording.file for recording in recordings])
     prints_code = len(recordings) == 1 and not (options.json or options.look or week_codes.has_week_codes(recordings))
-    if not (options.save or prints_code):
-        refuse_unused_flag(options, tr("answers.add-save"))
+    check_answer_flags(options, shares_level=bool(options.save) or prints_code, advice=tr("answers.add-save"))
     if week_codes.has_week_codes(recordings):
         return week_codes.replay_weeks(recordings, options)
     if options.look and options.json:

@@ -12,8 +12,9 @@ from capgame import week as weeks
 from capgame.cli.arguments import LOAD, CliArgument, CliCommand, parse_arguments
 from capgame.cli.checking.summary import worst_exit_code
 from capgame.cli.commands import check
-from capgame.cli.hidden_answers import HIDE_ANSWERS, level_to_share, refuse_unused_flag
+from capgame.cli.hidden_answers import ANSWER_FLAGS, check_answer_flags, level_to_share
 from capgame.cli.output import print_error
+from capgame.cli.outputs import check_command_output
 from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, verify_with_progress
 from capgame.cli.week_codes import open_week_code
@@ -28,7 +29,7 @@ from capgame.report.card import social_card
 from capgame.report.history_page import history_page
 from capgame.report.markdown import markdown_report
 from capgame.report.playback_page import playback_page
-from capgame.runtime import shell
+from capgame.runtime import file_kinds
 from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import write_text
 from capgame.submissions.extraction import find_recordings
@@ -52,11 +53,11 @@ REPORT_FORMATS: Mapping[str, Callable[[CapturedRun, ReportFile], str]] = {
 }
 REPORT_ARGUMENTS = (
     CliArgument("RUN", tr_lazy("usage.report-run"), repeatable=True),
-    CliArgument("--out", tr_lazy("usage.report-out"), "FILE", repeatable=True),
+    CliArgument("--out", tr_lazy("usage.report-out"), "FILE", repeatable=True, writes=file_kinds.REPORT),
     CliArgument("--format", tr_lazy("usage.report-format", forms=", ".join(REPORT_FORMATS)), "F", repeatable=True),
     CliArgument("--size", tr_lazy("usage.report-size"), "WxH"),
     CliArgument("--replace", tr_lazy("usage.report-replace")),
-    HIDE_ANSWERS,
+    *ANSWER_FLAGS,
     CliArgument("--model", tr_lazy("usage.report-model"), "M"),
     CliArgument("--workload", tr_lazy("usage.report-workload"), "W"),
     LOAD,
@@ -70,11 +71,12 @@ def run_report(options: argparse.Namespace) -> int:
     A run scored under older rules is reported under today's and exits with 3, as in `capgame replay`.
     """
     if _is_history(options):
-        refuse_unused_flag(options, tr("cli.leave-out"))
+        check_answer_flags(options, shares_level=False, advice=tr("cli.leave-out"))
         return _report_history(options)
     recording = load_one_recording(options.run, "report")
-    if weeks.is_week_code(recording.code):
-        refuse_unused_flag(options, tr("cli.leave-out"))
+    is_week = weeks.is_week_code(recording.code)
+    check_answer_flags(options, shares_level=not is_week, advice=tr("cli.leave-out"))
+    if is_week:
         return _report_week(recording, options)
     replay = recording.replay
     outputs = _output_formats(options, f"{replay.level}-{replay.seed.strip()}", REPORT_FORMATS)
@@ -153,21 +155,16 @@ def _report_history(options: argparse.Namespace) -> int:
 
 
 def _output_formats(options: argparse.Namespace, name: str, formats: Collection[str]) -> dict[Path, str]:
-    """Return the format of each output file. Existing files are rejected now, before the run."""
+    """Return the format of each output file. Raises BadInput if a default name is taken."""
     outputs = {
         Path(out): _validate_format("--out", Path(out).suffix.lower().removeprefix("."), out, formats)
         for out in options.out
     }
     requested = [_validate_format("--format", format_, format_, formats) for format_ in options.format]
     for format_ in requested or ([] if outputs else ["html"]):
-        outputs[Path(f"{name}.{format_}")] = format_
-    for path in outputs:
-        if not path.parent.is_dir():
-            missing = [str(folder) for folder in reversed(path.parents) if not folder.is_dir()]
-            advice = shell.join(["mkdir", *map(shell.as_operand, missing)])
-            raise BadInput(Problem("--out", str(path), tr("cli.a-file-in-folder"), advice))
-        if path.is_file() and not options.replace:
-            raise BadInput(Problem("--out", str(path), tr("cli.a-new-file"), tr("cli.file-there")))
+        path = f"{name}.{format_}"
+        check_command_output(path, "--out", file_kinds.REPORT, REPORT_ARGUMENTS, options)
+        outputs[Path(path)] = format_
     return outputs
 
 

@@ -17,10 +17,10 @@ from pathlib import Path
 from capgame.api.headless import play
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
-from capgame.cli.hidden_answers import HIDE_ANSWERS, level_to_share, refuse_unused_flag
+from capgame.cli.hidden_answers import ANSWER_FLAGS, check_answer_flags, level_to_share
 from capgame.cli.output import print_error, print_if_interactive, print_json
 from capgame.cli.progress import DelayedProgressBar, RunProgress
-from capgame.cli.run_options import FAULT, POLICY, RunRequest, resolve_run_request
+from capgame.cli.run_options import FAULT, POLICY, RunRequest, check_history_option, resolve_run_request
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import rerun_command_for_run
@@ -30,6 +30,7 @@ from capgame.levels.validation.claims import claim_warnings
 from capgame.nemesis.descriptions import describe_unmet, fault_label
 from capgame.nemesis.kinds import FaultKind
 from capgame.real import SIMULATOR
+from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
 from capgame.values.units import format_seconds, parse_shown_instant
 
@@ -48,10 +49,10 @@ RUN_ARGUMENTS = (
     arguments.BACKEND,
     CliArgument("--until", tr_lazy("usage.run-until"), "TIME"),
     CliArgument("--expect", tr_lazy("usage.run-expect"), "CLAIM", repeatable=True),
-    CliArgument("--save", tr_lazy("usage.run-save"), "FILE"),
-    HIDE_ANSWERS,
-    CliArgument("--history", tr_lazy("usage.run-history"), "FILE"),
-    CliArgument("--trace", tr_lazy("usage.run-trace"), "FILE"),
+    CliArgument("--save", tr_lazy("usage.run-save"), "FILE", writes=file_kinds.REPLAY),
+    *ANSWER_FLAGS,
+    CliArgument("--history", tr_lazy("usage.run-history"), "FILE", writes=file_kinds.HISTORY),
+    CliArgument("--trace", tr_lazy("usage.run-trace"), "FILE", writes=file_kinds.TRACE),
     CliArgument("--account", tr_lazy("transcript.help-account")),
     arguments.JSON,
     arguments.LEVELS,
@@ -62,13 +63,14 @@ RUN_EXAMPLES = ('capgame run first-cut --move "16s route eu n1"', 'capgame run f
 def run_headless(options: argparse.Namespace) -> int:
     """Play a level without a screen, print its result and write the requested files. Return 1 if a claim fails."""
     until_us = None if options.until is None else parse_shown_instant(options.until, "--until")
-    _check_outputs(options)
+    check_answer_flags(options, shares_level=options.save is not None, advice=tr("answers.add-save"))
     if options.backend not in (None, SIMULATOR):
         from capgame.cli.real_run import run_on_real_servers  # imports trio
 
         return run_on_real_servers(options)
     resolved = resolve_run_request(options, partial(_meets_expectations, until_us=until_us))
     request = resolved.value
+    check_history_option(options, request.level)
     claims = request.claims()
     stopped = until_us is not None and until_us < request.level.duration_us
     for message in filter(None, (resolved.notice, *claim_warnings(request.level, request.expect, stopped=stopped))):
@@ -95,16 +97,6 @@ def run_headless(options: argparse.Namespace) -> int:
     if failed and (advice := resolved.pin_advice()):
         print_error(advice)
     return 1 if failed else 0
-
-
-def _check_outputs(options: argparse.Namespace) -> None:
-    """Raise BadInput before the run if an option for a file can't be followed."""
-    if options.save is None:
-        refuse_unused_flag(options, tr("answers.add-save"))
-    if options.history is not None:
-        from capgame.api.history_export import history_writer
-
-        history_writer(options.history, "--history")
 
 
 def _faults_without_effect(run: HeadlessRun) -> Iterator[str]:

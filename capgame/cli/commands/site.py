@@ -16,18 +16,19 @@ from capgame.cli.catalogue import load_and_warn
 from capgame.cli.output import print_error
 from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.answers import without_comments
 from capgame.levels.catalogue import find_level, is_earlier_edition, load_puzzles
 from capgame.levels.index import level_key
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.records.links import ShareLink
-from capgame.runtime import shell
+from capgame.runtime import file_kinds, shell
 from capgame.web.static import write_site
 
 DEFAULT_TITLE, MAX_TITLE_LENGTH = "capgame", 100
 LOCAL_URL = "http://127.0.0.1:8000/"
 SITE_ARGUMENTS = (
-    CliArgument("DIR", tr_lazy("usage.site-folder")),
+    CliArgument("DIR", tr_lazy("usage.site-folder"), writes=file_kinds.FOLDER),
     CliArgument("--level", tr_lazy("usage.site-level"), "FILE", repeatable=True),
     arguments.LEVELS,
     CliArgument("--title", tr_lazy("usage.site-title", title=DEFAULT_TITLE), "TEXT"),
@@ -81,13 +82,16 @@ def _load_named(name: str, packs: Sequence[Pack]) -> Level:
 
 
 def _own_levels(levels: Sequence[Level]) -> list[Level]:
-    """Drop the shipped levels, which every site has. Links name levels by key, so a duplicate raises BadInput."""
+    """Return the levels to publish, without their comments. Every site has the shipped ones already.
+
+    Links name levels by key, so a duplicate raises BadInput.
+    """
     by_key: dict[str, Level] = {}
     for level in levels:
         key = level_key(level)
         if not level.shipped and (by_key.setdefault(key, level).hash != level.hash or _is_shipped(key)):
             raise BadInput(Problem("id", level.id, tr("site.own-id"), tr("site.own-id-advice"), level.path))
-    return list(by_key.values())
+    return [without_comments(level) for level in by_key.values()]
 
 
 def _is_shipped(level: str) -> bool:

@@ -15,7 +15,9 @@ from capgame.errors import BadInput, Problem, describe_os_error, suggest_name
 from capgame.game.shared_state import shared_state_notice
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
+from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
+from capgame.runtime.output_guard import check_output
 from capgame.runtime.user_errors import print_notice
 from capgame.soak import shrink as shrinking
 from capgame.soak.report import (
@@ -56,7 +58,7 @@ SOAK_ARGUMENTS = (
     DASK,
     arguments.LOAD,
     CliArgument("--shrink", tr_lazy("usage.soak-shrink", runs=shrinking.DEFAULT_RUNS), "N"),
-    CliArgument("--out", tr_lazy("usage.soak-out"), "DIR"),
+    CliArgument("--out", tr_lazy("usage.soak-out"), "DIR", writes=file_kinds.FOLDER),
     CliArgument("--case", tr_lazy("usage.soak-case"), "FILE.yaml"),
     arguments.JSON,
 )
@@ -168,6 +170,7 @@ def _on_progress(
 def _save_case(failure: FailingCase, options: argparse.Namespace) -> SavedCase:
     """Write a failing case. A shrunk case overwrites the original."""
     file = case_path(failure, options.out or "")
+    check_output(file, "--out", file_kinds.SOAK_CASE)
     write_text(file, "--out", [case_file_text(failure, file, options.load)])
     return SavedCase(failure, file, rerun_command(file, options.load, options.crashes))
 

@@ -38,7 +38,7 @@ from capgame.levels.edition_fallback import EditionChoice, RunArguments, resolve
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.report.spreadsheet import SweepSummary, csv_line, summarize_sweep, sweep_columns, sweep_row
-from capgame.runtime import shell
+from capgame.runtime import file_kinds, shell
 from capgame.runtime.named_files import write_text
 from capgame.runtime.user_files import load_arguments
 from capgame.values.seed import PRONOUNCEABLE_SEED_COUNT
@@ -58,7 +58,7 @@ SWEEP_ARGUMENTS = (
     FAULT,
     POLICY,
     arguments.LOAD,
-    CliArgument("--out", tr_lazy("usage.sweep-out"), "FILE.csv"),
+    CliArgument("--out", tr_lazy("usage.sweep-out"), "FILE.csv", writes=file_kinds.SWEEP_TABLE),
     arguments.JOBS,
     DASK,
     arguments.JSON,

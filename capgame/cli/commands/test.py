@@ -20,6 +20,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand
 from capgame.cli.maelstrom import ignored_flags
 from capgame.cli.maelstrom.ignored_flags import IgnoredFlag
+from capgame.cli.maelstrom.node_logs import check_node_logs, write_node_logs
 from capgame.cli.maelstrom.options import (
     AGAIN,
     BIN,
@@ -37,6 +38,7 @@ from capgame.cli.maelstrom.options import (
 )
 from capgame.cli.maelstrom.runner_process import run_in_subprocess
 from capgame.cli.output import print_error, print_json, print_log
+from capgame.cli.outputs import check_declared_outputs
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, sanitize
 from capgame.i18n import tr, tr_lazy
 from capgame.maelstrom import MaelstromPlan, MaelstromRecording, MaelstromReport, ReplayScript, VerdictLine
@@ -62,6 +64,7 @@ TEST_EXAMPLES = (
     "capgame test -w echo --bin ./node.py --node-count 1 --time-limit 10",
     "capgame test -w broadcast --bin ./node --time-limit 20 --nemesis partition",
 )
+PROGRAM_ARGUMENTS = arguments.CliArgument("ARGS", "", repeatable=True)  # those after `--`, which may name its inputs
 TEST_ABOUT = (tr_lazy("usage.test-about"),)
 
 
@@ -75,6 +78,7 @@ def main(argv: Sequence[str]) -> int:
             print(help_text if options.help else f"capgame {__version__}")
             return 0
         options.args = program_args
+        check_declared_outputs((*TEST_ARGUMENTS, PROGRAM_ARGUMENTS), options)
         return run_test(options)
     except CapgameError as error:
         print_error(str(error))
@@ -105,8 +109,11 @@ def run_test(options: argparse.Namespace) -> int:
             *(["--saves", "--ink"] if _look_uses_screen(options) else []),
         ]
         _report_ignored(options, ignored_flags.ignored_by_mode(flags, "--look", used))
-        return _view_recording(options, MaelstromRecording(Path(options.look)))
+        recording = MaelstromRecording(Path(options.look))
+        _check_logs_option(options, recording.plan)
+        return _view_recording(options, recording)
     plan, script = build_test_plan(options)
+    _check_logs_option(options, plan)
     runs = parse_integer("--test-count", options.test_count or "1", 1_000_000)
     if runs > 1:
         reject_together(options, "--test-count", [arguments.JSON] * options.json)
@@ -117,6 +124,11 @@ def run_test(options: argparse.Namespace) -> int:
         if code := _run_once(options, seeded, script, live=live):
             return code
     return 0
+
+
+def _check_logs_option(options: argparse.Namespace, plan: MaelstromPlan) -> None:
+    if options.logs is not None:
+        check_node_logs(options.logs, plan.nodes)
 
 
 def _report_ignored(options: argparse.Namespace, ignored: Sequence[IgnoredFlag]) -> None:
@@ -167,10 +179,6 @@ def _logging_hooks(options: argparse.Namespace) -> maelstrom.HarnessHooks:
 
 def _create_recording_file(options: argparse.Namespace, plan: MaelstromPlan) -> Path:
     """Create an empty recording file: `--out`, or a new one in `store/`, the folder that Maelstrom uses."""
-    if options.out and options.history and os.path.realpath(options.out) == os.path.realpath(options.history):
-        raise BadInput(Problem("file", options.out, tr("nodes.out-twice"), tr("cli.another-name")))
-    for output in (options.out, options.history):
-        _validate_output_path(output, [options.again, plan.command[0], *options.args])
     try:
         if options.out is not None:
             Path(options.out).write_bytes(b"")
@@ -190,18 +198,6 @@ def _create_recording_file(options: argparse.Namespace, plan: MaelstromPlan) -> 
         Path(STORE_FOLDER, LATEST_LINK).unlink(missing_ok=True)
         Path(STORE_FOLDER, LATEST_LINK).symlink_to(path.name)
     return path
-
-
-def _validate_output_path(output: str | None, inputs: Iterable[str | None]) -> None:
-    """Reject, before the run, an output path that is not writable or would overwrite one of the inputs."""
-    if output is None:
-        return
-    if os.path.exists(output) and any(
-        path and os.path.exists(path) and os.path.samefile(path, output) for path in inputs
-    ):
-        raise BadInput(Problem("file", output, tr("nodes.out-is-input"), tr("cli.another-name")))
-    if not os.path.isdir(os.path.dirname(output) or ".") or (os.path.exists(output) and not os.path.isfile(output)):
-        raise BadInput(Problem("file", output, tr("errors.a-writable-file")))
 
 
 def _run_with_screen(
@@ -224,7 +220,6 @@ def _parse_ink(options: argparse.Namespace) -> str:
 
 
 def _view_recording(options: argparse.Namespace, recording: MaelstromRecording) -> int:
-    _validate_output_path(options.history, [options.look])
     with gc.gc_paused():
         report = maelstrom.analyze_recording(recording)
     if _look_uses_screen(options):
@@ -266,14 +261,7 @@ def _export_files(options: argparse.Namespace, recording: MaelstromRecording) ->
         edn = not options.history.lower().endswith((".json", ".jsonl"))
         write_text(options.history, "--history", maelstrom.export_history(recording, edn=edn))
     if options.logs is not None:
-        with suppress(OSError):  # reported when the first file is written
-            Path(options.logs).mkdir(parents=True, exist_ok=True)
-        for node in recording.plan.nodes:
-            write_text(
-                str(Path(options.logs, f"{node.replace('/', '_')}.log")),
-                "--logs",
-                [recording.stderr(node).encode(errors="replace").decode()],
-            )
+        write_node_logs(options.logs, recording)
 
 
 def _open_save(options: argparse.Namespace) -> Progress:

@@ -16,6 +16,7 @@ from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import load_one_recording, verify_with_progress
 from capgame.cli.terminal import has_terminal, open_game
 from capgame.cli.week_codes import open_week_code
+from capgame.errors import sanitize
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.records.share_code import is_playground_code
@@ -23,6 +24,7 @@ from capgame.records.verification import Unverified, load_replay_level, older_ru
 from capgame.runtime import shell
 from capgame.submissions.recording import Recording
 from capgame.views.race import Opponent
+from capgame.views.rival import describe_race
 from capgame.week.rival import WeekStanding
 
 TRY_ARGUMENTS = (
@@ -60,9 +62,17 @@ def run_try(options: argparse.Namespace) -> int:
     attempts = [result for result in results if (result.level, result.seed) == (rival.result.level, rival.result.seed)]
     if attempts:
         best = max(attempts, key=lambda result: result.score)
-        theirs = ComparedRun(rival.name or tr("pages.diff-theirs"), rival.level, rival.result)
-        print(format_diff(theirs, ComparedRun(tr("pages.diff-yours"), rival.level, best)))
+        print(_compare(best, rival, recording_arguments(recording, options.file_or_code)))
     return code
+
+
+def _compare(best: RunResult, rival: Opponent, arguments: str) -> str:
+    """Compare the two runs in full, unless that would give away a design which the player has yet to match."""
+    if best.score < rival.result.score:
+        advice = tr("rival.how-they-played", command=f"capgame replay {arguments}")
+        return sanitize(f"{describe_race(best.score, rival.result.score, rival.name)}\n{advice}")
+    theirs = ComparedRun(rival.name or tr("pages.diff-theirs"), rival.level, rival.result)
+    return format_diff(theirs, ComparedRun(tr("pages.diff-yours"), rival.level, best))
 
 
 def _replay_rival(recording: Recording) -> tuple[Opponent | None, str]:

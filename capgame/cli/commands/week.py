@@ -21,6 +21,7 @@ from capgame.cli.terminal import parse_ink, run_on_terminal
 from capgame.errors import BadInput, Problem
 from capgame.i18n import join_sentences, punctuate, tr, tr_lazy
 from capgame.render.text import hanging_indent
+from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_text, write_text
 from capgame.values.units import parse_whole_number
 from capgame.week import Week, WeekRecord, day_name
@@ -31,7 +32,7 @@ WEEK_ARGUMENTS = (
     CliArgument("--seed", tr_lazy("usage.week-seed"), "WORD"),
     CliArgument("--date", tr_lazy("usage.week-date"), "DATE"),
     CliArgument("--policy", tr_lazy("usage.week-policy"), "FILE"),
-    CliArgument("--measure", tr_lazy("usage.week-measure"), "FILE"),
+    CliArgument("--measure", tr_lazy("usage.week-measure"), "FILE", writes=file_kinds.MEASUREMENTS),
     CliArgument("--weeks", tr_lazy("usage.week-weeks", weeks=DEFAULT_WEEKS), "N"),
     arguments.JSON,
     arguments.SAVES,

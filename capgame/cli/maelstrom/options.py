@@ -21,6 +21,7 @@ from capgame.cli.output import print_error
 from capgame.errors import BadInput, CapgameError, Problem, suggest_name
 from capgame.i18n import tr, tr_lazy
 from capgame.maelstrom import MaelstromPlan, MaelstromRecording, ReplayScript
+from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_text
 from capgame.values.units import parse_whole_number
 
@@ -56,7 +57,7 @@ BIN = CliArgument("--bin", tr_lazy("usage.test-bin"), "FILE")
 AGAIN = CliArgument("--again", tr_lazy("usage.test-again"), "FILE")
 CHALLENGE = _unlisted_argument("--challenge", tr_lazy("usage.test-challenge"), "NAME")
 SEED = _unlisted_argument("--seed", tr_lazy("usage.test-seed"), "WORD")
-OUT = _unlisted_argument("--out", tr_lazy("usage.test-out"), "FILE")
+OUT = CliArgument("--out", tr_lazy("usage.test-out"), "FILE", listed=False, writes=file_kinds.NODE_RECORDING)
 TEST_ARGUMENTS = (
     BIN,
     *TEST_SETTINGS,
@@ -69,8 +70,8 @@ TEST_ARGUMENTS = (
     arguments.JSON,
     SEED,
     OUT,
-    _unlisted_argument("--history", tr_lazy("usage.test-history"), "FILE"),
-    _unlisted_argument("--logs", tr_lazy("usage.test-logs"), "DIR"),
+    CliArgument("--history", tr_lazy("usage.test-history"), "FILE", listed=False, writes=file_kinds.NODE_HISTORY),
+    CliArgument("--logs", tr_lazy("usage.test-logs"), "DIR", listed=False, writes=file_kinds.FOLDER),
     _unlisted_argument("--test-count", tr_lazy("usage.test-count"), "N"),
     _unlisted_argument("--log-stderr", tr_lazy("usage.test-log-stderr")),
     _unlisted_argument("--log-net-send", tr_lazy("usage.test-log-send")),

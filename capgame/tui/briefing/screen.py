@@ -31,6 +31,7 @@ from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.chooser import ProductChoice
+from capgame.views.race import Opponent
 from capgame.views.rival import describe_target
 
 PREPARE_DETAILS_S = 0.2  # their widgets are mounted while the player reads the story
@@ -79,6 +80,9 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         Binding("c", f"design('{LEAD}')", tr_lazy("placement.key-lead"), id="plan.lead"),
         Binding("f", "next_fault", tr_lazy("placement.key-fault"), id="plan.fault"),
         Binding("enter", "start", tr_lazy("keys.start"), id="plan.start"),
+        Binding(
+            "r", "rival_design", tr_lazy("rival.show-design"), tooltip=tr_lazy("rival.help-design"), id="plan.rival"
+        ),
         Binding("p", "experiment", tr_lazy("keys.how-the-strategy-works"), id="plan.paper"),
         bind(DETAILS, "details", "plan.details"),
         Binding("tab", "page(1)", tr_lazy("chooser.next-page"), id="plan.page"),
@@ -109,6 +113,8 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._clicked_card = False
         self._choice: ChoicePage  # the pages and rows are created by `compose_body` and `compose_pinned`
         self._details: tuple[ScenarioPage, PlanPage] | None = None  # None until they are mounted
+        self._shows_rival_design = False
+        self._target = Text(classes="pinned")
         self._hint = Text(id="hint", classes="pinned")
 
     def compose_body(self) -> ComposeResult:
@@ -120,10 +126,26 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         yield from self._details or ()
 
     def compose_pinned(self) -> ComposeResult:
-        rival, night = self._campaign.opponent, self.plan.briefing.night
-        if rival and night and rival.played_same_night(self._campaign.level, night):
-            yield Text(Span(f" ◆ {describe_target(rival.description, rival.name)}", "you"), classes="pinned")
+        if self._rival:
+            self._show_rival(self._rival)
+            yield self._target
         yield self._hint
+
+    @property
+    def _rival(self) -> Opponent | None:
+        """The shared run to beat on this night, if there is one."""
+        rival = self._campaign.opponent
+        night = self.plan.briefing.night
+        return rival if rival and night and rival.played_same_night(self._campaign.level, night) else None
+
+    def _show_rival(self, rival: Opponent) -> None:
+        outcome = rival.describe(with_design=self._shows_rival_design)
+        self._target.update(Span(f" ◆ {describe_target(outcome, rival.name)}", "you"))
+
+    def action_rival_design(self) -> None:
+        assert self._rival is not None, "the key works only with a rival"
+        self._shows_rival_design = not self._shows_rival_design
+        self._show_rival(self._rival)
 
     def on_mount(self) -> None:
         self.set_timer(PREPARE_DETAILS_S, self._mount_details)
@@ -172,11 +194,15 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         is_designing = self.design is not None and self.page is Page.CHOICE
         if action == "design":
             return is_designing
+        if action == "rival_design":
+            return self._rival is not None
         if action == "next_fault":
             return is_designing and bool(self.plan.chooser.scenes)
         return super().check_action(action, parameters)
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if binding.id == "plan.rival":
+            return super().key_hint(binding)
         if self.design is not None and self.page is Page.CHOICE:
             return self._design_hint(binding, self.design)
         return self._plan_hint(binding)

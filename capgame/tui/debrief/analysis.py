@@ -111,7 +111,9 @@ class DebriefAnalysis:
         )
         self._opponent, rival = opponent, opponent.result if opponent else last_try
         if rival is not None:
-            self._view = replace(self._view, rival=play_point(level, rival, self._product))
+            self._view = replace(
+                self._view, rival=play_point(level, rival, self._product), is_rival_shared=bool(opponent)
+            )
         self._view = replace(self._view, earlier_designs=self._other_designs(designs))
         self.outcome: Outcome | None = None  # None while the run is played again, or if that crashed
         self.other_causes: tuple[CauseOutcome, ...] | None = None

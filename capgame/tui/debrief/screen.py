@@ -392,8 +392,7 @@ class DebriefScreen(WidgetScreen):
     def _adopt_selected_design(self) -> None:
         """Take over the design of the selected row, if the row shows it."""
         play = self._selected_play
-        is_shown = self._findings.is_revealed or self._row < len(self._findings.table.runs)
-        if play is not None and play.design is not None and is_shown:
+        if play is not None and play.design is not None and not self._findings.table.rows[self._row].hides_design:
             self.game.campaign.set_plan(play.choices.offer, plan_knob_values(play.result, self._findings.level))
 
     def action_choose_again(self) -> None:

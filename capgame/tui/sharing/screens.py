@@ -22,7 +22,7 @@ from capgame.records.replay_file import Replay
 from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
-from capgame.render.actions import GO_ON, WATCH
+from capgame.render.actions import DETAILS, GO_ON, WATCH
 from capgame.submissions.extraction import read_first_recording
 from capgame.tui.engine.in_process import run_in_thread
 from capgame.tui.lookback.played_run import PlayedRun
@@ -166,6 +166,8 @@ def offer_run(screen: CodeScreen, replay: Replay, view: CodeView) -> None:
     screen.offer(GO_ON, lambda: screen.app.post_message(OpenLevel(opponent.level, opponent)), label)
     if not view.is_attack:
         screen.offer(WATCH, partial(open_replay, screen, replay, view, autoplay=True))
+    if view.design:
+        screen.offer(DETAILS, partial(screen.show_view, view.with_design_shown()), tr("rival.show-design"))
 
 
 def verdict_screen(text: str, *, autoplay: bool = False) -> CodeScreen:

@@ -27,7 +27,7 @@ from capgame.tui.viewers.history_screen import HistoryScreen
 
 def replay_screen(replay: Replay, result: RunResult, *, verified: bool = True) -> CodeScreen:
     """Return a replay's result page, which opens the run at once. One made under older rules may be unverified."""
-    view = replayed_code_view(replay, result, verified=verified)
+    view = replayed_code_view(replay, result, verified=verified).with_design_shown()
 
     async def open_at_once(screen: CodeScreen) -> None:
         offer_run(screen, replay, view)

@@ -58,6 +58,7 @@ class ResultRow:
     key: str = ""  # plays the night with its strategy
     play: PlayPoint | None = None
     remark: str = ""  # follows the name: "no moves"
+    hides_design: bool = False  # the player has yet to ask for its placement
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,8 +86,8 @@ def result_table(
 ) -> ResultTable:
     """Return the player's run, the same without its moves, its rival, earlier designs, and each offer's best play.
 
-    The player's own offer is listed only if its best play is clearly better, and has no row already. The best
-    plays' placements are named only if `is_revealed`.
+    The player's own offer is listed only if its best play is clearly better, and has no row already. The placements
+    of the best plays and of another player's run are named only if `is_revealed`.
     """
     yours = view.yours
     own = replace(play_row(tr("result.you", offer=_name_with_design(yours)), yours), is_own=True)
@@ -95,7 +96,7 @@ def result_table(
         name = tr("result.without-moves", count=len(yours.result.moves_done))
         runs.append(replace(play_row(name, view.without_moves), label=CapLabel.UNKNOWN))
     if view.rival:
-        runs.append(play_row(tr("result.rival", name=view.rival_name, offer=_name_with_design(view.rival)), view.rival))
+        runs.append(_rival_row(view, view.rival, is_revealed=is_revealed))
     for play in view.earlier_designs:
         name = tr("placement.earlier", design=_name_with_design(play))
         runs.append(play_row(name, play))
@@ -104,7 +105,7 @@ def result_table(
         best = view.best_with(offer.name)
         if best and (not offer.chosen or _deserves_row(best, view)):
             name = f"{offer.name} ({tr('screens.new')})" if offer.newly_unlocked else offer.name
-            row = replace(play_row(name, best), key=offer.key, label=best.labels[0])
+            row = replace(play_row(name, best), key=offer.key, label=best.labels[0], hides_design=not is_revealed)
             if best.design:
                 is_shown = is_revealed or _is_familiar(best, view)
                 row = replace(row, remark=design_label(best.design) if is_shown else _hidden_placement(best))
@@ -154,6 +155,14 @@ def play_row(name: str, play: PlayPoint) -> ResultRow:
         label=play.labels[0] if len(play.labels) == 1 else CapLabel.UNKNOWN,
         play=play,
     )
+
+
+def _rival_row(view: TradeOffView, rival: PlayPoint, *, is_revealed: bool) -> ResultRow:
+    hides_design = view.is_rival_shared and not is_revealed
+    offer = _name_with_design(rival)
+    if hides_design and rival.design:
+        offer = f"{rival.name} {_hidden_placement(rival)}"
+    return replace(play_row(tr("result.rival", name=view.rival_name, offer=offer), rival), hides_design=hides_design)
 
 
 def _name_with_design(play: PlayPoint) -> str:

@@ -61,6 +61,7 @@ class TradeOffView:
     without_moves: PlayPoint | None = None  # the player's strategy and settings, if they made a move
     rival: PlayPoint | None = None  # the shared run that the player tried to beat, or else their last try
     rival_name: str = ""
+    is_rival_shared: bool = False  # it is another player's run, and not an earlier one of this player
     race_result: str = ""  # against a shared run
     earlier: tuple[RecentRun, ...] = ()  # earlier attempts, on any night
     mistake: str = ""  # names the decision with most to gain

@@ -1,0 +1,84 @@
+"""Keeps an output from destroying a user's file.
+
+A command checks all its outputs before it does any work. It may then write a new or empty file, a pipe or a device, or
+a file of the kind that it writes itself, so that repeating it replaces its earlier output. It never writes to an input.
+"""
+
+from __future__ import annotations
+
+import errno
+import os
+from collections.abc import Iterable
+from pathlib import Path
+
+from capgame.errors import BadInput, Problem
+from capgame.i18n import tr
+from capgame.runtime import shell
+from capgame.runtime.file_kinds import FOLDER, FileKind
+from capgame.runtime.files import STREAM_PREFIXES, encoding_of
+
+RECOGNIZED_BYTES = 1_000_000  # how much of an existing file is read to tell its kind
+STDIN_DESCRIPTOR = 0
+
+FileName = str | os.PathLike[str]
+
+
+def check_output(path: str, argument: str, kind: FileKind, inputs: Iterable[FileName] = (), advice: str = "") -> None:
+    """Raise BadInput, naming `argument`, unless a file of this kind can be written to `path` without a loss.
+
+    `advice` replaces the usual one for a file of another kind. Standard input always counts among the `inputs`.
+    """
+    if kind is FOLDER:
+        _check_folder(path, argument)
+        return
+    if path == "-":  # the user meant standard output, not a file called `-`
+        raise BadInput(Problem(argument, path, tr("errors.a-file"), tr("cli.stdout-advice")))
+    if is_stream(path):
+        return
+    _check_writable(path, argument)
+    if not os.path.isfile(path):
+        return
+    if any(_is_same_file(path, source) for source in (*inputs, STDIN_DESCRIPTOR)):
+        raise BadInput(Problem(argument, path, tr("outputs.not-an-input"), tr("cli.another-name")))
+    start = _read_start(path, argument)
+    if start and not kind.matches(start):
+        expected = tr("outputs.new-or", kind=kind.name)
+        raise BadInput(Problem(argument, path, expected, advice or tr("outputs.other-file")))
+
+
+def is_stream(path: str) -> bool:
+    """Return whether the path names a pipe, a device or an open file, whose earlier content no write replaces."""
+    is_special = os.path.exists(path) and not (os.path.isfile(path) or os.path.isdir(path))
+    return is_special or path.startswith(STREAM_PREFIXES)
+
+
+def _check_folder(path: str, argument: str) -> None:
+    if os.path.lexists(path) and not os.path.isdir(path):
+        raise BadInput(Problem(argument, path, tr("errors.a-folder"), tr("outputs.other-file")))
+
+
+def _check_writable(path: str, argument: str) -> None:
+    folder = Path(path).parent
+    if missing := [str(parent) for parent in reversed(Path(path).parents) if not os.path.isdir(parent)]:
+        advice = shell.join(["mkdir", *map(shell.as_operand, missing)])
+        raise BadInput(Problem(argument, path, tr("cli.a-file-in-folder"), advice))
+    if os.path.isdir(path):
+        raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), os.strerror(errno.EISDIR)))
+    if not os.access(path if os.path.exists(path) else folder, os.W_OK):
+        raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), os.strerror(errno.EACCES)))
+
+
+def _is_same_file(path: str, other: FileName | int) -> bool:
+    try:
+        return os.path.samestat(os.stat(path), os.stat(other))
+    except (OSError, ValueError):  # `other` is no file, but a level's id or a share code, for example
+        return False
+
+
+def _read_start(path: str, argument: str) -> str:
+    try:
+        with open(path, "rb") as file:
+            data = file.read(RECOGNIZED_BYTES)
+    except OSError as error:
+        raise BadInput(Problem(argument, path, tr("errors.a-readable-file"), error.strerror or "")) from None
+    return data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
