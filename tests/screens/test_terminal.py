@@ -10,6 +10,7 @@ import time
 from pathlib import Path
 
 import pytest
+from textual._xterm_parser import XTermParser
 
 from capgame.i18n import tr
 from capgame.records.progress import Progress
@@ -158,9 +159,41 @@ def test_invalid_utf8_and_mode_reports_are_handled_and_modes_are_restored(tmp_pa
     terminal = Terminal(tmp_path, *PLAY)
     assert terminal.shows("The First Cut")
     terminal.type(b"\xff\xe9\x1b[?2048;2$y")
-    assert b"\x1b[?1016h" in terminal.read(10, b"\x1b[?1016h")
     terminal.type(b"\x11")  # ctrl+q: before the shift there is nothing to ask
     assert terminal.ended()[0] == 0
+    assert b"\x1b[?1016h" not in terminal.shown, "the mouse would report pixels"
+
+
+@pytest.mark.parametrize("pixels", ["0;0", "480;800"])
+def test_mouse_is_read_in_cells_after_a_size_report(pixels: str) -> None:
+    *_, click = XTermParser().feed(f"\x1b[48;30;100;{pixels}t\x1b[<0;43;18M")
+    assert click.screen_offset == (42, 17)
+
+
+BROKEN_THREAD = """
+import sys
+from textual._xterm_parser import XTermParser
+from capgame.__main__ import main
+from capgame.tui.app.application import CapgameApp
+def fail(*_):
+    raise ValueError("planted")
+def fail_once(_):
+    del sys.__stderr__.write
+    fail()
+XTermParser.parse_mouse_code = fail
+CapgameApp.action_settings = lambda _: setattr(sys.__stderr__, "write", fail_once)
+raise SystemExit(main(["play", "first-cut", "--strategy", "raft"]))
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("keys", [b"\x1b[<0;4;4M", b"\x0f?"], ids=["reader", "writer"])
+def test_crash_in_a_thread_of_the_driver_restores_the_terminal_and_writes_a_report(tmp_path: Path, keys: bytes) -> None:
+    terminal = Terminal(tmp_path, "-c", BROKEN_THREAD)
+    assert terminal.shows("The First Cut")
+    terminal.type(keys)
+    assert terminal.ended()[0] == 70
+    assert "ValueError: planted" in (tmp_path / "crash.txt").read_text()
 
 
 PASTED = b"\x1b[?2004h"  # from now on the terminal says what is pasted: the game has it

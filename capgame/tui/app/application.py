@@ -11,7 +11,7 @@ import signal
 import traceback
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from importlib import import_module
 from itertools import dropwhile
 from pathlib import Path
@@ -40,7 +40,7 @@ from capgame.tui.app.input_queue import InputQueue
 from capgame.tui.app.navigation import Navigator
 from capgame.tui.app.palette import PaletteProvider
 from capgame.tui.app.update_watcher import POLL_INTERVAL_S, UpdateWatcher
-from capgame.tui.compat.common import BaseApp, SafeCommandPalette, active_driver
+from capgame.tui.compat.common import BaseApp, SafeCommandPalette, active_driver, wait_for_mount
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
 from capgame.tui.engine.run_host import RunHost, describe_guest_error
@@ -62,6 +62,7 @@ from capgame.tui.terminal.crashes import CrashRecord, replay_command, save_crash
 from capgame.tui.terminal.keyboard_layouts import normalize_key
 from capgame.tui.terminal.size import forget_stale_size
 from capgame.tui.terminal.startup_locale import startup_environment
+from capgame.tui.terminal.stray_errors import catching_stray_errors
 from capgame.tui.widgets.appearance import (
     ASCII_FILTER,
     DARK_THEME_NAME,
@@ -228,7 +229,10 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     async def on_event(self, event: events.Event) -> None:
         """Queue the player's input, with keys under the names that bindings use."""
-        if not isinstance(event, events.InputEvent | events.Paste) or event.is_forwarded:
+        if not isinstance(event, events.InputEvent | events.Paste):
+            await super().on_event(event)
+        elif event.is_forwarded:  # it has bubbled up, perhaps from a screen that has been replaced since
+            await wait_for_mount(self)
             await super().on_event(event)
         elif not isinstance(event, events.Key):
             await self.input.put(event)
@@ -337,6 +341,11 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             labels = key_label_overrides(mode, options.keymap.labels)
             self._appearance = inputs, Appearance(self._palette(), mode, options.reduced_motion, labels)
         return self._appearance[1]
+
+    async def run_async(self, **options: Any) -> int | None:
+        """Run the app, and also report the errors that arise outside Textual's handlers, timers and workers."""
+        with catching_stray_errors(self, partial(self.report_contained, title=tr(Extra.ANALYSIS.value))):
+            return await super().run_async(**options)
 
     async def on_mount(self) -> None:
         def apply_theme(theme: Theme) -> None:

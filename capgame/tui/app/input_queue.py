@@ -2,7 +2,8 @@
 
 Textual gives every widget its own message queue, and hands an event to whichever screen is on top when it arrives. Of
 two quick keys, the second would reach a screen that the first is about to close. So an event waits here until the one
-before it has had its whole effect, including any change of screen.
+before it has had its whole effect, including any change of screen. A screen is on top before it is composed, and a
+timer or a worker can put it there at any time, so each event is checked again at the moment of its delivery.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from textual import events
 from textual.app import App
 from textual.message import Message
 
-from capgame.tui.compat.common import wait_for_messages
+from capgame.tui.compat.common import crash_app, wait_for_messages, wait_for_mount
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT
 
 BEHIND_S = 0.5  # when input has waited this long, ctrl+c goes first and a held key repeats only as text
@@ -76,7 +77,10 @@ class InputQueue:
         key = event.key if isinstance(event, events.Key) else ""
         self._held_key.record(key, event.time)
         is_behind = bool(self._waiting) and event.time - self._waiting[0][0].time > BEHIND_S
-        if not (self.is_busy or self._is_blocked) or (is_behind and key == "ctrl+c"):
+        if is_behind and key == "ctrl+c":
+            await wait_for_mount(self._app)
+            await self._deliver_unless_late(event, seen)
+        elif self._is_ready and not self.is_busy:
             await self._deliver_unless_late(event, seen)
         elif self._keeps_screen(event) or not (is_behind and self._is_repeating(key)):
             self._waiting.append((event, seen))
@@ -105,6 +109,11 @@ class InputQueue:
     def _is_blocked(self) -> bool:
         return any(worker.group == BLOCKS_INPUT and not worker.is_finished for worker in self._app.workers)
 
+    @property
+    def _is_ready(self) -> bool:
+        """Whether the top screen is composed and mounted, and no work is about to replace it."""
+        return self._app.screen.is_mounted and not self._is_blocked
+
     def _is_repeating(self, key: str) -> bool:
         """Return whether `key` is held down, and the queue already ends in `MAX_REPEATS` presses of it."""
         if not self._held_key.is_held:
@@ -124,13 +133,24 @@ class InputQueue:
             self._task = asyncio.create_task(self._deliver_waiting(), name="input")
 
     async def _deliver_waiting(self) -> None:
-        await self._wait_settled()
-        while self._waiting and self._app.return_code is None:
-            batch = list(takewhile(lambda entry: self._keeps_screen(entry[0]), self._waiting))
-            for _ in range(max(1, len(batch))):
-                self._app.call_later(self._deliver_unless_late, *self._waiting.popleft())
-            await wait_for_messages(self._app)
+        """Deliver the waiting events. An error ends the app, which would otherwise lose them without a word."""
+        try:
             await self._wait_settled()
+            while self._waiting and self._app.return_code is None:
+                if not self._app.call_later(self._deliver_batch):  # the app is closing
+                    return
+                await wait_for_messages(self._app)
+                await self._wait_settled()
+        except Exception as error:
+            crash_app(self._app, error)
+
+    async def _deliver_batch(self) -> None:
+        """Deliver the next event, or a run of those that keep the screen. They stay queued if it isn't ready."""
+        batch = list(takewhile(lambda entry: self._keeps_screen(entry[0]), self._waiting))
+        for _ in range(max(1, len(batch))):
+            if not self._is_ready:
+                return
+            await self._deliver_unless_late(*self._waiting.popleft())
 
     async def _deliver_unless_late(self, event: events.Event, seen: type) -> None:
         """Deliver the event, unless keys are being ignored or the pointer was on a screen (`seen`) that has gone."""

@@ -5,11 +5,12 @@ from __future__ import annotations
 import asyncio
 import gc
 import re
-from typing import Any
+from contextlib import suppress
+from typing import Any, cast
 
 from rich.console import Console, ConsoleOptions, RenderResult
 from rich.segment import Segment
-from textual import _xterm_parser, events
+from textual import _xterm_parser, constants, events
 from textual._context import active_app
 from textual._keyboard_protocol import MODIFIER_FUNCTIONAL_KEYS
 from textual._styles_cache import StylesCache
@@ -32,6 +33,12 @@ KITTY_MODIFIER_KEYS = frozenset(MODIFIER_FUNCTIONAL_KEYS)  # the public `Keys` h
 # pattern would take cubic time on longer ones; this one doesn't backtrack.
 vars(_xterm_parser)["_MAX_SEQUENCE_SEARCH_THRESHOLD"] = 4096
 vars(_xterm_parser)["_re_extended_key"] = re.compile(r"\x1b\[((?:[\d:]*+;?){2,3})([u~ABCDEFHPQRS])")
+
+# The mouse reports cells. Textual would switch to pixels if the terminal can report its size in band, and then divide
+# by that size: a terminal may give 0 for it, and a multiplexer goes on sending cells. Its parser also switches on a
+# size report that nobody asked for, as when another program has left that mode on.
+vars(constants)["SMOOTH_SCROLL"] = False
+_xterm_parser.XTermParser.mouse_pixels = property(lambda _: False, lambda _, __: None)  # type: ignore[assignment]
 
 
 def character_to_key(character: str) -> str:
@@ -57,15 +64,30 @@ async def wait_for_messages(pump: MessagePump) -> None:
         await asyncio.wait((handled, pump._task), return_when=asyncio.FIRST_COMPLETED)
 
 
+async def wait_for_mount(app: App[Any]) -> None:
+    """Wait until the top screen is composed and mounted. Before that it cannot say what its keys do."""
+    screen = None
+    while app.screen_stack and app.screen is not screen and not app.screen.is_mounted:
+        screen = app.screen
+        await wait_for_messages(screen)
+
+
 def free_closed_screens() -> None:
     """Screens and runs are full of cycles, and too old for the frequent collections by the time they close."""
     StylesCache.get_inner_outer.cache_clear()  # holds the painted lines of a thousand widgets
     gc.collect()
 
 
-def crash_app(app: App[Any], error: Exception) -> None:
+def crash_app(app: App[Any], error: BaseException) -> None:
     """Treat an error as if a message handler had raised it."""
-    app._handle_exception(error)  # the public `panic` would bypass the crash report
+    with app._context():  # a thread or a callback of the loop has no active app
+        app._handle_exception(cast("Exception", error))  # the public `panic` would bypass the crash report
+
+
+def crash_app_from_thread(app: App[Any], loop: asyncio.AbstractEventLoop, error: BaseException) -> None:
+    """Like `crash_app`, from any thread. After the loop has closed, there is no game left to end."""
+    with suppress(RuntimeError):
+        loop.call_soon_threadsafe(crash_app, app, error)
 
 
 class BaseApp(App[int], inherit_bindings=False):

@@ -10,7 +10,8 @@ import sys
 import termios
 import threading
 import time
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from io import TextIOWrapper
 from types import SimpleNamespace
 from typing import Any, TextIO, cast
@@ -19,11 +20,12 @@ from textual.app import App
 from textual.drivers import linux_driver
 
 from capgame.runtime.job_control import is_in_background, wait_for_foreground
+from capgame.tui.compat.common import crash_app_from_thread
 
 EOF_SLEEP_S = 0.1
 BACKGROUND_SLEEP_S = 0.05
-# Turns off the mouse, focus, paste and size reports and kitty's keys. Then: line wrap, the cursor and the main screen.
-RESET_SEQUENCE = b"\x1b[?1000;1003;1006;1015;1016;1004;2004;2048l\x1b[<u\x1b[?7;25h\x1b[?1049l"
+# Turns off the mouse, focus and paste reports and kitty's keys. Then: line wrap, the cursor and the main screen.
+RESET_SEQUENCE = b"\x1b[?1000;1003;1006;1015;1004;2004l\x1b[<u\x1b[?7;25h\x1b[?1049l"
 
 
 class TerminalInputDecoder(codecs.IncrementalDecoder):
@@ -50,22 +52,32 @@ class TerminalInputDecoder(codecs.IncrementalDecoder):
 class TerminalOutput:
     """The terminal's output, which discards what is written once the terminal is gone.
 
-    The error would end Textual's writer thread. Its queue would then fill up, and block the game as it exits.
+    An error would end Textual's writer thread. Its queue would then fill up, and block the game as it exits. So any
+    other error goes to `on_error`, and the thread lives to restore the terminal.
     """
 
-    def __init__(self, file: TextIO) -> None:
+    def __init__(self, file: TextIO, on_error: Callable[[Exception], None]) -> None:
         self._file = file
+        self._on_error = on_error
 
     def write(self, text: str) -> None:
-        with suppress(OSError):
+        with self._guard():
             self._file.write(text)
 
     def flush(self) -> None:
-        with suppress(OSError):
+        with self._guard():
             self._file.flush()
 
     def fileno(self) -> int:
         return self._file.fileno()
+
+    @contextmanager
+    def _guard(self) -> Iterator[None]:
+        try:
+            with suppress(OSError):
+                yield
+        except Exception as error:
+            self._on_error(error)
 
 
 class TerminalSelector(selectors.SelectSelector):
@@ -90,7 +102,7 @@ vars(linux_driver)["selectors"] = SimpleNamespace(**vars(selectors) | {"SelectSe
 class PosixDriver(linux_driver.LinuxDriver):
     """A driver that follows the shell's job control, and takes the terminal only in the foreground.
 
-    It also turns off pixel mouse reporting on exit; Textual leaves it on for the next program.
+    An error while it reads or writes is a crash of the app.
     """
 
     def __init__(self, app: App[Any], **options: Any) -> None:
@@ -99,7 +111,7 @@ class PosixDriver(linux_driver.LinuxDriver):
         if sys.__stderr__ is None or not sys.__stderr__.isatty():
             self._file = sys.__stdout__
         assert self._file is not None, "the game starts only on a terminal"
-        self._file = cast("TextIOWrapper", TerminalOutput(self._file))
+        self._file = cast("TextIOWrapper", TerminalOutput(self._file, self._crash))
         self._game_attributes: list[Any] | None = None  # the terminal's settings while the game has it
 
     @property
@@ -179,8 +191,12 @@ class PosixDriver(linux_driver.LinuxDriver):
             return termios.tcgetattr(self.fileno)
         return None
 
-    def _disable_mouse_support(self) -> None:
-        if getattr(self, "_mouse_pixels", False):
-            self.write("\x1b[?1016l")
-            self._mouse_pixels = False
-        super()._disable_mouse_support()
+    def _run_input_thread(self) -> None:
+        """Textual would print the error and exit with 0."""
+        try:
+            self.run_input_thread()
+        except BaseException as error:
+            self._crash(error)
+
+    def _crash(self, error: BaseException) -> None:
+        crash_app_from_thread(self._app, self._loop, error)
