@@ -295,6 +295,53 @@ def test_schema_and_loader_agree_on_placement() -> None:
     check(PLACEMENT, bare | {key: right[0] for key, (right, _) in PLACEMENT.items()})
 
 
+SMALL = {
+    "capgame": "1",
+    "id": "small",
+    "cluster.regions.us": "{nodes: n1 n2 n3, clients: 1/s}",
+    "strategies.raft": "{}",
+    "workload": FIXED["workload"],
+    "score.uptime": "90%",
+}
+
+
+@pytest.mark.parametrize(
+    ("key", "is_valid"),
+    [
+        ("faults", True),
+        ("debrief", True),
+        ("score.prices", True),
+        ("cluster.regions.mid", True),
+        ("strategies.raft", True),
+        ("score.stars", False),
+        ("causes", False),
+        ("lesson", False),
+        ("moves", False),
+        ("deadline", False),
+        ("unit", False),
+    ],
+)
+@pytest.mark.slow
+def test_schema_and_loader_agree_on_a_key_without_a_value(key: str, is_valid: bool) -> None:
+    """That is what remains when all of a key's items are commented out."""
+    text = level(SMALL | {key: " "})
+    assert (not by_loader(text), not by_editor(text)) == (is_valid, is_valid)
+
+
+@pytest.mark.slow
+def test_schema_accepts_every_key_without_a_value_that_the_loader_accepts() -> None:
+    accepted = []
+    for row in reference_rows():
+        if re.search(r"\*|\[", row.path) or any(row.path.startswith(f"{key}.") for key in SMALL):
+            continue
+        others = {key: value for key, value in SMALL.items() if not key.startswith(f"{row.path}.")}
+        text = level(others | {row.path: " "})
+        if not by_loader(text):
+            accepted.append(row.path)
+            assert not by_editor(text), row.path
+    assert {"plays", "cluster.monitor.sites", "show.values"} <= set(accepted)
+
+
 def test_cases_cover_every_key_of_the_reference() -> None:
     tried = {
         re.sub(r"(regions|words|causes|settings)\.(us|cut|election-timeout)", r"\1.*", key).replace("[0]", "[]")

@@ -22,7 +22,8 @@ from capgame.levels.schema.json_schema import (
 from capgame.levels.schema.keys import ReferenceRow, key_rows
 from capgame.levels.schema.models import pydantic_model_for
 from capgame.levels.schema.vocabulary import ANCHOR_KEY_PREFIX, SCORE_SYNONYMS
-from capgame.levels.sections.rules import ScoreRules
+from capgame.levels.sections.cluster import ClusterSpec
+from capgame.levels.sections.rules import Lesson, ScoreRules
 from capgame.nemesis.kinds import FAULTS
 from capgame.strategies import STRATEGIES
 from capgame.values.wire import wire_name
@@ -83,9 +84,18 @@ def build_editor_schema() -> dict[str, Any]:
     )
     schema["patternProperties"] = {f"^{ANCHOR_KEY_PREFIX}": {}}
     _add_synonyms(schema["$defs"][wire_name(ScoreRules)], SCORE_SYNONYMS)
+    _require_content(schema)
     faults = schema["properties"]["faults"]["items"]
     schema["$defs"] = _replace_with_ref(schema["$defs"], faults, "#/properties/faults/items")
     return {"$schema": SCHEMA_DIALECT, "title": "A level of capgame", **schema}
+
+
+def _require_content(schema: dict[str, Any]) -> None:
+    """Reject an empty value for the mappings that must hold something, although none of their keys is required."""
+    definitions = schema["$defs"]
+    regions = definitions[wire_name(ClusterSpec)]["properties"]["regions"]
+    for mapping in (regions, schema["properties"]["causes"], definitions[wire_name(Lesson)]):
+        mapping["type"] = "object"
 
 
 def _add_synonyms(schema: dict[str, Any], synonyms: dict[str, str]) -> None:

@@ -90,6 +90,11 @@ def or_list_schema(shape: JsonSchema, **bounds: int) -> JsonSchema:
     return any_of_schema(shape, {"type": "array", "items": NON_NULL_SCALAR_SCHEMA, "minItems": 1, **bounds})
 
 
+def or_empty_schema(shape: JsonSchema) -> JsonSchema:
+    """Return the schema of a list or mapping whose key may have no value, which YAML editors read as null."""
+    return {**shape, "type": [shape["type"], "null"]}
+
+
 def stepped_schema(each: JsonSchema) -> JsonSchema:
     """Return a schema for a single value, or for values that change over time: `{0s: 20/s, 30s: 5/s}`."""
     instants = {"pattern": DURATION_SCHEMA["pattern"]}

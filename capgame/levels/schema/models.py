@@ -7,9 +7,19 @@ from functools import cache, partial
 from typing import Annotated, Any, cast, get_args, get_origin
 
 import pydantic
-from pydantic import AfterValidator, AliasChoices, BaseModel, BeforeValidator, ConfigDict, WithJsonSchema, create_model
+from pydantic import (
+    AfterValidator,
+    AliasChoices,
+    BaseModel,
+    BeforeValidator,
+    ConfigDict,
+    GetJsonSchemaHandler,
+    WithJsonSchema,
+    create_model,
+)
 
 from capgame.i18n import ENGLISH, using_language
+from capgame.levels.schema.json_schema import JsonSchema, or_empty_schema
 from capgame.levels.schema.keys import (
     CheckedBy,
     ConvertedFrom,
@@ -29,6 +39,14 @@ class StrictModel(BaseModel):
     model_config = ConfigDict(extra="forbid", frozen=True)
 
 
+class _MayBeEmpty:
+    """Tells editors about the empty value that `_empty_as` accepts for a list or a mapping."""
+
+    def __get_pydantic_json_schema__(self, core_schema: Any, handler: GetJsonSchemaHandler) -> JsonSchema:
+        shape = handler(core_schema)
+        return or_empty_schema(shape) if "type" in shape else shape  # a `Shorthand` has given its own forms
+
+
 @cache
 def pydantic_model_for(made: type) -> type[StrictModel]:
     """Return the model that validates the file keys of the dataclass `made`."""
@@ -46,10 +64,16 @@ def pydantic_model_for(made: type) -> type[StrictModel]:
                 alias=key.name, validation_alias=names, description=description, examples=examples, **default
             ),
         )
-    schema_extra = partial(_add_former_names, made)
+    schema_extra = partial(_complete_schema, made)
     return create_model(
         wire_name(made), __base__=StrictModel, __cls_kwargs__={"json_schema_extra": schema_extra}, **model_fields
     )
+
+
+def _complete_schema(cls: type, schema: dict[str, Any]) -> None:
+    _add_former_names(cls, schema)
+    if not schema.get("required"):
+        schema.update(or_empty_schema(schema))
 
 
 def _add_former_names(cls: type, schema: dict[str, Any]) -> None:
@@ -71,7 +95,7 @@ def _pydantic_type(annotation: Any) -> Any:
         return Annotated[pydantic_model_for(annotation), build, BeforeValidator(partial(_empty_as, dict))]
     if get_origin(annotation) in (tuple, dict):
         container = get_origin(annotation)[tuple(map(_pydantic_type, get_args(annotation)))]
-        return Annotated[container, BeforeValidator(partial(_empty_as, get_origin(annotation)))]
+        return Annotated[container, BeforeValidator(partial(_empty_as, get_origin(annotation))), _MayBeEmpty()]
     return annotation
 
 

@@ -343,7 +343,7 @@ class ScoreRules:
     stars: Annotated[
         tuple[int, int],
         ConvertedFrom(tuple[Annotated[int, integer_type(SECOND_STAR_MIN, 1000)], ...], check_star_thresholds),
-        SchemaExtras({"minItems": 2, "maxItems": 2, "contains": {"minimum": THIRD_STAR_MIN}}),
+        SchemaExtras({"type": "array", "minItems": 2, "maxItems": 2, "contains": {"minimum": THIRD_STAR_MIN}}),
         FileKey("stars", tr_lazy("reference.the-second-star-s"), takes=tr_lazy("reference.two-scores")),
     ] = (700, 850)
 

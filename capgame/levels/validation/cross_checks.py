@@ -180,15 +180,11 @@ def _check_fog_has_monitor(cluster: YamlMapping) -> Iterator[MarkedProblem]:
 def _check_regions(cluster: YamlNode | None) -> Iterator[MarkedProblem]:
     """Check that region and node names are well formed, unique and not reserved by the cut language."""
     regions = cluster.get("regions") if isinstance(cluster, YamlMapping) else None
+    if regions is not None and regions in ("", {}):  # a key whose items are all commented out has no value
+        advice = tr("loader.write", example="{us: {nodes: n1 n2}}")
+        yield regions.mark, Problem("cluster.regions", "", tr("loader.some-regions"), advice)
     if not isinstance(regions, YamlMapping):
         return
-    if not regions:
-        yield (
-            regions.mark,
-            Problem(
-                "cluster.regions", "", tr("loader.some-regions"), tr("loader.write", example="{us: {nodes: n1 n2}}")
-            ),
-        )
     taken = dict.fromkeys(regions, tr("loader.a-region"))
     for region, mark in regions.key_marks.items():
         yield from _check_name(region, mark, f"cluster.regions.{region}")
