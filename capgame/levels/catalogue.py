@@ -118,6 +118,7 @@ def _find_file(name: str, folders: Sequence[Path]) -> LevelFile:
         files += _puzzle_files(index, folders)
     matches = [file for file in files if name in (file.path.stem, file.full_name)]
     if not matches:
+        reject_other_suffix(name)
         names = dict.fromkeys((*(file.path.stem for file in files), *(file.key for file in files)))
         advice = tr("cli.file-suffix", text=suggest_name(name, names), suffix=LEVEL_SUFFIX)
         if numbered := _main_level_numbered(index, name):
@@ -129,6 +130,21 @@ def _find_file(name: str, folders: Sequence[Path]) -> LevelFile:
     if len(own) > 1:
         raise BadInput(Problem("level", name, tr("packs.in-one-pack"), list_choices(file.full_name for file in own)))
     return matches[0]
+
+
+def reject_other_suffix(name: str) -> None:
+    """Raise BadInput if an unknown name is that of a file, so that a list of ids would be no help."""
+    path = Path(name)
+    is_file = os.path.isfile(name)  # noqa: PTH113 (this one takes any name)
+    has_suffix = path.suffix[1:].isalpha()
+    if not (is_file or has_suffix) or os.path.isfile(name + LEVEL_SUFFIX):  # noqa: PTH113
+        return
+    proper = sanitize(str(path.with_suffix(LEVEL_SUFFIX)))
+    if is_file and not os.path.isfile(proper):  # noqa: PTH113
+        advice = tr("loader.rename-file", name=proper)
+    else:
+        advice = tr("errors.did-you-mean", names=proper)
+    raise BadInput(Problem("level", name, tr("loader.a-path", suffix=LEVEL_SUFFIX), advice))
 
 
 def _puzzle_files(index: LevelIndex, folders: Sequence[Path]) -> list[LevelFile]:

@@ -12,7 +12,7 @@ from capgame.levels.discovery import LEVEL_SUFFIX, PLAYTEST_SUFFIX, SCHEMA_FILE
 from capgame.levels.editing.inherited import COPY_MARK
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
-from capgame.levels.schema.value_types import read_slug, title_from_id
+from capgame.levels.schema.value_types import SLUG_MAX, read_slug, title_from_id
 from capgame.levels.template_files import TEMPLATE_NAME, load_template
 from capgame.levels.yaml.layout import read_layout
 
@@ -24,6 +24,9 @@ def level_id_for_path(path: Path) -> str:
     if not path.name.lower().endswith(LEVEL_SUFFIX) or path.name.lower().endswith(PLAYTEST_SUFFIX):
         advice = tr("loader.example", example="my-level.yaml")
         raise BadInput(Problem("PATH", str(path), tr("loader.a-path", suffix=LEVEL_SUFFIX), advice))
+    if len(path.stem) > SLUG_MAX:
+        expected = tr("loader.a-short-name", most=SLUG_MAX)
+        raise BadInput(Problem("PATH", path.stem, expected, tr("loader.shorten-name", length=len(path.stem))))
     try:
         return read_slug(path.stem)
     except BadInput:

@@ -41,7 +41,7 @@ def test_annotated_fields_are_read_from_their_file_keys() -> None:
             "k.yaml:1:9: litres: "
             + is_not("9", "errors.a-number-between", least=1, most=5)
             + " — "
-            + quote("cli.in-digits"),
+            + quote("loader.at-most", most=5),
         ),
         (
             "boils-in: 1s",

@@ -153,7 +153,8 @@ def _translate_error_detail(
     detail: ErrorDetails, cls: type, tree: YamlMapping, name: str
 ) -> Iterator[tuple[FilePosition, Problem]]:
     """Turn one of pydantic's errors into problems with advice, each with its position in the file."""
-    loc, error_type = tuple(step for step in detail["loc"] if step != PYDANTIC_KEY_MARKER), detail["type"]
+    loc = _without_key_marker(detail["loc"], tree)
+    error_type = detail["type"]
     path = format_key_path(loc)
     if error_type == DIAGNOSTICS_ERROR_TYPE:
         for diagnostic in detail["ctx"]["found"]:
@@ -178,6 +179,15 @@ def _translate_error_detail(
             advice = cluster_advice(tree, node, loc) or noun_advice(tree, node, loc) or _mapping_advice(cls, node, loc)
         problem = Problem(path, _abbreviate_node(node), _expected_container(error_type), advice)
         yield locate_problem(node.mark, problem, name)
+
+
+def _without_key_marker(loc: KeyPath, tree: YamlMapping) -> KeyPath:
+    """Return a path without pydantic's final marker, unless the file has a key of that very name there."""
+    if loc[-1:] != (PYDANTIC_KEY_MARKER,):
+        return loc
+    parent = node_at(tree, loc[:-1])
+    is_written = isinstance(parent, YamlMapping) and PYDANTIC_KEY_MARKER in parent
+    return loc if is_written else loc[:-1]
 
 
 def node_at(tree: YamlNode, loc: KeyPath) -> YamlNode:
@@ -218,7 +228,8 @@ def split_value_advice(key: str, parent: YamlMapping, keys_of_names: Collection[
 def _value_advice(tree: YamlMapping, loc: KeyPath, name: str) -> str:
     """Return advice for an invalid value that takes more to mend than its own reader knows, or ""."""
     if loc == ("id",) and (file := _LEVEL_FILE_NAME.fullmatch(PurePath(name).name)):
-        return tr("loader.write", example=file[1])
+        is_written_so = file[1] == node_at(tree, loc)  # then the file's name is too long as well
+        return "" if is_written_so else tr("loader.write", example=file[1])
     if loc[-2:-1] == ("score",):
         meant = key_for_value(str(loc[-1]), node_at(tree, loc))
         score = node_at(tree, loc[:-1])

@@ -33,7 +33,15 @@ from capgame.levels.schema.suggestions import suggest_word
 from capgame.levels.schema.vocabulary import SWITCH_SPELLINGS
 from capgame.levels.yaml.tree import YamlNode
 from capgame.values.seed import canonical_seed
-from capgame.values.units import MINUTE_US, WHOLE_PPM, format_duration, format_share, parse_duration, parse_share
+from capgame.values.units import (
+    MINUTE_US,
+    WHOLE_PPM,
+    format_duration,
+    format_share,
+    parse_duration,
+    parse_share,
+    parse_whole_number,
+)
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -47,7 +55,7 @@ DURATION_MAX_US = 15 * MINUTE_US
 NODES_MAX = 15
 
 _SLUG = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+)*")
-_COUNT = re.compile(r"[0-9]{1,9}")
+_INTEGER = re.compile(r"-?[0-9]+")
 _DECIMAL = re.compile(r"[0-9]{1,6}(?:\.[0-9]{1,6})?")
 
 
@@ -81,13 +89,22 @@ def declared_names_in(info: ValidationInfo) -> DeclaredNames:
 
 
 def integer_type(low: int, high: int) -> ValueType:
-    def read(text: str) -> int:
-        if not _COUNT.fullmatch(text) or not low <= int(text) <= high:
-            expected = tr("errors.a-number-between", least=low, most=high)
-            raise BadInput(Problem("", text, expected, tr("cli.in-digits")))
-        return int(text)
-
+    read = partial(read_integer, low=low, high=high)
     return scalar_type(read, integer_schema(low, high), tr_lazy("reference.between", low=low, high=high))
+
+
+def read_integer(text: str, low: int, high: int) -> int:
+    """Parse a whole number from `low` to `high`. Raises BadInput."""
+    number = parse_whole_number(text, low, high)
+    if number is not None:
+        return number
+    if not _INTEGER.fullmatch(text):
+        advice = tr("cli.in-digits")
+    elif Decimal(text) > high:
+        advice = tr("loader.at-most", most=high)
+    else:
+        advice = tr("loader.at-least", least=low)
+    raise BadInput(Problem("", text, tr("errors.a-number-between", least=low, most=high), advice))
 
 
 def duration_type(low_us: int, high_us: int) -> ValueType:
@@ -132,7 +149,10 @@ def as_inline_code(word: str) -> str:
 
 
 def read_slug(text: str) -> str:
-    if not _SLUG.fullmatch(text) or len(text) > SLUG_MAX:
+    if len(text) > SLUG_MAX:
+        expected = tr("loader.a-short-name", most=SLUG_MAX)
+        raise BadInput(Problem("", text, expected, tr("loader.shorten-name", length=len(text))))
+    if not _SLUG.fullmatch(text):
         raise BadInput(Problem("", text, tr("loader.a-slug"), tr("loader.slug-advice", example="first-cut")))
     return text
 

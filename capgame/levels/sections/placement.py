@@ -12,10 +12,9 @@ from capgame.levels.placement import MACHINES_MAX, PlacementRules
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector
 from capgame.levels.schema.json_schema import SWITCH_SCHEMA, any_of_schema, integer_schema, object_schema
-from capgame.levels.schema.value_types import declared_names_in
+from capgame.levels.schema.value_types import declared_names_in, read_integer
 from capgame.levels.schema.vocabulary import SWITCH_SPELLINGS
 from capgame.levels.yaml.tree import YamlMapping, YamlNode
-from capgame.values.units import parse_whole_number
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -64,10 +63,7 @@ def _read_limits(node: YamlNode, names: DeclaredNames, notes: DiagnosticCollecto
 
 
 def _read_limit(starting_count: int, text: str) -> int:
-    limit = parse_whole_number(text, 0, MACHINES_MAX)
-    if limit is None:
-        expected = tr("errors.a-number-between", least=0, most=MACHINES_MAX)
-        raise BadInput(Problem("", text, expected, tr("cli.in-digits")))
+    limit = read_integer(text, 0, MACHINES_MAX)
     if limit < starting_count:
         raise BadInput(
             Problem("", text, tr("placement.holds-start"), tr("placement.raise-limit", least=starting_count))

@@ -59,6 +59,7 @@ DEPTH_MAX = 16
 NODES_MAX = 20_000
 CHARACTERS_MAX = FILE_BYTES_MAX  # in all scalars together
 MERGE_KEY = "<<"
+_SURROGATE = re.compile(r"[\ud800-\udfff]")
 _ANCHOR_NAME = re.compile(r"[\w-]+")
 
 # Control characters and YAML's other line breaks, which would make line numbers differ from an editor's.
@@ -85,7 +86,7 @@ def read_yaml(data: bytes, name: str) -> YamlDocument:
 
 def read_events(text: str) -> tuple[str, list[Event]]:
     """Return the text as it is parsed, and the parser's events. Raises BadInput wherever `read_yaml` does."""
-    text = _decode(text.encode(), "level")
+    text = _decode(text.encode("utf-8", "surrogatepass"), "level")
     builder = YamlTreeBuilder(text, "level")
     builder.document()
     return text, builder.events_read
@@ -272,8 +273,20 @@ class YamlTreeBuilder:
             )
 
     def _next_event(self) -> Event:
-        self.events_read.append(next(self._events))
-        return self.events_read[-1]
+        event = next(self._events)
+        if isinstance(event, ScalarEvent) and event.style == '"':
+            event.value = self._join_surrogates(event)
+        self.events_read.append(event)
+        return event
+
+    def _join_surrogates(self, event: ScalarEvent) -> str:
+        """Return a quoted text with each pair of escapes, as JSON writes an emoji, read as one character."""
+        text: str = event.value.encode("utf-16", "surrogatepass").decode("utf-16", "surrogatepass")
+        if half := _SURROGATE.search(text):
+            escape = f"\\u{ord(half[0]):04x}"
+            expected = tr("loader.a-whole-character")
+            self._fail(_start_position(event), "escape", escape, expected, tr("loader.surrogate-advice"))
+        return text
 
     def _parse_events(self, text: str) -> Iterator[Event]:
         """Yield the parser's events, converting any exception to BadInput with a position."""

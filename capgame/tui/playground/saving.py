@@ -18,7 +18,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.discovery import LEVEL_SUFFIX
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
-from capgame.levels.schema.value_types import read_slug
+from capgame.levels.schema.value_types import SLUG_MAX, read_slug
 from capgame.playground.calibration import calibrate_slos
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
 from capgame.playground.comparison import list_candidates
@@ -196,7 +196,7 @@ class SaveForm:
         try:
             read_slug(path.stem)
         except BadInput:
-            return tr("sandbox.bad-id", stem=path.stem)
+            return tr("sandbox.bad-id", stem=path.stem, most=SLUG_MAX)
         try:
             with suppress(FileNotFoundError, NotADirectoryError):
                 path.stat()  # from Python 3.14 on, `exists` hides every error
