@@ -12,7 +12,7 @@ from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.terminal import parse_ink, run_on_terminal
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.catalogue import find_level
+from capgame.levels.catalogue import find_level, reject_other_suffix
 from capgame.levels.discovery import LEVEL_SUFFIX, is_shipped, shipped_ids
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.editions import PIN_SEPARATOR
@@ -58,6 +58,7 @@ def _resolve_file(text: str) -> tuple[Path, Level | None]:
             return Path(text), None
         text = Path(text).stem
     elif text.partition(PIN_SEPARATOR)[0] not in shipped_ids():
+        reject_other_suffix(text)
         advice = tr("cli.file-suffix", text=suggest_name(text, shipped_ids()), suffix=LEVEL_SUFFIX)
         raise BadInput(Problem("LEVEL", text, tr("cli.a-level-or-file"), advice))
     return Path(f"{COPY_PREFIX}{text.replace(PIN_SEPARATOR, '-')}{LEVEL_SUFFIX}"), find_level(text)
