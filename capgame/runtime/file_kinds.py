@@ -57,6 +57,8 @@ REPORT = FileKind(
 )
 ATTACK = FileKind(tr_lazy("outputs.attack"), (re.escape(ATTACK_MARK),))
 SOAK_CASE = FileKind(tr_lazy("outputs.soak-case"), (r"# [^\n]*\n# Judged again: capgame soak ",))
+# A level that is written as JSON has the same first key, and then its id.
+EXPORT = FileKind(tr_lazy("outputs.export"), (r'\{\r?\n "capgame": \d+(?!\d|,\s*"id")',))
 MEASUREMENTS = FileKind(tr_lazy("cli.a-measure-file"), (r'\{"edition": ',))
 NODE_RECORDING = FileKind(tr_lazy("outputs.recording"), (r'\{"format":"capgame-test-\d',))
 # Jepsen's histories begin alike, but their events don't name the node that answered.

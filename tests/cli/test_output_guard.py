@@ -1,6 +1,7 @@
 """No output destroys a user's file, and repeating a command replaces its earlier output."""
 
 import ast
+import json
 import os
 import re
 import shlex
@@ -12,6 +13,7 @@ import capgame as api
 from capgame import cli
 from capgame.cli.app import COMMANDS, load_command
 from capgame.errors import BadInput
+from capgame.records.progress import Progress
 from capgame.runtime.file_kinds import FOLDER
 from tests.support.command import capgame
 
@@ -36,6 +38,7 @@ USERS_FILES = {
     ".edn": JEPSEN_HISTORY,
     ".capreplay": "notes on a capgame replay 1\n",
     ".jsonl": '{"index":0,"time":1,"type":"invoke","process":0,"f":"read","value":null}\n',
+    ".json": json.dumps({"capgame": 1, "id": "a-level"}, indent=1),
     ".xml": '<?xml version="1.0"?>\n<testsuites name="pytest tests"><testsuite name="pytest"/></testsuites>\n',
     ".svg": '<svg xmlns="http://www.w3.org/2000/svg" width="9"><rect width="9"/><text x="1">logo</text></svg>\n',
     ".csv": "name,address\nAda,ada@example.org\n",
@@ -61,6 +64,7 @@ WRITERS = {
     ("week", "--measure"): ("week --weeks 1", "out.jsonl"),
     ("test", "--out"): (NODE_TEST, "out.jsonl"),
     ("test", "--history"): (NODE_TEST, "out.edn out.jsonl"),
+    ("save", "FILE"): ("save export --saves saves", "out.json"),
 }
 FOLDER_WRITERS = {("soak", "--out"): "soak --runs 1", ("test", "--logs"): NODE_TEST, ("site", "DIR"): "site"}
 CASES = [(*option, name) for option, (_, names) in WRITERS.items() for name in names.split()]
@@ -105,6 +109,7 @@ def inputs(tmp_path, monkeypatch):
     Path("in.edn").write_text(JEPSEN_HISTORY, encoding="utf-8")
     api.run("tiny.yaml").save_replay("in.capreplay")
     capgame("new", "node.py")
+    Progress(Path("saves")).choose(theme="capgame-light")
 
 
 def test_every_argument_that_takes_a_path_is_guarded_or_only_read():
@@ -175,6 +180,7 @@ def test_a_history_that_a_glob_puts_after_junit_is_untouched():
         "replay runs --save runs/in.capreplay",
         "report in.edn --model register --out in.edn --replace",
         "rank in.capreplay --roster class.csv --csv class.csv --replace",
+        "save export saves/progress.json --saves saves",
         "run tiny.yaml --moves empty --trace empty",
     ],
 )

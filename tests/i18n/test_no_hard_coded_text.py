@@ -49,6 +49,7 @@ DONE = (
 # Texts with words in them that are no sentences: a move as it is typed, kinds.
 IDS = {
     " esc ",
+    "~/Library/Application Support",
     "<details open>",
     "as a code:",
     "LETTER SMALL",

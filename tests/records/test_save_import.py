@@ -60,7 +60,7 @@ def test_export_does_not_overwrite_an_unrelated_file(tmp_path: Path, capsys: pyt
     replay = tmp_path / "mine.capreplay"
     replay.write_text("capgame replay 1")
     assert run(["save", "export", str(replay), "--saves", str(tmp_path)]) == 2
-    assert quote("cli.export-advice") in QuotableText(capsys.readouterr().err)
+    assert quote("outputs.other-file") in QuotableText(capsys.readouterr().err)
     assert replay.read_text() == "capgame replay 1"
 
 
@@ -161,7 +161,7 @@ def test_importing_an_invalid_file_changes_nothing(
     assert run(["save", "import", str(file), "--saves", str(saves)]) == code
     assert says in QuotableText(capsys.readouterr().err)
     assert not saves.exists()
-    assert run(["save", "export", str(file), "--saves", str(saves)]) == 2
+    assert run(["save", "export", str(tmp_path / "export.json"), "--saves", str(saves)]) == 2
     assert quote("building.nothing-played") in QuotableText(capsys.readouterr().err)
 
 

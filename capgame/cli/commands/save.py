@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import sys
-from pathlib import Path
 
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
@@ -12,13 +11,16 @@ from capgame.cli.output import print_error
 from capgame.errors import BadInput, CapgameError, Problem, sanitize, suggest_name
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.playground.archive import describe_contents, export_archive, import_archive
+from capgame.playground.drafts import DRAFTS_FILE
 from capgame.playground.own_levels import OWN_LEVELS_KEY
 from capgame.records.progress import Progress
 from capgame.records.reset import reset_progress
-from capgame.records.save_file import SAVE_BYTES_MAX, SAVE_FILE_NAME, parse_save
+from capgame.records.save_file import SAVE_BYTES_MAX, SAVE_FILE_NAME
 from capgame.records.tutorial_state import PREFERENCE_SAVE_KEYS
 from capgame.runtime import shell
+from capgame.runtime.file_kinds import EXPORT
 from capgame.runtime.named_files import read_text, write_text
+from capgame.runtime.output_guard import check_output
 from capgame.runtime.saves_folder import find_saves_folders
 
 FILE_ACTIONS = ("export", "import")
@@ -93,27 +95,16 @@ def _confirm_reset(progress: Progress) -> bool:
 
 
 def _export(progress: Progress, file: str) -> None:
+    if file != STDOUT:
+        check_output(file, "save", EXPORT, [progress.folder / SAVE_FILE_NAME, progress.folder / DRAFTS_FILE])
     export = export_archive(progress)
     if file == STDOUT:
         print(export.text, end="")
     else:
-        if not _is_safe_to_overwrite(Path(file)):
-            advice = tr("cli.export-advice")
-            raise BadInput(Problem("save", file, tr("cli.an-export-file"), advice))
         write_text(file, "save", [export.text])
         print(sanitize(export.contents.describe(file)))
     for warning in export.warnings:
         print_error(warning)
-
-
-def _is_safe_to_overwrite(path: Path) -> bool:
-    """Return whether the file is missing, empty or a save. Anything else may be someone's only copy."""
-    try:
-        if not path.is_file() or not path.stat().st_size:
-            return True
-        return path.stat().st_size <= SAVE_BYTES_MAX and parse_save(path.read_bytes()) is not None
-    except OSError:
-        return True  # reported later, when the file is written
 
 
 SAVE_COMMAND = CliCommand(SAVE_ARGUMENTS, SAVE_EXAMPLES, run_save)
