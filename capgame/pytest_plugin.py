@@ -224,8 +224,30 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
     return None
 
 
+@pytest.hookimpl(hookwrapper=True)
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> Generator[None, Any, None]:
+    """Don't ignore named levels. pytest 9 reduces `. build/levels` to `.`, and then skips `build` by its name."""
+    outcome = yield
+    if outcome.excinfo or not outcome.get_result():
+        return
+    named = (path for path, _ in _path_arguments(config) if path.is_relative_to(collection_path))
+    if any(map(_holds_plays, named)):
+        outcome.force_result(False)
+
+
 if int(pytest.__version__.partition(".")[0]) < 7:
-    del pytest_collect_file  # it has no `file_path` yet, and would refuse to start with this hook
+    del pytest_collect_file, pytest_ignore_collect  # it would refuse to start, because their arguments are newer
+
+
+def _holds_plays(path: Path) -> bool:
+    """Return whether the path is a level or a playtest, or a folder with one."""
+    for file in [path, *path.rglob("*.y*ml")]:
+        if file.name.lower().endswith(PLAYTEST):
+            if _recognize(file, named=False) is not Confidence.NO:
+                return True
+        elif file.suffix.lower() == SUFFIX and _is_level(file):
+            return True
+    return False
 
 
 def _is_in_collection_scope(path: Path, parent: pytest.Collector) -> bool:
@@ -255,12 +277,14 @@ def _selections(path: Path, config: pytest.Config) -> list[str]:
 
     `Session.isinitpath` forgets a file that is inside another argument.
     """
-    selections = []
+    return [selection for named, selection in _path_arguments(config) if named == path]
+
+
+def _path_arguments(config: pytest.Config) -> Iterator[tuple[Path, str]]:
+    """Yield each argument as an absolute path, with what follows its `::`."""
     for argument in config.args:
         name, _, selection = argument.partition("::")
-        if Path(os.path.normpath(config.invocation_params.dir / name)) == path:
-            selections.append(selection)
-    return selections
+        yield Path(os.path.normpath(config.invocation_params.dir / name)), selection
 
 
 def _is_level(path: Path) -> bool:

@@ -80,7 +80,7 @@ def test_a_pack_is_collected_once_its_strategy_is_named(tmp_path: Path) -> None:
     (pack / "pack.toml").write_text('title = "Nights"\n')
     (pack / "act-1" / "abd-night.yaml").write_text((CASES / "abd-night.yaml").read_text())
     (tmp_path / "lazy_abd.py").write_text((CASES / "lazy_abd.py").read_text())
-    assert "--capgame-load" in run_pytest(tmp_path, "nights", "--collect-only").stdout
+    assert "--capgame-load" in run_pytest(tmp_path, "nights").stdout
     assert "2 tests collected" in run_pytest(tmp_path, "nights", "--collect-only", "--capgame-load=lazy_abd.py").stdout
     (tmp_path / "pytest.ini").write_text("[pytest]\ncapgame_load = lazy_abd.py\n")
     assert "2 tests collected" in run_pytest(pack, "--collect-only").stdout

@@ -363,6 +363,16 @@ def test_a_level_below_a_named_folder_runs_once(other_project: pytest.Pytester, 
     other_project.runpytest_inprocess(*PLUGIN, *words).assert_outcomes(passed=1, failed=1)
 
 
+def test_a_named_folder_runs_even_inside_one_that_pytest_skips(other_project: pytest.Pytester, drills: Path) -> None:
+    drills.rename(other_project.path / "build")
+    other_project.runpytest_inprocess(*PLUGIN, ".").assert_outcomes(passed=1)
+    other_project.runpytest_inprocess(*PLUGIN, ".", "build/deep").assert_outcomes(passed=1, failed=1)
+
+
+def test_a_level_below_a_named_folder_can_be_ignored(other_project: pytest.Pytester, drills: Path) -> None:
+    other_project.runpytest_inprocess(*PLUGIN, ".", f"--ignore={drills / 'deep'}").assert_outcomes(passed=1)
+
+
 def test_testpaths_names_folders_and_a_plain_run_does_not(other_project: pytest.Pytester, drills: Path) -> None:
     other_project.runpytest_inprocess(*PLUGIN).assert_outcomes(passed=1)
     other_project.makeini(f"[pytest]\ntestpaths = {drills.name} test_theirs.py")
