@@ -19,6 +19,7 @@ from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.moves import Move
+from capgame.nemesis.faults import Fault
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US
@@ -103,18 +104,30 @@ class Simulation:
     def change_level(self, draft: LevelDraft) -> None:
         """Continue on a level that differs in its faults or requests from now on."""
         config = self._choices.config(draft.level)
-        if self._can_extend_to(config):
+        old, new = self.session.level.faults, config.level.faults
+        changed = {index: new[index] for index, fault in enumerate(old) if new[index] != fault}
+        if self._can_extend_to(config) and all(self._can_end_now(*change) for change in changed.items()):
+            self.session.nemesis.shorten(changed)
             self.session.extend(config)
-            run_stepped(self._runner.advance(self.now))  # starts a fault that is due now
+            run_stepped(self._runner.advance(self.now))  # starts or ends a fault that is due now
         else:
             self._run_again(config)
         self._draft = draft
 
-    def _can_extend_to(self, config: RunConfig) -> bool:
-        """Return whether the session can take the change and stay identical to a run that had it from the start."""
-        old, new = self.session.level.faults, config.level.faults
-        if new[: len(old)] != old or self.session.why_not_extendable(config):
+    def _can_end_now(self, index: int, shortened: Fault) -> bool:
+        """Return whether a fault of the session can become `shortened`, as if it had been so from the start."""
+        nemesis = self.session.nemesis
+        fault = nemesis.faults[index]
+        if fault.for_us is not None or fault.takes_message:  # its own end is scheduled, and would count as an event
             return False
+        is_active = any(active.fault is fault for active in nemesis.active)
+        return is_active and shortened == replace(fault, for_us=self.now - fault.at) and self._is_quiet_instant()
+
+    def _can_extend_to(self, config: RunConfig) -> bool:
+        """Return whether the session can take the additions and stay identical to a run that had them all along."""
+        if self.session.why_not_extendable(config):
+            return False
+        old, new = self.session.level.faults, config.level.faults
         if new == old:
             return True
         has_refusals = not all(record.accepted for record in self.session.operator.records)

@@ -282,7 +282,11 @@ class Session:
         for fault in config.level.faults[len(self.level.faults) :]:
             self.nemesis.add(fault)
         is_longer = config.level.duration_us > self.duration
-        self._set_config(config)
+        if is_longer or config.level.faults != self.level.faults:
+            self._set_config(config)
+        else:  # the pages stay, and wording them again takes longer with every fault
+            self.config = config
+            self.level = config.level
         self.operator.extend(config)
         for service, part in zip(self.services, config.parts, strict=True):
             service.level = part.level

@@ -95,6 +95,12 @@ class MachineFaults:
                     clock.jump(-fault.amount("jump"))
         self._recompute_state(fault.word, name)
 
+    def replace_fault(self, old: Fault, new: Fault) -> None:
+        """Let a fault that differs only in its duration take the place of an active one."""
+        for entry in self._active:
+            if entry.fault is old:
+                entry.fault = new
+
     def _target(self, name: str) -> FaultTarget:
         return self.workers[name] if name in self.workers else self.cluster.machines[name]
 

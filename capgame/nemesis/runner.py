@@ -163,6 +163,19 @@ class Nemesis:
         """End a running fault at a future time, as if its script had said so."""
         self._schedule(at, RANK_FAULT_END, self._expire, active)
 
+    def shorten(self, shortened: Mapping[int, Fault]) -> None:
+        """Replace active faults that had no end, by their index in the script, with ones that end now or later."""
+        faults = list(self.faults)
+        for active in self.active:  # in the order in which their starts would have scheduled their ends
+            for index, fault in shortened.items():
+                if active.fault is faults[index]:
+                    assert fault.for_us is not None, "a shortened fault has an end"
+                    self._machine_faults.replace_fault(active.fault, fault)
+                    active.fault = fault
+                    faults[index] = fault
+                    self.end_early(active, fault.at + fault.for_us)
+        self.faults = tuple(faults)
+
     def begin_on_message(self, fault: Fault, release: Callable[[], None]) -> ActiveFault:
         """Start a fault whose message has arrived. If it lasts, its end calls `release`."""
         active = ActiveFault(fault, self.cluster.timeline.now, fault.target)
