@@ -10,6 +10,7 @@ import sys
 import time
 from collections.abc import Callable
 from pathlib import Path
+from statistics import mean
 
 sys.path.insert(0, str(Path(__file__).parents[2]))
 
@@ -27,7 +28,7 @@ score: {uptime: 75%}
 """
 FIRST_VALUE = 10_000  # above those that the background traffic writes
 RATIO_MAX = 15
-ROUNDS = 3
+ROUNDS = 2
 
 Call = Callable[[capgame.Game, int], None]
 
@@ -70,7 +71,10 @@ def measure(call: Call, count: int) -> float:
 
 def compare(call: Call, count: int) -> float:
     """Print the best of several rounds, and return how many times as long ten times the calls take."""
-    rounds = [(measure(call, count), measure(call, 10 * count)) for _ in range(ROUNDS)]
+    rounds = []
+    for _ in range(ROUNDS):
+        short_games = [measure(call, count) for _ in range(10)]  # as long in all, so a busy machine slows both alike
+        rounds.append((mean(short_games), measure(call, 10 * count)))
     few, many = map(min, zip(*rounds, strict=True))
     print(f"{call.__name__}: {count} in {few:.3f} s, {10 * count:,} in {many:.3f} s; ratio {many / few:.1f}")
     return many / few
