@@ -186,4 +186,6 @@ def sanitize(text: str) -> str:
 
 
 def _is_control(character: str) -> bool:
+    if character in "\ufffe\uffff":  # XML forbids them
+        return True
     return character not in "\n\u200c\u200d" and unicodedata.category(character) in {"Cc", "Cf", "Cs", "Co", "Zl", "Zp"}

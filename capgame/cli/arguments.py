@@ -17,7 +17,7 @@ from typing import NoReturn, TypeVar
 from capgame.errors import BadInput, CapgameError, Problem, suggest_name
 from capgame.i18n import tr, tr_lazy
 from capgame.runtime.file_kinds import FileKind
-from capgame.values.units import parse_whole_number
+from capgame.values.units import parse_whole_number, read_integer
 
 T = TypeVar("T")
 
@@ -73,14 +73,9 @@ def select_one_or_all(kind: str, name: str | None, known: Mapping[str, T]) -> di
     return {name: known[name]}
 
 
-def parse_count(flag: str, text: str | None, default: T, maximum: int, advice: str = "") -> int | T:
+def parse_count(flag: str, text: str | None, default: T, maximum: int) -> int | T:
     """Parse a whole number from 1 to `maximum`; return `default` if the option is absent. Raises BadInput."""
-    if text is None:
-        return default
-    number = parse_whole_number(text, 1, maximum)
-    if number is None:
-        raise BadInput(Problem(flag, text, tr("cli.a-count", most=maximum), advice))
-    return number
+    return default if text is None else read_integer(text, 1, maximum, flag)
 
 
 def level_folders(options: argparse.Namespace) -> tuple[Path, ...]:

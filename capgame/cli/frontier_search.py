@@ -63,8 +63,8 @@ def run_search(level: Level, options: argparse.Namespace, *, is_copy: bool = Fal
     Return 70 if a run crashed; the others are still reported. Return 1 if `--write` gives no clean level.
     `is_copy` says that the level has offers which its file lacks.
     """
-    budget = arguments.parse_count("--runs", options.runs, default_runs(level), RUNS_MAX, tr("cli.in-digits"))
-    seed_count = arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, SEEDS_MAX, tr("cli.in-digits"))
+    budget = arguments.parse_count("--runs", options.runs, default_runs(level), RUNS_MAX)
+    seed_count = arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, SEEDS_MAX)
     original = _read_for_writing(level) if options.write else None
     is_preview = not (options.write or options.json or is_copy) and _can_write(level)
     progress = _Progress(level.id, expected_runs(level, budget, seed_count))

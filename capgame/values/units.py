@@ -80,6 +80,20 @@ def parse_whole_number(text: str, low: int, high: int) -> int | None:
     return number if low <= number <= high else None
 
 
+def read_integer(text: str, low: int, high: int, thing: str = "") -> int:
+    """Parse a whole number from `low` to `high`. Raises BadInput, which names `thing` and the limit that was passed."""
+    number = parse_whole_number(text, low, high)
+    if number is not None:
+        return number
+    if not re.fullmatch("-?[0-9]+", text):
+        advice = tr("cli.in-digits")
+    elif Decimal(text) > high:
+        advice = tr("loader.at-most", most=high)
+    else:
+        advice = tr("loader.at-least", least=low)
+    raise BadInput(Problem(thing, text, tr("errors.a-number-between", least=low, most=high), advice))
+
+
 def parse_rate(text: str, thing: str = "rate") -> int:
     """Parse a rate into operations per 1,000 seconds: `20/s` is 20,000 and `0.5/s` is 500."""
     match = _RATE.fullmatch(text.strip())

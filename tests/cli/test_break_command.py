@@ -94,7 +94,8 @@ def test_loaded_strategy_is_attacked_by_default(capsys: pytest.CaptureFixture[st
     ("words", "says"),
     [
         (["--claim", "no-bugs"], "--claim: " + is_not("no-bugs", "cli.a-claim", any="any")),
-        (["--most", "0"], "--most: " + is_not("0", "cli.a-count", most=99)),
+        (["--most", "0"], "--most: " + is_not("0", "errors.a-number-between", least=1, most=99)),
+        (["--most", "100"], quote("loader.at-most", most=99)),
         (["--out", "nowhere/x.yaml"], "--out: " + is_not("nowhere/x.yaml", "cli.a-file-in-folder")),
         (["--out", "x.txt"], is_not("x.txt", "loader.a-path", suffix=".yaml")),
         (["--seed", "MANGOS"], "--seed: " + is_not("MANGOS", "values.seed-length")),

@@ -255,8 +255,8 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
             + " — "
             + quote("errors.choices", names="jepsen-edn…", count=5),
         ),
-        (["--model", "register", "--steps", "many"], "--steps: " + is_not("many", "cli.a-count")),
-        (["--model", "register", "--steps", "0"], "--steps: " + is_not("0", "cli.a-count")),
+        (["--model", "register", "--steps", "many"], "--steps: " + is_not("many", "errors.a-number-between")),
+        (["--model", "register", "--steps", "0"], "--steps: " + is_not("0", "errors.a-number-between")),
         (
             ["--model", "register", "--values", "k"],
             "--values: " + quote("errors.is-not", value="'k'", expected=join_names(("keyed", "plain"), "or")),

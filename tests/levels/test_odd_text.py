@@ -2,6 +2,7 @@
 
 import json
 from pathlib import Path
+from xml.etree import ElementTree
 
 import pytest
 
@@ -12,6 +13,7 @@ from capgame.levels.loader import load_text
 from capgame.levels.template import level_id_for_path
 from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.reader import read_yaml
+from tests.support.command import capgame
 
 LEVEL = """\
 capgame: 1
@@ -50,9 +52,17 @@ def test_escaped_and_written_emoji_give_the_same_level():
 @pytest.mark.parametrize(
     ("text", "half"), [(r"a \ud83c", r"\ud83c"), (r"\udf55\ud83c", r"\udf55"), (r"\ud83c\ud83c\udf55", r"\ud83c")]
 )
-def test_half_of_a_surrogate_pair_is_refused_at_its_line(text, half):
-    problem = only_problem(f'{LEVEL}title: "{text}"\n')
-    assert (problem.value, problem.where) == (half, "level:10:8")
+def test_half_of_a_surrogate_pair_is_replaced_with_a_notice_at_its_line(text, half):
+    document = read_yaml(f'{LEVEL}title: "{text}"\n'.encode(), "level")
+    assert (document.notices[0].value, document.notices[0].where) == (half, "level:10:8")
+    assert "\N{REPLACEMENT CHARACTER}" in document["title"]
+
+
+def test_a_title_with_a_noncharacter_gives_a_well_formed_picture(tmp_path):
+    (tmp_path / "small.yaml").write_text(f'{LEVEL}title: "a \\uffff b"\n', encoding="utf-8")
+    capgame("run", str(tmp_path / "small.yaml"), "--save", str(tmp_path / "a.capreplay"))
+    capgame("report", str(tmp_path / "a.capreplay"), "--out", str(tmp_path / "a.svg"))
+    assert "a ? b" in "".join(ElementTree.parse(tmp_path / "a.svg").getroot().itertext())
 
 
 @pytest.mark.parametrize(

@@ -109,9 +109,9 @@ def _build_puzzle(options: argparse.Namespace, level: Level, loaded: Sequence[st
 def _build_search(options: argparse.Namespace, puzzle: Puzzle, spec: PuzzleSpec | None) -> AttackSearch:
     """Configure the search. Without `--most`, its heuristic guesses may have any price."""
     par = (spec.par or spec.holds) if spec is not None else 0
-    max_price = arguments.parse_count("--most", options.most, par or DEFAULT_MAX_PRICE, PRICE_MAX, tr("cli.in-digits"))
-    runs = arguments.parse_count("--runs", options.runs, DEFAULT_RUNS, MAX_RUNS, tr("cli.in-digits"))
-    start_position = arguments.parse_count("--from", getattr(options, "from"), 0, MAX_RUNS, tr("cli.in-digits"))
+    max_price = arguments.parse_count("--most", options.most, par or DEFAULT_MAX_PRICE, PRICE_MAX)
+    runs = arguments.parse_count("--runs", options.runs, DEFAULT_RUNS, MAX_RUNS)
+    start_position = arguments.parse_count("--from", getattr(options, "from"), 0, MAX_RUNS)
     return AttackSearch(
         puzzle,
         max_price,

@@ -41,7 +41,7 @@ from capgame.soak.runner import (
 )
 from capgame.strategies import STRATEGIES
 from capgame.values.seed import canonical_seed
-from capgame.values.units import SECOND_US, parse_whole_number
+from capgame.values.units import SECOND_US, read_integer
 
 MAX_COUNT = 1_000_000_000
 DEFAULT_SECONDS = 1_000
@@ -146,13 +146,7 @@ def _build_plan(options: argparse.Namespace, loads: tuple[str, ...]) -> SoakPlan
 
 
 def _parse_integer(text: str | None, name: str, default: int, *, low: int = 1, high: int = MAX_COUNT) -> int:
-    if text is None:
-        return default
-    number = parse_whole_number(text, low, high)
-    if number is None:
-        expected = tr("errors.a-number-between", least=low, most=f"{high:,}")
-        raise BadInput(Problem(name, text, expected, tr("cli.in-digits")))
-    return number
+    return default if text is None else read_integer(text, low, high, name)
 
 
 def _on_progress(

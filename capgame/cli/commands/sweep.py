@@ -198,7 +198,7 @@ def _repeat_command(point: SweepPoint, options: argparse.Namespace) -> str:
 
 
 def _seed_count(options: argparse.Namespace) -> int:
-    return arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, PRONOUNCEABLE_SEED_COUNT, tr("cli.in-digits"))
+    return arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, PRONOUNCEABLE_SEED_COUNT)
 
 
 def _print_summary(results: Sequence[SweepResult], names: Sequence[str]) -> None:

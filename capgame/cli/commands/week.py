@@ -23,7 +23,6 @@ from capgame.i18n import join_sentences, punctuate, tr, tr_lazy
 from capgame.render.text import hanging_indent
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_text, write_text
-from capgame.values.units import parse_whole_number
 from capgame.week import Week, WeekRecord, day_name
 from capgame.week.rival import WeekStanding
 
@@ -112,10 +111,7 @@ def _play_with_policy(name: str, options: argparse.Namespace) -> int:
 
 def _measure(options: argparse.Namespace) -> int:
     """Run the balance measurements. Each is saved as a line of JSON, so an interrupted run can resume."""
-    count = DEFAULT_WEEKS if options.weeks is None else parse_whole_number(options.weeks, 1, MAX_WEEKS)
-    if count is None:
-        expected = tr("errors.a-number-between", least=1, most=MAX_WEEKS)
-        raise BadInput(Problem("--weeks", options.weeks, expected, tr("cli.in-digits")))
+    count = arguments.parse_count("--weeks", options.weeks, DEFAULT_WEEKS, MAX_WEEKS)
     tasks = weeks.measurement_tasks(count)
     path = options.measure
     rows = _read_measurements(path)

@@ -40,7 +40,7 @@ from capgame.values.units import (
     format_share,
     parse_duration,
     parse_share,
-    parse_whole_number,
+    read_integer,
 )
 
 if TYPE_CHECKING:
@@ -55,7 +55,6 @@ DURATION_MAX_US = 15 * MINUTE_US
 NODES_MAX = 15
 
 _SLUG = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+)*")
-_INTEGER = re.compile(r"-?[0-9]+")
 _DECIMAL = re.compile(r"[0-9]{1,6}(?:\.[0-9]{1,6})?")
 
 
@@ -91,20 +90,6 @@ def declared_names_in(info: ValidationInfo) -> DeclaredNames:
 def integer_type(low: int, high: int) -> ValueType:
     read = partial(read_integer, low=low, high=high)
     return scalar_type(read, integer_schema(low, high), tr_lazy("reference.between", low=low, high=high))
-
-
-def read_integer(text: str, low: int, high: int) -> int:
-    """Parse a whole number from `low` to `high`. Raises BadInput."""
-    number = parse_whole_number(text, low, high)
-    if number is not None:
-        return number
-    if not _INTEGER.fullmatch(text):
-        advice = tr("cli.in-digits")
-    elif Decimal(text) > high:
-        advice = tr("loader.at-most", most=high)
-    else:
-        advice = tr("loader.at-least", least=low)
-    raise BadInput(Problem("", text, tr("errors.a-number-between", least=low, most=high), advice))
 
 
 def duration_type(low_us: int, high_us: int) -> ValueType:

@@ -12,9 +12,10 @@ from capgame.levels.placement import MACHINES_MAX, PlacementRules
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector
 from capgame.levels.schema.json_schema import SWITCH_SCHEMA, any_of_schema, integer_schema, object_schema
-from capgame.levels.schema.value_types import declared_names_in, read_integer
+from capgame.levels.schema.value_types import declared_names_in
 from capgame.levels.schema.vocabulary import SWITCH_SPELLINGS
 from capgame.levels.yaml.tree import YamlMapping, YamlNode
+from capgame.values.units import read_integer
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo

@@ -280,13 +280,18 @@ class YamlTreeBuilder:
         return event
 
     def _join_surrogates(self, event: ScalarEvent) -> str:
-        """Return a quoted text with each pair of escapes, as JSON writes an emoji, read as one character."""
+        """Return a quoted text with each pair of escapes, as JSON writes an emoji, read as one character.
+
+        Half of a pair gets a notice, and becomes the replacement character.
+        """
         text: str = event.value.encode("utf-16", "surrogatepass").decode("utf-16", "surrogatepass")
-        if half := _SURROGATE.search(text):
-            escape = f"\\u{ord(half[0]):04x}"
+        for half in _SURROGATE.findall(text):
+            where = format_position(self._name, _start_position(event))
             expected = tr("loader.a-whole-character")
-            self._fail(_start_position(event), "escape", escape, expected, tr("loader.surrogate-advice"))
-        return text
+            self._notices.append(
+                Notice("escape", f"\\u{ord(half):04x}", expected, tr("loader.surrogate-advice"), where)
+            )
+        return _SURROGATE.sub("\N{REPLACEMENT CHARACTER}", text)
 
     def _parse_events(self, text: str) -> Iterator[Event]:
         """Yield the parser's events, converting any exception to BadInput with a position."""
