@@ -137,7 +137,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
             quote("errors.is-not-at-all", expected=quote("cli.with", other="--challenge")),
         ),
         ("--bin sh --node-cont 3", quote("errors.did-you-mean", names="--node-count…")),
-        ("--bin sh --history nowhere/h.edn", quote("errors.a-writable-file")),
+        ("--bin sh --history nowhere/h.edn", quote("cli.a-file-in-folder")),
         ("-w echo", quote("nodes.bin-wanted")),
         ("--bin ./nothing", quote("nodes.bin-missing")),
         ("--bin .", quote("nodes.bin-folder")),
@@ -146,7 +146,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
         ("--bin dos.py", quote("nodes.bin-crlf")),
         ("--bin bare.py", quote("nodes.bin-no-shebang", interpreter="python3")),
         ("--bin bare", quote("nodes.bin-format")),
-        ("--bin bare --out ./bare", quote("nodes.out-is-input")),
+        ("--bin bare --out ./bare", quote("outputs.not-an-input")),
         ("--look bare.py", quote("errors.is-not", expected=quote("nodes.recording-expected"))),
     ],
 )
