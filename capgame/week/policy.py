@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from capgame.errors import BadInput, Problem
-from capgame.i18n import join_names, tr
+from capgame.i18n import ENGLISH, join_names, tr, using_language
 from capgame.runtime import gc
 from capgame.runtime.policy_code import call_policy_code
 from capgame.values.units import SECOND_US
@@ -46,6 +46,7 @@ def load_policy(name: str) -> WeekPolicy:
 
 
 @gc.gc_paused()
+@using_language(ENGLISH)  # a policy looks for words in the pages, and must play alike in every language
 def play_week(week: Week, policy: WeekPolicy, *, improves: bool = True) -> Week:
     """Play the week to its end, skipping mornings unless `improves`. Raises BadInput if the policy fails."""
     while not week.over:

@@ -8,6 +8,7 @@ import pytest
 
 from capgame import week as weeks
 from capgame.cli.app import run
+from capgame.i18n import using_language
 from capgame.records import daily
 from capgame.reruns.forking import run_on_copy
 from capgame.week import Desk, Week, load_policy, play_week
@@ -30,6 +31,13 @@ def test_trial_leaves_the_week_unchanged_with_or_without_fork(monkeypatch):
 @pytest.mark.soak
 def test_searching_policy_wins_a_week_that_simple_policies_lose():
     assert [play_week(Week("VIJE7"), load_policy(name)).won for name in weeks.SHIPPED_POLICIES] == [False, False, True]
+
+
+@pytest.mark.slow
+def test_a_policy_plays_alike_in_chinese():
+    english = play_week(Week("KIWI"), load_policy("serve"))
+    with using_language("zh_CN"):
+        assert play_week(Week("KIWI"), load_policy("serve")).digest == english.digest
 
 
 def test_a_policy_finds_the_slow_region_in_the_page(monkeypatch):
