@@ -6,8 +6,8 @@ What is collected:
 1. `*.playtest.yaml` and `.yml`, everywhere, if it is recognizably capgame's: other tools use the same suffix.
 2. The plays inside a level (a `.yaml` with the key `capgame: 1`), if the file or a folder above it is named on the
    command line or in `testpaths`. Also if it is in the working directory (where `capgame new` writes it), in a pack, or
-   in a folder listed in the ini option `capgame_levels` (by default `levels`, relative to the root directory). Other
-   YAML files are not opened.
+   in a folder listed in the ini option `capgame_levels` (by default `levels`, relative to the root directory). A level
+   that is named `.yml` fails if it was asked for. Other YAML files are not opened.
 
 A collection error would abort the whole run, so there is none. A file that cannot be read or is another tool's is
 skipped in silence. A level that cannot be loaded becomes a failing test, and so does a playtest that is probably ours;
@@ -67,7 +67,8 @@ BYTE_ORDER_MARK = re.compile(rb"\A(\xef\xbb\xbf|\xff\xfe|\xfe\xff)")
 A_LEVEL = re.compile(r"""^["']?capgame["']? *: *["']?\d+["']?\s*(#.*)?$""", re.MULTILINE)
 # An indented level, or one in braces as in JSON, is known by its keys. Another tool may list `capgame: 1` as a version.
 NESTED_LEVEL_KEYS = tuple(
-    re.compile(rf"""(?:^|[{{,]) *["']?{key}["']? *:""", re.MULTILINE) for key in ("capgame", "cluster", "regions")
+    re.compile(rf"""(?:^|[{{,]) *["']?{key}["']? *:{value}""", re.MULTILINE)
+    for key, value in (("capgame", r""" *["']?\d+["']? *(?:[,}#]|\r?$)"""), ("cluster", ""), ("regions", ""))
 )
 LEVEL_KEY_PATTERN = re.compile(r"""(?:^|[{,]) *["']?level["']? *:\s*["']?(?P<name>[^\n"'#,}]*)""", re.MULTILINE)
 PLAYS_KEY_PATTERN = re.compile(r"""(?:^|[{,]) *["']?plays?["']? *:""", re.MULTILINE)
@@ -228,15 +229,25 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> Generator[None, Any, None]:
     """Don't ignore named levels. pytest 9 reduces `. build/levels` to `.`, and then skips `build` by its name."""
     outcome = yield
-    if outcome.excinfo or not outcome.get_result():
+    if outcome.excinfo:
         return
-    named = (path for path, _ in _path_arguments(config) if path.is_relative_to(collection_path))
-    if any(map(_holds_plays, named)):
+    named = [path for path, _ in _path_arguments(config)]
+    leading_to = [path for path in named if path.is_relative_to(collection_path)]
+    reopened = config.stash.setdefault(REOPENED_FOLDERS, set[Path]())
+    if outcome.get_result() and any(map(_holds_plays, leading_to)):
         outcome.force_result(False)
+        if collection_path not in named:
+            reopened.add(collection_path)
+    elif collection_path.parent in reopened:  # everything else in such a folder stays ignored
+        outcome.force_result(not leading_to)
+        if leading_to and collection_path not in named:
+            reopened.add(collection_path)
 
 
 if int(pytest.__version__.partition(".")[0]) < 7:
     del pytest_collect_file, pytest_ignore_collect  # it would refuse to start, because their arguments are newer
+else:
+    REOPENED_FOLDERS = pytest.StashKey[set[Path]]()  # ignored folders that are entered only on the way to named levels
 
 
 def _holds_plays(path: Path) -> bool:

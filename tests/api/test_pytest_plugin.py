@@ -369,6 +369,18 @@ def test_a_named_folder_runs_even_inside_one_that_pytest_skips(other_project: py
     other_project.runpytest_inprocess(*PLUGIN, ".", "build/deep").assert_outcomes(passed=1, failed=1)
 
 
+def test_the_rest_of_a_skipped_folder_stays_skipped(other_project: pytest.Pytester, drills: Path) -> None:
+    drills.rename(other_project.path / "build")
+    (other_project.path / "build/test_stale.py").write_text("import gone")
+    other_project.runpytest_inprocess(*PLUGIN, ".", "build/deep").assert_outcomes(passed=1, failed=1)
+
+
+def test_another_tools_yaml_with_a_service_named_capgame_is_no_level(other_project: pytest.Pytester) -> None:
+    text = "services:\n  capgame:\n    image: x\ndeploy:\n  cluster: prod\n  regions: [eu]\n"
+    (other_project.path / "deploy.yml").write_text(text)
+    other_project.runpytest_inprocess(*PLUGIN, ".").assert_outcomes(passed=1)
+
+
 def test_a_level_below_a_named_folder_can_be_ignored(other_project: pytest.Pytester, drills: Path) -> None:
     other_project.runpytest_inprocess(*PLUGIN, ".", f"--ignore={drills / 'deep'}").assert_outcomes(passed=1)
 
