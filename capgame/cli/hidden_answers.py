@@ -26,7 +26,7 @@ def check_answer_flags(options: argparse.Namespace, *, shares_level: bool, advic
 
 
 def level_to_share(level: Level, options: argparse.Namespace) -> Level:
-    """Return the level as a replay, a code or a report is to hold it. Say so if a flag has nothing to act on."""
+    """Return the level as a replay, a code or a report is to hold it. For a shipped level a flag gets a note."""
     if level.shipped:
         if options.include_answers or options.hide_answers:
             print_error(tr("answers.shipped", level=level.id))

@@ -17,6 +17,7 @@ from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FaultKind
 from capgame.playground.codes import decode_playground, encode_playground
 from capgame.playground.state import PlaygroundState
+from capgame.puzzles.attempt import check_scored
 from capgame.puzzles.defence import build_defence_level
 from capgame.records.share_code import decode_run, encode_run
 from capgame.records.verification import verify
@@ -151,6 +152,14 @@ def test_an_attack_on_somebodys_own_puzzle_is_shared_without_its_comments():
     puzzle = load_text(f"# secret\n{find_level('confirmed').source}".replace("id: confirmed", "id: mine"))
     attacked = build_defence_level(puzzle, [Fault(1_000_000, FaultKind.CRASH, "n1", 1_000_000)])
     assert spoilers_shared(encode_run(run_level(attacked).result, attacked)) == []
+
+
+def test_a_puzzle_is_shared_without_its_scripts_and_can_still_be_scored():
+    puzzle = load_text(find_level("confirmed").source.replace("id: confirmed", "id: mine"))
+    received = load_text(without_answers(puzzle).source)
+    assert puzzle.chair.script
+    assert received.chair == replace(puzzle.chair, script=(), obvious=(), remedy="")
+    check_scored(received)
 
 
 def test_a_site_publishes_a_level_with_its_plays_but_without_its_comments(tmp_path, monkeypatch):
