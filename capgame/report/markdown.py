@@ -10,7 +10,7 @@ from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
 from capgame.report.trade_off import comparison_lines, comparison_text
-from capgame.runtime.file_kinds import MARKDOWN_MARK
+from capgame.runtime.file_kinds import with_markdown_mark
 from capgame.values.units import format_clock
 from capgame.views.debrief.meters import final_meters
 from capgame.views.debrief.notes import describe_first_case, describe_hidden_costs
@@ -41,9 +41,8 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
         [_heading("pages.timeline"), "", *_timeline_table(captured)],
         [_heading("pages.causes"), "", *_cause_lines(captured)],
         *_closing_parts(captured, file_name or f"{overview.default_file_stem(result)}.md", site),
-        [MARKDOWN_MARK],
     )
-    return "\n\n".join("\n".join(part) for part in parts if any(part)) + "\n"
+    return with_markdown_mark("\n\n".join("\n".join(part) for part in parts if any(part)) + "\n")
 
 
 def escape_markdown(text: str) -> str:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
+import zlib
 from dataclasses import dataclass
 
 from capgame.i18n import tr_lazy
 
 RANKING_GENERATOR = "capgame rank"  # in a page's generator tag, which is the same in every language
-MARKDOWN_MARK = "<!-- generator: capgame -->"  # the last line of a report
 ATTACK_MARK = "# capgame break wrote this file, and may replace it unless you remove this line."
 
 
@@ -16,9 +16,23 @@ ATTACK_MARK = "# capgame break wrote this file, and may replace it unless you re
 class FileKind:
     name: str  # with its article: "a replay"
     patterns: tuple[str, ...] = ()  # regular expressions, one of which matches from the start of such a file
+    may_be_marked: bool = False  # it may also be a text from `with_markdown_mark`
 
     def matches(self, text: str) -> bool:
+        if self.may_be_marked and _is_unedited_markdown(text):
+            return True
         return any(re.match(pattern, text, re.DOTALL) for pattern in self.patterns)
+
+
+def with_markdown_mark(text: str) -> str:
+    """Return the text with a last line that holds its checksum. People write into a report, and it is then theirs."""
+    return f"{text}\n<!-- generator: capgame, checksum {zlib.crc32(text.encode()):08x} -->\n"
+
+
+def _is_unedited_markdown(text: str) -> bool:
+    text = text.replace("\r\n", "\n")
+    report, _, _ = text.rpartition("\n<!-- generator: capgame")
+    return with_markdown_mark(report) == text
 
 
 _SVG_TAG = r'<svg xmlns="http://www\.w3\.org/2000/svg" [^>]*'
@@ -50,23 +64,23 @@ REPORT = FileKind(
     (
         r'<!doctype html>\s*<html[^\n]*"generator" content="capgame"',
         _SVG_TAG + r">\s*<rect [^>]*>\s*<text [^>]*>capgame</text>",
-        rf".*\n{MARKDOWN_MARK}\s*\Z",
         # Unlike a recording of a real terminal, the header has no timestamp, and the first event clears the screen.
         r'\{"version": 2, "width": \d+, "height": \d+, "title": "[^\n]*"\}\s*\[0\.0, "o", "\\u001b\[2J',
     ),
+    may_be_marked=True,
 )
 ATTACK = FileKind(tr_lazy("outputs.attack"), (re.escape(ATTACK_MARK),))
 SOAK_CASE = FileKind(tr_lazy("outputs.soak-case"), (r"# [^\n]*\n# Judged again: capgame soak ",))
 # A level that is written as JSON has the same first key, and then its id.
 EXPORT = FileKind(tr_lazy("outputs.export"), (r'\{\r?\n "capgame": \d+(?!\d|,\s*"id")',))
-MEASUREMENTS = FileKind(tr_lazy("cli.a-measure-file"), (r'\{"edition": ',))
+MEASUREMENTS = FileKind(tr_lazy("outputs.measurements"), (r'\{"edition": ',))
 NODE_RECORDING = FileKind(tr_lazy("outputs.recording"), (r'\{"format":"capgame-test-\d',))
-# Jepsen's histories begin alike, but their events don't name the node that answered.
+# Jepsen's histories begin alike, but their times are not whole microseconds, and few name the node that answered.
 NODE_HISTORY = FileKind(
     tr_lazy("outputs.node-history"),
     (
-        r'\{:index 0, :time \d+, :type :.*?, :node "[^"\n]*"(, :error :[\w-]+)?\}\r?\n',
-        r'\{"index":0,"time":\d+,"type":.*?,"node":"[^"\n]*"(,"error":"[\w-]+")?\}\r?\n',
+        r'\{:index 0, :time \d*000, :type :.*?:time \d*000, :type :[^\n]*, :node "[^"\n]*"(, :error :[\w-]+)?\}\r?\n',
+        r'\{"index":0,"time":\d*000,"type":.*?"time":\d*000,"type":[^\n]*,"node":"[^"\n]*"(,"error":"[\w-]+")?\}\r?\n',
     ),
 )
 NODE_LOG = FileKind(tr_lazy("outputs.node-log"))

@@ -17,12 +17,13 @@ from __future__ import annotations
 import codecs
 import errno
 import os
+import re
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import TypeAlias, TypeVar
+from typing import BinaryIO, TypeAlias, TypeVar
 
 from capgame.i18n import tr
 
@@ -41,6 +42,7 @@ LOCK_TIMEOUT_S, LOCK_POLL_S = (
 _LOCK_HELD = {errno.EAGAIN, errno.EACCES, errno.EDEADLK}
 _MAX_NAME_LENGTH = 60  # characters kept in a sibling's name; file systems allow 255 bytes
 STREAM_PREFIXES = ("/dev/std", "/dev/fd/", "/proc/")  # these name files that are already open
+_STANDARD_DESCRIPTORS = {"/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
 
 
 def retry_on_windows(action: Callable[[], T]) -> T:
@@ -56,7 +58,7 @@ def retry_on_windows(action: Callable[[], T]) -> T:
 def write_atomically(path: Path, text: Text) -> None:
     """Replace the file's content, or leave it unchanged and raise OSError."""
     if _must_write_in_place(path):
-        with path.open("wb") as file:
+        with _open_in_place(path) as file:
             file.writelines(_encode(text))
         return
     with locked(path) as write:
@@ -134,6 +136,17 @@ def _must_write_in_place(path: Path) -> bool:
     if path.is_file() and not str(path).startswith(STREAM_PREFIXES):
         return not os.access(resolve_link(path).parent, os.W_OK)
     return path.exists()
+
+
+def _open_in_place(path: Path) -> BinaryIO:
+    """Opening `/dev/stdout` anew would empty the file that it is redirected to, so write to the descriptor itself."""
+    descriptor = _STANDARD_DESCRIPTORS.get(str(path))
+    if numbered := re.fullmatch(r"/(?:dev|proc/self)/fd/(\d{1,9})", str(path)):
+        descriptor = int(numbered[1])
+    if descriptor is None:
+        return path.open("wb")
+    sys.stdout.flush()  # what was printed comes first
+    return os.fdopen(os.dup(descriptor), "wb")
 
 
 def _survives_rename(path: Path) -> bool:

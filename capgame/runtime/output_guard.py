@@ -15,7 +15,7 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.runtime import shell
 from capgame.runtime.file_kinds import FOLDER, FileKind
-from capgame.runtime.files import STREAM_PREFIXES, encoding_of
+from capgame.runtime.files import STREAM_PREFIXES, encoding_of, resolve_link
 
 RECOGNIZED_BYTES = 1_000_000  # how much of an existing file is read to tell its kind
 STDIN_DESCRIPTOR = 0
@@ -40,10 +40,15 @@ def check_output(path: str, argument: str, kind: FileKind, inputs: Iterable[File
         return
     if any(_is_same_file(path, source) for source in (*inputs, STDIN_DESCRIPTOR)):
         raise BadInput(Problem(argument, path, tr("outputs.not-an-input"), tr("cli.another-name")))
-    start = _read_start(path, argument)
-    if start and not kind.matches(start):
+    if holds_other_kind(path, argument, kind):
         expected = tr("outputs.new-or", kind=kind.name)
         raise BadInput(Problem(argument, path, expected, advice or tr("outputs.other-file")))
+
+
+def holds_other_kind(path: str, argument: str, kind: FileKind) -> bool:
+    """Return whether there is a file that is neither empty nor of this kind. Raises BadInput if it is unreadable."""
+    start = _read_start(path, argument) if os.path.isfile(path) else ""
+    return bool(start) and not kind.matches(start)
 
 
 def is_stream(path: str) -> bool:
@@ -58,14 +63,20 @@ def _check_folder(path: str, argument: str) -> None:
 
 
 def _check_writable(path: str, argument: str) -> None:
-    folder = Path(path).parent
     if missing := [str(parent) for parent in reversed(Path(path).parents) if not os.path.isdir(parent)]:
         advice = shell.join(["mkdir", *map(shell.as_operand, missing)])
         raise BadInput(Problem(argument, path, tr("cli.a-file-in-folder"), advice))
     if os.path.isdir(path):
         raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), os.strerror(errno.EISDIR)))
-    if not os.access(path if os.path.exists(path) else folder, os.W_OK):
-        raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), os.strerror(errno.EACCES)))
+    try:
+        os.stat(path)
+        changed = Path(path)
+    except FileNotFoundError:
+        changed = resolve_link(Path(path)).parent  # the path may be a link to a file that doesn't exist yet
+    except OSError as error:  # such as a name that is too long
+        raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), error.strerror or "")) from None
+    if not os.access(changed, os.W_OK):
+        raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), tr("outputs.not-writable", path=changed)))
 
 
 def _is_same_file(path: str, other: FileName | int) -> bool:

@@ -5,17 +5,23 @@ import json
 import os
 import re
 import shlex
+import sys
+from argparse import Namespace
 from pathlib import Path
+from types import SimpleNamespace
+from unittest import mock
 
 import pytest
 
 import capgame as api
 from capgame import cli
 from capgame.cli.app import COMMANDS, load_command
+from capgame.cli.commands import soak
 from capgame.errors import BadInput
 from capgame.records.progress import Progress
 from capgame.runtime.file_kinds import FOLDER
 from tests.support.command import capgame
+from tests.support.quotes import is_not
 
 LEVEL = """\
 capgame: 1
@@ -29,7 +35,7 @@ score: {uptime: 50%}
 """
 JEPSEN_HISTORY = """\
 {:index 0, :time 10, :type :invoke, :process 0, :f :write, :value 1}
-{:index 1, :time 20, :type :ok, :process 0, :f :write, :value 1}
+{:index 1, :time 20, :type :ok, :process 0, :f :write, :value 1, :node "n1"}
 {:index 2, :time 30, :type :invoke, :process 0, :f :read, :value nil}
 {:index 3, :time 40, :type :ok, :process 0, :f :read, :value 1}
 """
@@ -181,6 +187,7 @@ def test_a_history_that_a_glob_puts_after_junit_is_untouched():
         "report in.edn --model register --out in.edn --replace",
         "rank in.capreplay --roster class.csv --csv class.csv --replace",
         "save export saves/progress.json --saves saves",
+        "rank runs --html runs/in.capreplay --replace",
         "run tiny.yaml --moves empty --trace empty",
     ],
 )
@@ -196,6 +203,23 @@ def test_an_input_is_never_replaced(line):
     assert "input" in completed.stderr
 
 
+@pytest.mark.parametrize("edit", ["My notes\n{}", "{}My notes\n"])
+def test_a_markdown_report_that_was_edited_is_the_users(edit):
+    run_writer("report", "--out", "out.md")
+    edited = edit.format(Path("out.md").read_text("utf-8"))
+    Path("out.md").write_text(edited, encoding="utf-8")
+    assert run_writer("report", "--out", "out.md").returncode == 2
+    assert Path("out.md").read_text("utf-8") == edited
+
+
+def test_a_soak_gives_its_case_another_name_if_a_users_file_has_that_one():
+    failure = SimpleNamespace(case=SimpleNamespace(id="tiny"), crashes_only=False)
+    with mock.patch.object(soak, "case_file_text", return_value="# lost-write\n# Judged again: capgame soak --case\n"):
+        options = Namespace(out=None, load=[], crashes=False)
+        assert [soak._save_case(failure, options).file for _ in range(2)] == ["tiny-2.yaml"] * 2
+    assert Path("tiny.yaml").read_text("utf-8") == LEVEL
+
+
 def test_two_outputs_cannot_share_a_file():
     completed = capgame("run", "tiny.yaml", "--history", "out.jsonl", "--trace", "./out.jsonl")
     assert (completed.returncode, Path("out.jsonl").exists()) == (2, False)
@@ -205,6 +229,35 @@ def test_an_empty_file_and_a_device_are_written():
     Path("made-by-mktemp").touch()
     assert capgame("run", "tiny.yaml", "--save", "made-by-mktemp", "--trace", os.devnull).returncode == 0
     assert capgame("replay", "made-by-mktemp").returncode == 0
+
+
+@pytest.mark.parametrize("flags", [[], ["--replace"]])
+def test_a_ranking_in_the_ranked_folder_is_no_submission(flags):
+    Path("runs").mkdir()
+    Path("in.capreplay").rename("runs/in.capreplay")
+    line = ["rank", "runs", "--csv", "runs/all.csv", "--html", "runs/all.html", "--jobs", "1", *flags]
+    assert [capgame(*line).returncode for _ in range(2)] == [0, 0]
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="it has no /dev/stdout")
+def test_writing_to_standard_output_keeps_the_file_that_it_is_appended_to():
+    Path("log").write_text("earlier\n", encoding="utf-8")
+    with Path("log").open("a", encoding="utf-8") as log:
+        assert capgame("run", "tiny.yaml", "--save", f"/dev/fd/{log.fileno()}").returncode == 0
+    assert Path("log").read_text("utf-8").startswith("earlier\ncapgame replay 1\n")
+
+
+@pytest.mark.parametrize("name", ["dangling.edn", "x" * 300 + ".edn"], ids=["dangling link", "long name"])
+def test_a_path_that_cannot_be_created_is_refused_before_any_work(name):
+    Path("dangling.edn").symlink_to("absent/out.edn")
+    completed = run_writer("test", "--history", name)
+    assert (completed.returncode, completed.stdout, Path("store").exists()) == (254, "", False)
+
+
+def test_a_recording_must_be_a_file_because_it_is_read_back():
+    completed = run_writer("test", "--out", os.devnull)
+    assert (completed.returncode, completed.stdout) == (254, "")
+    assert is_not(os.devnull, "errors.a-file") in completed.stderr
 
 
 def test_replace_overwrites_a_file_of_another_kind():

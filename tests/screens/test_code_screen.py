@@ -61,5 +61,5 @@ async def test_escapes_in_a_verdict_are_not_drawn(tmp_path):
 def test_only_somebody_elses_run_is_unassisted_on_their_word():
     own = own_code_view(idle_result(), FIRST_CUT, "", went_back=False)
     assert quote("shared.unassisted") in [text for _, text in own.facts]
-    assert quote("verdict.in-one-go") in [text for _, text in result_facts(idle_result(), FIRST_CUT, False)]
+    assert quote("verdict.in-one-go") in [text for _, text in result_facts(idle_result(), False)]
     assert "#correctness" in own.line

@@ -22,6 +22,7 @@ from capgame.report.ranking_page import ranking_charts, ranking_page
 from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_bytes, write_text
+from capgame.runtime.output_guard import check_output
 from capgame.submissions.copies import is_handed_in
 from capgame.submissions.decoding import Decoder, check_encoding
 from capgame.submissions.ranking import (
@@ -79,6 +80,7 @@ def run_rank(options: argparse.Namespace) -> int:
     if class_list:
         decoder = replace(decoder, known_words=class_list.words)
     recordings = load_class_recordings(options.file_or_dir_or_code, skip, decoder)
+    _protect_submissions(options, recordings)
     roster = _match_roster(class_list, recordings, options) if class_list else None
     for doubt in dict.fromkeys(run.doubt for run in recordings if run.doubt):
         print_error(sanitize(doubt))
@@ -92,6 +94,14 @@ def run_rank(options: argparse.Namespace) -> int:
         print_error(str(error))
         return error.exit_code
     return exit_code
+
+
+def _protect_submissions(options: argparse.Namespace, recordings: Sequence[Recording]) -> None:
+    """Raise BadInput if an output is one of the files in a folder from which runs were read."""
+    submitted = {recording.file for recording in recordings}
+    for option, path in (("--csv", options.csv), ("--html", options.html)):
+        if path is not None and options.replace:  # otherwise it is new, or an earlier ranking
+            check_output(path, option, file_kinds.ANY_FILE, submitted)
 
 
 def _read_assignment(options: argparse.Namespace) -> Assignment:

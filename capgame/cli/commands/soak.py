@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 from functools import partial
+from itertools import chain, count
 from pathlib import Path
 
 from capgame.cli import arguments
@@ -17,7 +18,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
-from capgame.runtime.output_guard import check_output
+from capgame.runtime.output_guard import holds_other_kind
 from capgame.runtime.user_errors import print_notice
 from capgame.soak import shrink as shrinking
 from capgame.soak.report import (
@@ -163,8 +164,11 @@ def _on_progress(
 
 def _save_case(failure: FailingCase, options: argparse.Namespace) -> SavedCase:
     """Write a failing case. A shrunk case overwrites the original."""
-    file = case_path(failure, options.out or "")
-    check_output(file, "--out", file_kinds.SOAK_CASE)
+    # Its name isn't known before the soak, so a user's file makes it take another name instead of ending the soak.
+    wanted = Path(case_path(failure, options.out or ""))
+    numbered = (wanted.with_stem(f"{wanted.stem}-{number}") for number in count(2))
+    names = map(str, chain([wanted], numbered))
+    file = next(name for name in names if not holds_other_kind(name, "--out", file_kinds.SOAK_CASE))
     write_text(file, "--out", [case_file_text(failure, file, options.load)])
     return SavedCase(failure, file, rerun_command(file, options.load, options.crashes))
 

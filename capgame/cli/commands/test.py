@@ -45,6 +45,7 @@ from capgame.maelstrom import MaelstromPlan, MaelstromRecording, MaelstromReport
 from capgame.render.text import hanging_indent
 from capgame.runtime import gc
 from capgame.runtime.named_files import write_text
+from capgame.runtime.output_guard import is_stream
 from capgame.values.seed import pronounceable_seed
 
 if TYPE_CHECKING:
@@ -179,6 +180,8 @@ def _logging_hooks(options: argparse.Namespace) -> maelstrom.HarnessHooks:
 
 def _create_recording_file(options: argparse.Namespace, plan: MaelstromPlan) -> Path:
     """Create an empty recording file: `--out`, or a new one in `store/`, the folder that Maelstrom uses."""
+    if options.out is not None and is_stream(options.out):  # the recording is read back
+        raise BadInput(Problem("--out", options.out, tr("errors.a-file"), tr("cli.another-name")))
     try:
         if options.out is not None:
             Path(options.out).write_bytes(b"")

@@ -115,9 +115,11 @@ class LevelDraft:
 
     def _with_key(self, key: str, value: Any, level: Level, added: Any) -> LevelDraft:
         """Set a key whose effect `level` already has. `added` is the part of the value that is new."""
-        node_count = self._node_count + _count_nodes(added) + 1
+        node_count = self._node_count + _count_nodes(added)
         if key in self._keys or read_layout(self.level.source).root.data.get(key):
-            node_count -= 2  # the key and its value were counted before
+            node_count -= 1  # the list, or the value that this replaces, was counted before
+        else:
+            node_count += 1  # the key itself
         byte_count = self._byte_count + len(ascii(added)) + INDENT_BYTES
         if node_count > NODES_MAX or byte_count > FILE_BYTES_MAX:
             return self.reloaded(**{key: value})
