@@ -281,7 +281,8 @@ def _set(bounds, ops, finals, _):
         bounds.add("session", bool(own & must - shown), not must == shown == may)
     must, may = present(inf, inf)
     anywhere = {element for value in finals for element in value}
-    kept = {add.value for add in adds if add.done and all(op.rejected for op in removes[add.value])}
+    # A removal that timed out may have found its item lost already.
+    kept = {add.value for add in adds if add.done and not any(op.done for op in removes[add.value])}
     bounds.add("lost", len(must - anywhere), len(kept - anywhere))
     if len(set(finals)) > 1:
         updated = {op.value for op in ops if op.f not in READS and op.done}

@@ -14,7 +14,7 @@ from tests.support.sampling import soak_size
 LEVELS = sorted((Path(__file__).parents[2] / "levels").glob("*/*.yaml"))
 
 
-@pytest.mark.parametrize("number", [*range(40), 99, 139, 144, 668, 1148, 5498, 5758, 6916])
+@pytest.mark.parametrize("number", [*range(40), 99, 139, 144, 668, 1148, 5498, 5758, 6269, 6916])
 @pytest.mark.slow
 def test_generated_run_agrees_with_the_recount(number):
     assert disagreements(generated_run(number)) == []
