@@ -40,8 +40,13 @@ class CliArgument:
 
     @property
     def may_name_input(self) -> bool:
-        """Whether its value can be a file that the command reads."""
-        return self.writes is None and (self.positional or self.metavar.startswith(("FILE", "LEVEL")))
+        """Whether its value can be a file that the command reads.
+
+        `LEVEL` is left out, because an id may equal the name of an output. A level file is of another kind anyway.
+        """
+        if self.writes is not None or self.name == "LEVEL":
+            return False
+        return self.positional or self.metavar.startswith(("FILE", "LEVEL"))
 
     @property
     def dest(self) -> str:

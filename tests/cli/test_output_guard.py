@@ -220,6 +220,30 @@ def test_a_soak_gives_its_case_another_name_if_a_users_file_has_that_one():
     assert Path("tiny.yaml").read_text("utf-8") == LEVEL
 
 
+@pytest.mark.parametrize(
+    ("command", "option", "header"),
+    [
+        ("rank", "--csv", "rank,who,prize"),
+        ("sweep", "--out", "level,night,strategy,my notes"),
+        ("sweep", "--out", "level,night,strategy,outcome,stars,score,uptime,truth,wrong,digest,note,my notes"),
+    ],
+)
+def test_a_table_that_only_begins_like_an_output_is_the_users(command, option, header):
+    Path("out.csv").write_text(f"{header}\n", encoding="utf-8")
+    assert run_writer(command, option, "out.csv").returncode == 2
+    assert Path("out.csv").read_text("utf-8") == f"{header}\n"
+
+
+def test_an_output_may_have_the_name_of_a_shipped_level():
+    line = ["run", "first-cut", "--until", "1s", "--json", "--save", "first-cut"]
+    assert [capgame(*line).returncode for _ in range(2)] == [0, 0]
+
+
+def test_a_level_file_is_not_replaced_by_an_output_of_its_own_run():
+    assert capgame("run", "tiny.yaml", "--save", "tiny.yaml").returncode == 2
+    assert Path("tiny.yaml").read_text("utf-8") == LEVEL
+
+
 def test_two_outputs_cannot_share_a_file():
     completed = capgame("run", "tiny.yaml", "--history", "out.jsonl", "--trace", "./out.jsonl")
     assert (completed.returncode, Path("out.jsonl").exists()) == (2, False)
