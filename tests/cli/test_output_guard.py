@@ -244,6 +244,14 @@ def test_a_level_file_is_not_replaced_by_an_output_of_its_own_run():
     assert Path("tiny.yaml").read_text("utf-8") == LEVEL
 
 
+def test_the_file_behind_standard_input_is_never_replaced(monkeypatch):
+    with Path("in.capreplay").open("rb") as file:
+        monkeypatch.setattr("capgame.runtime.output_guard.STDIN_DESCRIPTOR", file.fileno())
+        completed = capgame("replay", "-", "--save", "in.capreplay", given=file.read().decode())
+    assert completed.returncode == 2
+    assert is_not("in.capreplay", "outputs.not-an-input") in completed.stderr
+
+
 def test_two_outputs_cannot_share_a_file():
     completed = capgame("run", "tiny.yaml", "--history", "out.jsonl", "--trace", "./out.jsonl")
     assert (completed.returncode, Path("out.jsonl").exists()) == (2, False)
