@@ -98,7 +98,7 @@ def min_wrong_answers(judge: Judge) -> int | None:
     """Return the fewest answers that must be wrong to explain the history, or None if that cannot be computed.
 
     A run is charged greedily as it happens, so it may be charged for more. The minimum is available for registers,
-    counters and carts. It says nothing of use if the leader's order has shown which reads were the wrong ones.
+    counters and carts. It says nothing of use if the protocol's order has shown which reads were the wrong ones.
     """
     order = judge.workload.write_order
     if judge.model == "linearizable" and order is not None and not order.is_empty:

@@ -46,11 +46,13 @@ from capgame.strategies.mechanisms import (
     UNCOORDINATED,
     sight_if_stamped_early,
 )
+from capgame.strategies.stored import record_version
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.crdt import MVRegister, ORSet, PNCounter
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import ABSENT, CAS, REMOVE, Feed, Lock, Register, SequentialSpec, State, StepResult
 from capgame.values.vector import total_count
+from capgame.values.write_order import MergedVersion
 
 LWW = "lww"
 
@@ -120,6 +122,15 @@ class CrdtStates(KeyStates):
     def is_news(self, delta: Delta) -> bool:
         state = self.get(delta.key)
         return not self.joins or self.shape.merge(state, delta.state) != state
+
+    def version_of(self, delta: Delta, value: State) -> MergedVersion:
+        """Return, for the checkers, the version of a write of `value` that this replica has just made."""
+        # The delta of a multi-value register names only the values that it replaces directly.
+        state = self.get(delta.key) if self.may_split else delta.state
+        return MergedVersion(value, state, self._merged_value)
+
+    def _merged_value(self, state: Any, other: Any) -> State:
+        return self.shape.value(self.shape.merge(state, other), self.node.sequential)
 
     def summed(self, key: str) -> DiskLog:
         """Return the identities in a sum of operations, each as often as it was added.
@@ -244,6 +255,7 @@ class Crdt(GossipStrategy):
                 self._note_update(delta, change, write.identity)
                 self.log.publish(delta)
                 self.states.remember_set(key, new_state)
+                record_version(self, key, new_state, self.states.version_of(delta, new_state))
                 if self.sequential.blind(write.f):
                     sight_if_stamped_early(self, change.stamp, key, write.identity)
             self.answers.keep(write.identity, answer)

@@ -102,6 +102,13 @@ def record_applied(node: Node, log: TermLog, machine: StateMachine, after: int, 
             order.record(log, index, entry.command, node.cluster.timeline.now)
 
 
+def record_version(node: Node, key: str, value: object, version: object) -> None:
+    """Record, for the checkers, that the node stores a write under a version by which the protocol orders writes."""
+    order = node.cluster.write_order
+    if order is not None:
+        order.record_version(key, value, version, node.cluster.timeline.now)
+
+
 def stored_log(log: TermLog, committed: int | None, confirmer: str = "") -> Log:
     return Log(log.after(log.start, log.last), committed, log.start + 1, log.discarded, confirmer)
 

@@ -1,42 +1,58 @@
-"""The order in which a leader's log applied the writes to each register.
+"""The order of the writes to each register, as the protocol itself decides it.
 
 The simulator records it, and the checkers use it to choose which read to blame. It never decides whether a history is
 valid, and no protocol may act on it.
 
 1. A write takes effect when the first replica applies it, because a client can read it from then on.
-2. A write from a later term is newer than any from an earlier one, even if a deposed leader applied that one later.
-   Within a term, the log's order decides.
-3. A retry that the log recognizes has no effect. Any other retry applies its value again, as a newer write.
+2. Under a leader, a write from a later term is newer than any from an earlier one, even if a deposed leader applied
+   that one later. Within a term, the log's order decides.
+3. Without a leader, the newer of two writes is the one that a replica shows once it has both.
+4. A retry that the protocol recognizes has no effect. Any other retry applies its value again, as another write.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_right
-from dataclasses import dataclass
+from collections.abc import Callable
+from dataclasses import dataclass, field
 from operator import attrgetter
 from typing import Any
 
 from capgame.values.log import TermLog
 from capgame.values.sequential import CAS, INITIAL_VALUE, SequentialSpec
 
+# A write's place in the order, where the greater is the newer: a log entry's term and index, or `VERSION_TERM` and a
+# version of any type that supports `>`.
+Rank = tuple[int, Any]
+VERSION_TERM = 1
+
 
 @dataclass(frozen=True, slots=True)
 class AppliedWrite:
-    """A log entry that stored `value`. The first replica applied it at `at`, in microseconds."""
+    """A write that stored `value`. The first replica applied it at `at`, in microseconds."""
 
     value: Any
-    term: int
-    index: int
-    identity: int
+    rank: Rank
     at: int
-
-    @property
-    def rank(self) -> tuple[int, int]:
-        """Its place in the order: the greater rank is the newer write."""
-        return self.term, self.index
+    identity: int = 0  # the request of a log entry
 
 
-INITIAL_WRITE = AppliedWrite(INITIAL_VALUE, term=0, index=0, identity=0, at=0)
+INITIAL_WRITE = AppliedWrite(INITIAL_VALUE, rank=(0, 0), at=0)
+
+
+@dataclass(frozen=True, slots=True)
+class MergedVersion:
+    """The version of a write in a store that merges states, and so may have no number by which to compare them.
+
+    Among three siblings `>` can form a cycle. That affects only which of several contradictory reads is blamed.
+    """
+
+    value: Any
+    state: Any  # the key's state with this write
+    merged_value: Callable[[Any, Any], Any] = field(compare=False)  # returns what a replica with two states shows
+
+    def __gt__(self, other: MergedVersion) -> bool:
+        return bool(self.value != other.value and self.merged_value(self.state, other.state) == self.value)
 
 
 class WriteOrder:
@@ -51,8 +67,8 @@ class WriteOrder:
 
     @property
     def is_empty(self) -> bool:
-        """Whether no write has been recorded, as under a strategy without a log."""
-        return not self._entries
+        """Whether no write has been recorded, as on real servers or under a user's own strategy."""
+        return not self._by_key
 
     def record(self, log: TermLog, index: int, write: Any, now: int) -> None:
         """Record that a replica applies the `Write` at `index` of its log, unless another replica already has."""
@@ -69,7 +85,13 @@ class WriteOrder:
         for earlier in self._by_value.get((key, value), ()):
             if earlier.identity == write.identity and _comes_before(earlier, log, index):
                 return
-        self._append(key, AppliedWrite(value, term, index, write.identity, now))
+        self._append(key, AppliedWrite(value, (term, index), now, write.identity))
+
+    def record_version(self, key: str, value: Any, version: Any, now: int) -> None:
+        """Record that a replica without a log stores `value` under `version`, unless another replica already has."""
+        rank = (VERSION_TERM, version)
+        if all(earlier.rank != rank for earlier in self._by_value.get((key, value), ())):
+            self._append(key, AppliedWrite(value, rank, now))
 
     def newest(self, key: str, at: int) -> AppliedWrite:
         """Return the key's newest write among those applied up to time `at`."""
@@ -101,4 +123,5 @@ class WriteOrder:
 
 def _comes_before(write: AppliedWrite, log: TermLog, index: int) -> bool:
     """Return whether the log has this write before `index`. It doesn't if a failover discarded the write."""
-    return write.index < index and log.matches(write.index, write.term)
+    write_term, write_index = write.rank
+    return bool(write_index < index and log.matches(write_index, write_term))

@@ -120,7 +120,7 @@ class Workload:
     sequential: SequentialSpec
     hold_us: int = 0  # how long a request keeps its client busy, apart from the network
     applied_attempts: AppliedAttempts | None = None  # only for sums, and only if the strategy records them
-    write_order: WriteOrder | None = None  # only for registers; it stays empty unless a leader's log fills it
+    write_order: WriteOrder | None = None  # only for registers; every built-in strategy fills it
 
     def __init__(self, demand: WorkloadConfig) -> None:
         self.demand = demand

@@ -75,7 +75,7 @@ def create_register_checker(
 ) -> OnlineChecker:
     """Return the online checker for a model. `plain` registers have no cas, which allows a faster checker.
 
-    Only `linearizable` needs the leader's `order`: the other checkers never guess an order for concurrent writes.
+    Only `linearizable` needs the protocol's `order`: the other checkers never guess an order for concurrent writes.
     """
     if plain and model == "linearizable":
         return RegisterChecker(context, order=order)

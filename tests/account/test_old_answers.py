@@ -10,14 +10,32 @@ from capgame.i18n import tr
 from capgame.views.debrief.notes import describe_first_case
 from capgame.views.wording.anomalies import describe_anomaly
 from tests.account.reading import checked_views, mechanism, views_of
-from tests.support.three_regions import ASYNC, overlapping_writes, request, three_regions
+from tests.support.three_regions import ASYNC, hide_write_order, overlapping_writes, request, three_regions
 
 pytestmark = pytest.mark.slow
 
 ONLY_READS = "kind: config, keys: 1, read: 100%"
 
 
-def test_a_node_that_held_the_later_of_two_overlapping_writes_is_not_called_behind():
+def test_a_node_that_lacked_the_winner_of_two_overlapping_writes_is_called_behind():
+    (view,) = checked_views(overlapping_writes())
+    assert view.item.first_operation.value == 901
+    assert (view.harm, mechanism(view)) == ("1 stale read", ("own-copy", "n1"))
+
+
+def test_a_node_that_holds_a_later_write_with_an_earlier_timestamp_is_not_called_behind():
+    requests = [request("1s", "n1", "write", 901), request("2s", "n2", "write", 902), request("6s", "n2", "read")]
+    workload = "kind: register, keys: 1, reads: 100%"
+    level = three_regions("crdt: {}", workload, "{at: 0s, clock: n1, skew: 5s}", allow="freeze", requests=requests)
+    run = run_level(level)
+    evidence = RunEvidence(run.judged, run.service, range(run.judged.duration))
+    [anomaly] = [charge.anomaly for charge in run.service.judge.charges if charge.anomaly.kind == "stale-read"]
+    read = evidence.involved(anomaly)[0]
+    assert (read.value, evidence.may_be_fresh(read), evidence.is_order_guessed(read)) == (901, True, False)
+
+
+def test_no_node_is_called_behind_if_the_order_of_overlapping_writes_is_a_guess(monkeypatch):
+    hide_write_order(monkeypatch)
     level = overlapping_writes()
     run = run_level(level)
     (view,) = views_of(run)

@@ -63,7 +63,7 @@ def test_an_inversion_names_the_client_that_read_the_newer_value():
 
 
 def test_an_inversion_that_takes_two_proofs_names_both():
-    """v57's write began before v41 was read, so only a read that is still open shows it to be the newer one."""
+    """v57's write began before v41 was read, so only a read that was still open contradicts this one."""
     shift = Scripted()
     older, newer = shift.write(41), shift.write(57)
     shift.saw(41, node="n3")
@@ -74,8 +74,9 @@ def test_an_inversion_that_takes_two_proofs_names_both():
         "judge.although",
         answer=f"eu3…k3=v41…{answer_time('0.8 s', from_='n3')}",
         proof=quote(
-            "judge.proved-newer",
-            acknowledged=quote("judge.was-acknowledged", value="v57", when=answer_time("0.4 s", by="n1")),
+            "judge.still-read",
+            own="v41",
+            earlier=quote("judge.was-acknowledged", value="v57", when=answer_time("0.4 s", by="n1")),
             who="us4",
             value="v57",
             when=answer_time("0.7 s", from_="n2"),

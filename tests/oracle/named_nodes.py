@@ -104,8 +104,20 @@ def _answered_while_behind(reason, answers):
     for read in answers.explained:
         arrivals = answers.watched.first_arrivals(answers.product, read.key)
         written_us = -1 if read.value == INITIAL_VALUE else arrivals[read.value]
-        if not any(written_us < at <= read.ended for at in arrivals.values()):
+        has_later_write = any(written_us < at <= read.ended for at in arrivals.values())
+        if not has_later_write and not _lacked_overlapping_write(answers, read):
             yield f"{read.node} answered request {read.id} with the latest write that any replica had taken"
+
+
+def _lacked_overlapping_write(answers, read):
+    """Return whether a write that arrived earlier may still be the winner, and the read's node had never shown it."""
+    of_key = [op for op in answers.history if op.key == read.key and op.at < read.ended]
+    shown = {op.value for op in of_key if op.node == read.node and op.completion is OK and op.ended <= read.at}
+    returned_elsewhere = {op.value for op in answers.history if op.key == read.key and op.f in READ_OPERATIONS}
+    writes = {op.value: op for op in of_key if op.f not in READ_OPERATIONS and op.value in returned_elsewhere}
+    source = writes.get(read.value)
+    unseen = [write for value, write in writes.items() if value not in shown and write is not source]
+    return source is not None and any(source.at <= _open_until(write) for write in unseen)
 
 
 def _writes_overlapped(_reason, answers):

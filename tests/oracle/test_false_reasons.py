@@ -19,7 +19,7 @@ from tests.oracle import reasons as failure_checks
 from tests.oracle.debriefs import Night, check_reasons
 from tests.oracle.mechanisms import CASES
 from tests.oracle.report import Report
-from tests.support.three_regions import overlapping_writes
+from tests.support.three_regions import hide_write_order, overlapping_writes
 from tests.support.two_regions import CRASH, CUT, NODES_ONLY, small
 
 LATE_FAILOVER = """
@@ -71,6 +71,7 @@ def test_a_local_copy_at_the_wrong_node_is_caught(monkeypatch):
 
 @pytest.mark.slow
 def test_a_node_that_is_called_behind_although_it_held_the_later_write_is_caught(monkeypatch):
+    hide_write_order(monkeypatch)
     assert not false_kinds(overlapping_writes())
     monkeypatch.setattr(RunEvidence, "is_order_guessed", lambda *_: False)
     assert false_kinds(overlapping_writes()) == {"reason: own-copy"}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.levels.loader import load_text
+from capgame.values.write_order import WriteOrder
 
 LEVEL = """
 capgame: 1
@@ -45,3 +46,8 @@ def overlapping_writes(second_write_at="1000100us"):
     workload = "kind: register, keys: 1, reads: 100%"
     faults = "{at: 500ms, for: 3s, cut: n1 | n2 n3}"
     return three_regions("crdt: {}", workload, faults, rate=1, allow="freeze", requests=requests)
+
+
+def hide_write_order(monkeypatch):
+    """Record no order of the writes, as a user's own strategy doesn't. The checker then has to guess it."""
+    monkeypatch.setattr(WriteOrder, "record_version", lambda *_: None)

@@ -24,6 +24,7 @@ from capgame.analyses.account.register_history import RegisterHistory
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import group_by_key, took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
+from capgame.checkers.registers.staleness import is_stale
 from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.dirty_reads import find_dirty_reads
@@ -120,12 +121,19 @@ class RunEvidence:
         return {key: RegisterHistory(operations) for key, operations in group_by_key(self.operations).items()}
 
     def is_order_guessed(self, read: Operation) -> bool:
-        """Return whether a register's read is charged without proof that its node lacked a later write."""
-        if read.key not in self.registers or not self.service.config.strategy.leaderless:
+        """Return whether a register's read is charged only by the checker's guess at the order of the writes."""
+        order = self.service.workload.write_order
+        if read.key not in self.registers or order is None or not order.is_empty:
             return False
-        later_writes = self.registers[read.key].later_writes(read)
+        return not self.registers[read.key].later_writes(read)
+
+    def may_be_fresh(self, read: Operation) -> bool:
+        """Return whether a register's read is charged without proof that its node lacked a newer write."""
+        order = self.service.workload.write_order
+        if read.key not in self.registers or order is None or order.is_empty:
+            return self.is_order_guessed(read)
         # A node may hold a later write and still not return it, if that write has the earlier timestamp.
-        return all((RareState.STAMPED_TOO_EARLY, write.id) in self._by_identity for write in later_writes)
+        return self.service.config.strategy.leaderless and not is_stale(order, read)
 
     def forced_splits(self) -> list[MoveRecord]:
         """Return the `force` moves that left some member out of a new cluster, earliest first."""
@@ -340,7 +348,7 @@ def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
     """Return a sighting of the charged read, unless its node was the leader or had been set to strong reads."""
     read = evidence.involved(anomaly)[0]
     asks_leader = evidence.leader_at(read.at) == read.node or evidence.read_mode(read.node or "", read.at) == "strong"
-    if asks_leader or read.f == CAS or is_only_unordered(anomaly) or evidence.is_order_guessed(read):
+    if asks_leader or read.f == CAS or is_only_unordered(anomaly) or evidence.may_be_fresh(read):
         return None
     return _observed(mechanism, read)
 
@@ -359,7 +367,7 @@ def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Ano
 def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     """Return a sighting of the charged read if the player had set its node to stale reads."""
     read = evidence.involved(anomaly)[0]
-    if read.f not in READ_OPERATIONS or is_only_unordered(anomaly) or evidence.is_order_guessed(read):
+    if read.f not in READ_OPERATIONS or is_only_unordered(anomaly) or evidence.may_be_fresh(read):
         return None
     if evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
         return None

@@ -1,7 +1,7 @@
 """What a history alone proves about the order of a register's writes.
 
-Without a leader's log, the checker guesses the order of overlapping writes from the first read. It may then charge a
-read that returned the later write, so a charge is no proof that the read's node was behind.
+Real servers and a user's own strategy record no order, so the checker guesses that of overlapping writes from the first
+read. It may then charge a read that returned the later write, so a charge is no proof that the read's node was behind.
 """
 
 from __future__ import annotations

@@ -104,7 +104,15 @@ def was_acknowledged(value: str, write: Operation) -> str:
 
 
 def had_read(read: Operation) -> str:
+    """Cite a read of a value that is certainly newer: its write began after the blamed value had been returned."""
     return tr("judge.had-read", who=session_name(read), value=format_own_value(read), when=from_node(read))
+
+
+def had_read_after(read: Operation, own: str) -> str:
+    """Cite a read that began after the blamed value, `own`, had been returned. Either value may be the newer."""
+    return tr(
+        "judge.had-read-after", who=session_name(read), value=format_own_value(read), when=from_node(read), own=own
+    )
 
 
 def then_refused(op: Operation, what: str) -> str:

@@ -20,6 +20,7 @@ from capgame.checkers.messages.phrases import (
     format_replica_values,
     from_node,
     had_read,
+    had_read_after,
     replicas_disagree,
     session_name,
     was_acknowledged,
@@ -28,7 +29,7 @@ from capgame.checkers.messages.phrases import (
 from capgame.checkers.messages.timed_text import join_names, punctuate, tr
 from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr_term
-from capgame.values.sequential import CAS
+from capgame.values.sequential import CAS, READ
 
 
 def stale_read_message(read: Operation, write: Operation, context: NodeContext) -> AnomalyMessage:
@@ -39,25 +40,30 @@ def inversion_message(read: Operation, seen: Operation, context: NodeContext) ->
     return _read_despite(read, had_read(seen), context)
 
 
+def overlapping_inversion_message(read: Operation, seen: Operation, context: NodeContext) -> AnomalyMessage:
+    """Describe a read that contradicts the earlier read `seen` about the order of two overlapping writes."""
+    return _read_despite(read, had_read_after(seen, format_own_value(read)), context)
+
+
 def indirect_inversion_message(
     read: Operation, write: Operation, seen: Operation, context: NodeContext
 ) -> AnomalyMessage:
-    """Describe a stale read where `write` was acknowledged earlier, and the read `seen` proves that write newer."""
-    return _read_despite(
-        read,
-        tr(
-            "judge.proved-newer",
-            acknowledged=was_acknowledged(format_own_value(write), write),
-            who=session_name(seen),
-            value=format_own_value(seen),
-            when=from_node(seen),
-        ),
-        context,
-    )
+    """Describe a read of an overlapping write, where another value was returned by `write` and later read by `seen`.
+
+    If that value's write had not been acknowledged yet, `write` is the first read of the value.
+    """
+    value = format_own_value(seen)
+    if write.f == READ:
+        earlier = tr("judge.had-read-earlier", who=session_name(write), value=value, when=from_node(write))
+    else:
+        earlier = was_acknowledged(value, write)
+    own = format_own_value(read)
+    proof = tr("judge.still-read", earlier=earlier, who=session_name(seen), value=value, when=from_node(seen), own=own)
+    return _read_despite(read, proof, context)
 
 
 def missed_write_message(op: Operation, value: Any, applied_at: int, context: NodeContext) -> AnomalyMessage:
-    """Describe a read, or a declined cas, that began after the leader's log had applied `value`, and missed it."""
+    """Describe a read, or a declined cas, that began after a replica had applied `value`, and missed it."""
     id_ = "judge.newest-since" if op.no else "judge.newer-applied"
     evidence = tr(id_, value=format_register_value(value, op), at=format_instant(op, applied_at))
     return with_node_context(although(describe_action_and_time(op), evidence), op, context)

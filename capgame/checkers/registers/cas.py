@@ -17,8 +17,8 @@ enumerated, and if there are few, the earlier operations are forgotten. Of two c
 1. An impossible response is blamed and excluded, as in `search/blame.py`. If an update fails after its effect was
    observed, the first observer is blamed.
 2. If one search needs more than `SEARCH_STEPS` steps, the key is no longer checked.
-3. If the leader's order is known, and a response is impossible only because of earlier answers that are stale by that
-   order, those are blamed instead of it. No checkpoint is taken while such an answer rules out the leader's value.
+3. If the protocol's order is known, and a response is impossible only because of earlier answers that are stale by
+   that order, those are blamed instead of it. No checkpoint is taken while such an answer rules out the newest value.
 """
 
 from __future__ import annotations
@@ -219,7 +219,7 @@ class IncrementalKeySearch:
         return sorted(suspects, key=rank, reverse=True)
 
     def _is_stale(self, op: Operation) -> bool:
-        """Return whether the operation has completed, and the leader's order shows that its answer was stale."""
+        """Return whether the operation has completed, and the protocol's order shows that its answer was stale."""
         return self._order is not None and op.id not in self._open and is_stale(self._order, op)
 
     def _stale_anomaly(self, stale: Operation, op: Operation) -> Anomaly:
@@ -271,7 +271,7 @@ class IncrementalKeySearch:
     def _rests_on_stale_answers(
         self, roots: Sequence[SearchRoot], cut: int, before: Sequence[Operation], op: Operation
     ) -> bool:
-        """Return whether stale answers keep the leader's value out of the roots, and so must not be forgotten yet."""
+        """Return whether stale answers keep the newest value out of the roots, and so must not be forgotten yet."""
         if self._order is None:
             return False
         assert op.returned is not None

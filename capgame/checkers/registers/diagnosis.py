@@ -16,6 +16,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
@@ -28,6 +29,7 @@ from capgame.checkers.messages.phrases import (
     format_key,
     format_register_value,
     had_read,
+    had_read_after,
     no_context,
     was_acknowledged,
     with_node_context,
@@ -137,7 +139,17 @@ def _diagnose_observed_value(
         times_written = len(possible_sources) + (observed == initial)
         if len(swaps) >= times_written:
             return _anomaly_with_evidence(AnomalyKind.STALE_READ, op, swaps[-1:], context, _describe_rival_cas)
-    return _anomaly_with_evidence(AnomalyKind.NEW_OLD_INVERSION, op, rivals[-1:], context, had_read)
+    describe_read: Callable[[Operation], str] = had_read
+    if rivals and not _is_certainly_newer(rivals[-1].value, possible_sources, before):
+        describe_read = partial(had_read_after, own=format_register_value(observed, op))
+    return _anomaly_with_evidence(AnomalyKind.NEW_OLD_INVERSION, op, rivals[-1:], context, describe_read)
+
+
+def _is_certainly_newer(value: Any, sources: Iterable[Operation], operations: Iterable[Operation]) -> bool:
+    """Return whether every update that may have stored `value` began after all `sources` had ended."""
+    last_source_end = max(map(_end_index, sources), default=-1)
+    writers = [op for op in operations if op.f != READ and written_value(op) == value and _may_have_taken_effect(op)]
+    return bool(writers) and all(writer.called > last_source_end for writer in writers)
 
 
 def _rivals_since(

@@ -10,7 +10,7 @@ it uses the search (`search/order_search.py`).
 2. A write is never blamed, because its response says nothing about the state.
 3. If a write fails after it was read, its first reader is blamed and the others are excluded too.
 4. Blame is greedy, not minimal: undoing one choice would change later ones.
-5. The first read that shows an order for two overlapping writes may come from a lagging replica. So if the leader's
+5. The first read that shows an order for two overlapping writes may come from a lagging replica. So if the protocol's
    order is known, and a read conflicts only with earlier reads that it proves stale, those are blamed instead of it.
 """
 
@@ -105,7 +105,8 @@ class RegisterChecker:
         assert is_accepted, "only the withdrawn reads contradict this one"
         assert fresh.ended is not None
         stale.sort(key=lambda read: read.id)
-        return gather_anomalies(*(replace(self._inverted(read, zone), at=fresh.ended) for read in stale))
+        inversions = [self._inverted(read, zones.values[read.value], zone) for read in stale]
+        return gather_anomalies(*(replace(inversion, at=fresh.ended) for inversion in inversions))
 
     def _write(self, write: Operation) -> Anomaly | None:
         zones = self._keys[write.key]
@@ -151,19 +152,21 @@ class RegisterChecker:
                     read,
                     write,
                 )
-        return self._inverted(read, rivals[0])
+        return self._inverted(read, zone, rivals[0])
 
-    def _inverted(self, read: Operation, rival: ValueZone) -> Anomaly:
-        """Build a new-old inversion: `rival` was returned before the read began, and is known to be the newer value."""
+    def _inverted(self, read: Operation, zone: ValueZone, rival: ValueZone) -> Anomaly:
+        """Build a new-old inversion: `rival` was returned before the read began, and is shown to follow `zone`."""
         first, last, write = rival.first, rival.last, rival.write
         assert first is not None
         assert last is not None
         assert write is not None
         if last.f == READ and last.returned is not None and last.returned < read.called:
             first = last
-        if first.f == READ:
+        if first.f == READ and write.called > zone.first_return:
             message = register_anomalies.inversion_message(read, first, self._context)
-        else:  # the write overlaps the old value, and the read that proves it newer was still pending
+        elif first.f == READ and first.called > zone.first_return:
+            message = register_anomalies.overlapping_inversion_message(read, first, self._context)
+        else:  # the writes overlap, and the read that completes the contradiction ended after this one began
             message = register_anomalies.indirect_inversion_message(read, first, last, self._context)
         return make_anomaly(AnomalyKind.NEW_OLD_INVERSION, message, read, write, first, last)
 

@@ -102,7 +102,7 @@ def sequential_final_anomalies(
     """Return the anomalies other than those already `charged` online, as far as the budget allows.
 
     The history is sequential without the answers that are not linearizable, so only those are blamed. Otherwise one
-    stale read that is let pass could put every later, correct read in the wrong. The leader's `order`, if known,
+    stale read that is let pass could put every later, correct read in the wrong. The protocol's `order`, if known,
     says which answers those are. An inversion keeps that name, and so the price that it has under `linearizable`.
     """
     anomalies: list[Anomaly] = []

@@ -1,4 +1,4 @@
-"""Which answers are stale by the order in which a leader applied the writes (`values/write_order.py`)."""
+"""Which answers are stale by the protocol's own order of the writes (`values/write_order.py`)."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from typing import Any
 from capgame.checkers.events import NEVER
 from capgame.history.operation import Operation
 from capgame.values.sequential import READ
-from capgame.values.write_order import INITIAL_WRITE, WriteOrder
+from capgame.values.write_order import INITIAL_WRITE, Rank, WriteOrder
 
-UNAPPLIED_RANK = (NEVER, NEVER)  # nothing outdates a value that no log has applied
+UNAPPLIED_RANK = (NEVER, NEVER)  # nothing outdates a value that no replica has applied
 
 
 def is_stale(order: WriteOrder, op: Operation) -> bool:
@@ -33,7 +33,7 @@ def outdates(order: WriteOrder, value: Any, read: Operation) -> bool:
     return write is not None and write.rank > rank_of_answer(order, read)
 
 
-def rank_of_answer(order: WriteOrder, op: Operation) -> tuple[int, int]:
+def rank_of_answer(order: WriteOrder, op: Operation) -> Rank:
     """Return the rank of the newest write that a read can have returned. A declined cas shows none, and ranks last."""
     assert op.ended is not None
     if op.f != READ:

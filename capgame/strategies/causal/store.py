@@ -22,6 +22,7 @@ from capgame.strategies.gossip.messages import Delta
 from capgame.strategies.gossip.states import KeyStates
 from capgame.strategies.inspector import note_version
 from capgame.strategies.mechanisms import RareState, sight, sight_if_stamped_early
+from capgame.strategies.stored import record_version
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import Feed, Register
 from capgame.values.version import MIN_TIMESTAMP, HybridTimestamp
@@ -110,6 +111,7 @@ class StorageServer(NodeComponent):
             if isinstance(node.sequential, Register | Feed):
                 sight_if_stamped_early(node, version, ask.key, ask.identity)
             note_version(node.cluster, ask.key, version, draft_version(ask), ask.identity)
+            record_version(node, ask.key, ask.value, version)
             self.log.publish(Delta(ask.key, StoredVersion(version, ask.value, ask.needs)))
             node.disk[reply_key] = OwnerPutReply(version)
             node.disk.sync()

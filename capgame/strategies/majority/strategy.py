@@ -11,8 +11,8 @@ not. Suppose that version 2 has reached only n1 of three nodes. A read that hear
 write-back, a later read that hears from n2 and n3 would return version 1.
 
 Start at `Majority.get`, `put`, `read` and `write`. The package's `__init__.py` has the numbered rules, including the
-departures from the paper. `MajorityInspector`, `sight`, `note_version` and `cluster.evidence` only observe, for the
-screens and the ledger. The protocol decides nothing by them.
+departures from the paper. `MajorityInspector`, `sight`, `note_version`, `record_version` and `cluster.evidence` only
+observe, for the screens, the checkers and the ledger. The protocol decides nothing by them.
 """
 
 from __future__ import annotations
@@ -57,7 +57,7 @@ from capgame.strategies.mechanisms import (
 )
 from capgame.strategies.progress import Tally
 from capgame.strategies.rejections import wiped_disk
-from capgame.strategies.stored import ReadVersions, Stamped, Stored, actor_node
+from capgame.strategies.stored import ReadVersions, Stamped, Stored, actor_node, record_version
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
 from capgame.values.rejection import Rejection
@@ -299,6 +299,7 @@ class Majority(Strategy):
                 version = self.next_version(key, newest)
                 self.sight_if_overwriting(write, key, newest.version, version)
                 note_version(self.cluster, key, version, newest.version, write.identity)
+                record_version(self, key, state, version)
                 await self.store_at_majority(key, VersionedValue(version, state))
         except NoQuorum:
             return Unsure(Reason(ReasonCode.LOST_MAJORITY, node=self.name))

@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 from capgame.sim.handlers import NodeComponent, on
+from capgame.strategies.quorum.conflict import visible_state
 from capgame.strategies.quorum.handoff import HintedHandoff
 from capgame.strategies.quorum.messages import HintedPut, ReplicaAck, ReplicaGet, ReplicaGetReply, ReplicaPut
 from capgame.strategies.quorum.placement import RingPlacement
 from capgame.strategies.quorum.store import VersionStore
+from capgame.strategies.stored import record_version
 from capgame.strategies.strategy import Strategy
+from capgame.values.sequential import State
 from capgame.values.siblings import EMPTY_VERSION_SET, VersionSet
+from capgame.values.write_order import MergedVersion
 
 
 class QuorumReplica(NodeComponent):
@@ -26,10 +30,15 @@ class QuorumReplica(NodeComponent):
 
     def take(self, key: str, cell: VersionSet, home: str = "") -> None:
         """Store a client's write, as a hint if `home` names the node that this one stands in for."""
+        for sibling in cell.versions:
+            record_version(self.node, key, sibling.value, MergedVersion(sibling.value, cell, self._merged_value))
         if home:
             self.handoff.keep(key, cell, home)
         else:
             self.store.take_write(key, cell)
+
+    def _merged_value(self, cell: VersionSet, other: VersionSet) -> State:
+        return visible_state(self.store.merge((cell, other)), self.node.sequential)
 
     @on(ReplicaGet)
     def get(self, source: str, ask: ReplicaGet) -> None:
@@ -46,5 +55,5 @@ class QuorumReplica(NodeComponent):
         if hint.home == self.node.name:
             self.store.learn(hint.key, hint.cell)
         else:
-            self.handoff.keep(hint.key, hint.cell, hint.home)
+            self.take(hint.key, hint.cell, hint.home)
         self.node.send(source, ReplicaAck(hint.poll))

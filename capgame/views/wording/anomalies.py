@@ -99,7 +99,7 @@ def describe_incident(
     }
     is_read = operation.f in sequential.READ_OPERATIONS
     if anomaly.kind is AnomalyKind.NEW_OLD_INVERSION and is_read and not is_only_unordered(anomaly):
-        # Without a leader's log, nothing shows which of two concurrent writes came last, and so which read was right.
+        # The history alone doesn't show which of two concurrent writes came last, and so which read was right.
         if len(anomaly.nodes) > 1:
             return tr("trouble.disagreed", nodes=join_names(sorted(anomaly.nodes)), **params)
         if anomaly.nodes:

@@ -100,6 +100,25 @@ def test_stale_read_after_a_fresh_one_is_blamed_at_once(leader):
     assert leader.charges[0].at == stale.ended
 
 
+def test_neither_of_two_overlapping_writes_is_called_the_newer(leader):
+    for value in (1, 2):  # the leader's order stays empty
+        leader.begin("write", value)
+    for write in leader.operations[-2:]:
+        leader.end(write)
+    leader.read_older_then_newer()
+    assert "had read v1 from n2" in leader.findings
+    assert leader.findings.endswith("after v2 had been written")
+    assert "newer" not in leader.findings
+
+
+def test_write_that_began_after_the_blamed_value_was_acknowledged_is_called_the_newer(leader):
+    leader.did("write", 1)
+    leader.begin("write", 2)
+    leader.did("read", 2)
+    leader.did("read", 1, node="n2")
+    assert "had already read the newer v2" in leader.findings
+
+
 def test_stale_read_of_a_timed_out_write_is_blamed(leader):
     first = leader.begin("write", 1)
     leader.apply(first)
@@ -153,6 +172,18 @@ def test_retry_is_the_newer_write_only_if_it_was_applied_again(leader, retry_ide
     stale = leader.did("read", stale_value, node="n2")
     leader.did("read", fresh_value)
     assert leader.blamed == [stale.id]
+
+
+def test_inversion_cites_a_read_if_the_other_write_is_not_acknowledged():
+    leader = Leader(searched=False)
+    first = leader.begin("write", 1)
+    leader.begin("write", 2)
+    leader.did("read", 2, node="n3")
+    leader.end(first)
+    blamed, pending = leader.begin("read"), leader.begin("read")
+    leader.end(pending, 2, node="n2")
+    leader.end(blamed, 1)
+    assert "had read v2 from n3 at 0.3 s, and eu4 still read v2 from n2 at 0.7 s" in leader.findings
 
 
 def test_cas_exposes_an_earlier_stale_read():
