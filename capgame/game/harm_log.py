@@ -40,8 +40,11 @@ SURPLUS_KINDS = {
     AnomalyKind.DOUBLE_CHARGE: AnomalyKind.MONEY_MADE,
     AnomalyKind.MONEY_MADE: AnomalyKind.MONEY_LOST,
     AnomalyKind.NO_SEAT: AnomalyKind.LOST_SEAT,
+    AnomalyKind.OVERDRAFT: AnomalyKind.MONEY_MADE,
     AnomalyKind.OVERSOLD: AnomalyKind.LOST_SEAT,
 }
+# Only merged copies end with more tickets or debits than the history shows.
+MERGE_KINDS = (AnomalyKind.OVERDRAFT, AnomalyKind.OVERSOLD)
 # A wiped node needs time to copy its data back. For this long, an empty store is taken to have got nothing back, and
 # not to have applied every removal.
 CATCH_UP_US = 5_000_000
@@ -189,7 +192,7 @@ class HarmLog:
                 self.harms.rivalled |= replica.all_lacking & {op.id for op in recent}
 
     def _note_surplus(self, records: ClusterRecords) -> None:
-        """Note the doubled updates and the excess sales that the ledger would find if it closed on these records."""
+        """Note the harms of `SURPLUS_KINDS` that the ledger would find if it closed on these records."""
         service = self._service
         run = FinalState(service.judge.history.operations, {}, at=service.timeline.now)
         counts_seats = service.judge.counts_seats
@@ -247,13 +250,15 @@ def _minds_divergence(service: ServiceState) -> bool:
 
 
 def _minds_surplus(service: ServiceState) -> bool:
-    """Return whether losing a doubled update or an excess sale could lower its price, or hide a broken contract."""
+    """Return whether losing an update with one of `SURPLUS_KINDS` could lower its price, or hide a broken contract."""
     kinds = [kind for kind, loss in SURPLUS_KINDS.items() if loss in service.workload.reader.losses.values()]
-    if AnomalyKind.OVERSOLD in kinds and not service.config.strategy.leaderless:
-        kinds.remove(AnomalyKind.OVERSOLD)  # only merged copies end with more tickets than the history shows
+    if not service.config.strategy.leaderless:
+        kinds = [kind for kind in kinds if kind not in MERGE_KINDS]
     if AnomalyKind.OVERSOLD in kinds and "no-oversell" in service.judge.meters.tally.contracts:
         return True
     prices = service.judge.prices
+    if AnomalyKind.OVERDRAFT in kinds and price_of(prices, AnomalyKind.OVERDRAFT):
+        return True  # its cost grows with its amount, and so may exceed that of any loss
     if prices.get(AnomalyKind.NO_SEAT) and not allows_overbooking(prices, service.judge.meters.tally.contracts):
         return True  # the two prices add up, and may then exceed that of a loss
     return any(price_of(prices, kind) > price_of(prices, SURPLUS_KINDS[kind]) for kind in kinds)

@@ -212,6 +212,40 @@ def test_a_lost_transfer_costs_the_dearer_of_its_two_halves(kind):
     assert charges(play("wipe-fork", *wipe(), transfer=transfer, **changes))[3] == (kind, 9)
 
 
+TWO_WITHDRAWALS = """
+capgame: 1
+id: two-withdrawals
+cluster: {regions: {hall: {nodes: n1 n2 n3, clients: 0/s}}}
+strategies: {crdt: {}}
+workload: {kind: bank, accounts: 1, opening: 900, withdraw: 100%}
+duration: 30s
+faults:
+  - {at: 1s, for: 6s, cut: n3 | n1 n2}
+  - {at: 4s, for: 3s, cut: "n3 -/> c:hall"}
+  - {at: 20s, for: 1s, crash: WIPED, disk: wipe}
+requests:
+  - {at: 2s, to: n2, op: withdraw, key: k0, value: 500}
+  - {at: 5s, to: n3, op: withdraw, key: k0, value: SECOND}
+score: {uptime: 10%, correctness: 10%}
+"""
+
+
+@pytest.mark.parametrize(
+    ("second", "wiped", "lost", "expected"),
+    [
+        (650, "n1", 0, {1: ("overdraft", 3)}),
+        (650, "n1 n2 n3", 1, {1: ("overdraft", 3)}),
+        (400, "n1", 0, {}),
+        (400, "n1 n2 n3", 1, {1: ("money-made", 1)}),
+    ],
+)
+def test_a_wipe_keeps_the_price_of_an_overdraft_that_only_the_replicas_showed(second, wiped, lost, expected):
+    """The second withdrawal times out, so the history alone doesn't prove that it was applied."""
+    text = TWO_WITHDRAWALS.replace("SECOND", str(second)).replace("WIPED", wiped)
+    run = run_level(parse_level(text.encode(), "two-withdrawals.yaml"))
+    assert (run.result.ledger.lost, charges(run)) == (lost, expected)
+
+
 @pytest.mark.slow
 def test_writes_on_a_remnant_without_a_leader_are_lost_and_no_split_brain():
     result = run_level(find_level("the-leap"), moves=["page 1 + 5s force c3 c4"], traced=False).result

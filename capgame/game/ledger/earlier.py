@@ -39,7 +39,7 @@ class OpenRemoval:
 
 @dataclass(frozen=True, slots=True)
 class Surplus:
-    """The updates of one key that, at one moment, had been applied twice or were sales without a seat."""
+    """The updates of one key that, at one moment, had been applied twice, had no seat, or had overdrawn it."""
 
     anomalies: Sequence[Anomaly]
     tickets: Set[int] = frozenset()  # all that were sold at that moment, if the key has a limit
@@ -87,7 +87,7 @@ def as_earlier_divergence(reader: CopyReader, ending: FinalState, anomaly: Anoma
 def hidden_surplus(
     reader: CopyReader, ending: FinalState, earlier: EarlierHarms, final: Sequence[Anomaly], lost: Set[int]
 ) -> Iterator[Anomaly]:
-    """Yield an anomaly for each `lost` update that had earlier been applied twice, or been sold without a seat.
+    """Yield an anomaly for each `lost` update that had earlier been applied twice, had no seat or overdrew.
 
     Leave out as many as the `final` anomalies still show. They are matched by number, for each key and kind, because
     the update that is blamed for such a harm may change.
@@ -96,15 +96,24 @@ def hidden_surplus(
     blamed = {(anomaly.operations[0], anomaly.kind) for anomaly in final}
     for (key, kind), readings in earlier.surplus.items():
         cancelled = _cancelled_tickets(reader, ending, key, lost)
-        anomalies = max((surplus.without(cancelled, ending) for surplus in readings), key=len)
+        anomalies = max((surplus.without(cancelled, ending) for surplus in readings), key=_size)
         hidden = [anomaly for anomaly in anomalies if anomaly.operations[0] in lost]
         hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
         count = max(0, len(anomalies) - remaining[key, kind])
         for anomaly in hidden[:count]:
-            message_id = "ledger.unseated-then-lost" if reader.limit else "ledger.doubled-then-lost"
             op = ending.blamed_by(anomaly)
-            message = tr(message_id, update=reader.describe(op))
+            message = tr(_hidden_message_id(reader, kind), update=reader.describe(op))
             yield replace(make_anomaly(kind, message, op, at=ending.at, amount=anomaly.amount), key=key)
+
+
+def _size(anomalies: Sequence[Anomaly]) -> tuple[int, int]:
+    return len(anomalies), sum(anomaly.amount for anomaly in anomalies)
+
+
+def _hidden_message_id(reader: CopyReader, kind: AnomalyKind) -> str:
+    if kind is AnomalyKind.OVERDRAFT:
+        return "ledger.overdrawn-then-lost"
+    return "ledger.unseated-then-lost" if reader.limit else "ledger.doubled-then-lost"
 
 
 def _cancelled_tickets(reader: CopyReader, ending: FinalState, key: str, lost: Set[int]) -> set[int]:

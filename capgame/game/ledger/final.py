@@ -16,8 +16,8 @@ Rules:
 3. An update that was not acknowledged has no fate. It is still charged if it unbalances a sum (`counted_sums.py`).
 4. A report can reveal a loss, but can't excuse one that the history and the values prove.
 5. A sale that ends without a seat is lost, if the level charges for that.
-6. Destroying a copy hides nothing: an update that had diverged or been doubled before it was lost is still listed for
-   that (`earlier.py`).
+6. Destroying a copy hides nothing: an update that had diverged, overdrawn or been doubled before it was lost is
+   still listed for that (`earlier.py`).
 """
 
 from __future__ import annotations
