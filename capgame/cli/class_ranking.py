@@ -16,6 +16,8 @@ from capgame.runtime.named_files import write_text
 from capgame.submissions.recording import Recording
 from capgame.submissions.roster import ClassRuns, NotedRun
 
+CLASS_COLUMNS = ("address", "runs")  # follow those of the layout
+
 
 class RankingLayout(NamedTuple):
     json_format: str
@@ -41,7 +43,7 @@ def show_class_ranking(
 ) -> None:
     """Print the ranking and write its files. The other runs have no `who`, so that a look-up by name finds one row."""
     rows = [*ranked, *(_unranked_row(layout, run, run.recording.who) for run in runs.unranked)]
-    columns = (*layout.columns, "address", "runs")
+    columns = (*layout.columns, *CLASS_COLUMNS)
     students = [(*row.cells, row.recording.address, row.recording.run_count or 0) for row in rows]
     others = [(*_unranked_row(layout, run, "").cells, "", "") for run in runs.others]
     head = ("", *column_headings(*layout.table_columns), tr("roster.head-runs"), *column_headings("who"))

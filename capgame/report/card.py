@@ -15,6 +15,7 @@ from capgame.render.text import clip_middle, text_width
 from capgame.report.budget_history import budgets_over_time
 from capgame.report.capture import CapturedRun
 from capgame.report.html import escape_html
+from capgame.runtime.file_kinds import with_checksum_comment
 from capgame.values.units import WHOLE_PPM, format_fraction
 
 WIDTH = 1200
@@ -39,7 +40,7 @@ def social_card(captured: CapturedRun) -> str:
     ]
     size = f'viewBox="0 0 {WIDTH} {HEIGHT}" width="{WIDTH}" height="{HEIGHT}"'
     svg_tag = f'<svg xmlns="http://www.w3.org/2000/svg" {size} font-family="{SANS_FONTS}">'
-    return "\n".join([svg_tag, background, *parts, "</svg>", ""])
+    return with_checksum_comment("\n".join([svg_tag, background, *parts, "</svg>", ""]))
 
 
 def _svg_text(x: float, y: float, text: str, size: float, fill: str = DARK_PALETTE.text, **attributes: str) -> str:

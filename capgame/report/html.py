@@ -20,6 +20,7 @@ from importlib.resources import files
 from capgame.errors import sanitize
 from capgame.i18n import catalogue, current_language, tr, translation
 from capgame.render.palette import DARK_PALETTE, LIGHT_PALETTE, Palette
+from capgame.runtime.file_kinds import REPORT_GENERATOR, with_checksum_comment
 
 _PLACEHOLDER = re.compile(r"""\{\{(?:(\w+)|["']([\w.-]+)["'])\}\}""")  # {{field}} or {{"message.id"}}
 _MESSAGE_ID = re.compile(r'"((?:browser|cli|pages|words)\.[\w-]+)"')
@@ -58,14 +59,14 @@ def _embed_messages(script: str) -> str:
     return script.replace("const WORDS = {};", f"const WORDS = {encoded};", 1)
 
 
-def html_document(title: str, body: str, script: str = "", generator: str = "capgame") -> str:
+def html_document(title: str, body: str, script: str = "", generator: str = REPORT_GENERATOR) -> str:
     """Return a complete document. `body` is markup, so the caller must escape any untrusted text in it."""
     style = f"{_colour_css()}\n{_read_asset('page.css')}"
     allowed = f"style-src {_csp_hash(style)}" + (f"; script-src {_csp_hash(script)}" if script else "")
     policy = f"default-src 'none'; {allowed}; base-uri 'none'; form-action 'none'"
     script_element = f"<script>{script}</script>\n" if script else ""
     language = current_language().replace("_", "-")
-    return f"""<!doctype html>
+    document = f"""<!doctype html>
 <html lang="{language}"><head><meta charset="utf-8"><meta name="generator" content="{escape_html(generator)}">
 <meta http-equiv="Content-Security-Policy" content="{policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="dark light">
@@ -74,6 +75,7 @@ def html_document(title: str, body: str, script: str = "", generator: str = "cap
 {body}
 {script_element}</body></html>
 """
+    return with_checksum_comment(document, generator)
 
 
 def html_table(head: Sequence[object], *rows: Sequence[object]) -> str:

@@ -10,7 +10,7 @@ from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
 from capgame.report.trade_off import comparison_lines, comparison_text
-from capgame.runtime.file_kinds import with_markdown_mark
+from capgame.runtime.file_kinds import with_checksum_comment
 from capgame.values.units import format_clock
 from capgame.views.debrief.meters import final_meters
 from capgame.views.debrief.notes import describe_first_case, describe_hidden_costs
@@ -42,7 +42,7 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
         [_heading("pages.causes"), "", *_cause_lines(captured)],
         *_closing_parts(captured, file_name or f"{overview.default_file_stem(result)}.md", site),
     )
-    return with_markdown_mark("\n\n".join("\n".join(part) for part in parts if any(part)) + "\n")
+    return with_checksum_comment("\n\n".join("\n".join(part) for part in parts if any(part)) + "\n\n")
 
 
 def escape_markdown(text: str) -> str:

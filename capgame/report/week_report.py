@@ -9,7 +9,7 @@ from capgame.i18n import join_sentences, tr
 from capgame.records.links import ShareLink
 from capgame.report.html import escape_html, html_document, html_table
 from capgame.report.markdown import escape_markdown
-from capgame.runtime.file_kinds import with_markdown_mark
+from capgame.runtime.file_kinds import with_checksum_comment
 from capgame.week import ReplayedWeek, Week, WeekRecord, day_name
 
 
@@ -46,7 +46,7 @@ def week_markdown(replayed: ReplayedWeek, site: str) -> str:
         f"<{_link(record, site)}>" if site else "",
         f"```\n{_invitation(week, record)}\n```\n",
     ]
-    return with_markdown_mark("\n\n".join(filter(None, parts)))
+    return with_checksum_comment("\n\n".join(filter(None, parts)) + "\n")
 
 
 WEEK_REPORT_FORMATS: Mapping[str, Callable[[ReplayedWeek, str], str]] = {"html": week_page, "md": week_markdown}

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import re
 import zlib
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from capgame.i18n import tr_lazy
 
-RANKING_GENERATOR = "capgame rank"  # in a page's generator tag, which is the same in every language
+# The generators that a page's tag and a checksum name. They are the same in every language.
+REPORT_GENERATOR = "capgame"
+RANKING_GENERATOR = "capgame rank"
 ATTACK_MARK = "# capgame break wrote this file, and may replace it unless you remove this line."
 
 
@@ -16,28 +19,45 @@ ATTACK_MARK = "# capgame break wrote this file, and may replace it unless you re
 class FileKind:
     name: str  # with its article: "a replay"
     patterns: tuple[str, ...] = ()  # regular expressions, one of which matches from the start of such a file
-    may_be_marked: bool = False  # it may also be a text from `with_markdown_mark`
+    generator: str = ""  # the name in its checksum, if it has one. People edit such a file, and it is then theirs.
 
     def matches(self, text: str) -> bool:
-        if self.may_be_marked and _is_unedited_markdown(text):
-            return True
+        if self.generator and _checksum_label(self.generator) in text:
+            return _is_unedited(text, self.generator)
         return any(re.match(pattern, text, re.DOTALL) for pattern in self.patterns)
 
 
-def with_markdown_mark(text: str) -> str:
-    """Return the text with a last line that holds its checksum. People write into a report, and it is then theirs."""
-    return f"{text}\n<!-- generator: capgame, checksum {zlib.crc32(text.encode()):08x} -->\n"
+def checksum(text: str, generator: str = REPORT_GENERATOR) -> str:
+    """Return the mark for a file's first or last line, where `text` is all its other lines."""
+    return f"{_checksum_label(generator)}{zlib.crc32(text.encode()):08x}"
 
 
-def _is_unedited_markdown(text: str) -> bool:
+def with_checksum_comment(text: str, generator: str = REPORT_GENERATOR) -> str:
+    """Return Markdown, HTML or SVG with a last line that holds its checksum. `text` must end with a newline."""
+    return f"{text}<!-- generator: {checksum(text, generator)} -->\n"
+
+
+def table_of(name: str, headings: Iterable[str]) -> FileKind:
+    """Return the kind of a CSV file that has no column besides these, which are given as CSV cells."""
+    heading = "|".join(map(re.escape, headings))
+    return FileKind(name, (rf"(?:(?:{heading}),)*(?:{heading})\r?\n",))
+
+
+def _checksum_label(generator: str) -> str:
+    return f"{generator}, checksum "
+
+
+def _is_unedited(text: str, generator: str) -> bool:
     text = text.replace("\r\n", "\n")
-    report, _, _ = text.rpartition("\n<!-- generator: capgame")
-    return with_markdown_mark(report) == text
+    first_line, _, other_lines = text.partition("\n")
+    before_comment, _, _ = text.rpartition("<!-- generator: ")
+    return checksum(other_lines, generator) in first_line or with_checksum_comment(before_comment, generator) == text
 
 
 _SVG_TAG = r'<svg xmlns="http://www\.w3\.org/2000/svg" [^>]*'
 
 FOLDER = FileKind(tr_lazy("errors.a-folder"))
+EMPTY_FILE = FileKind(tr_lazy("outputs.empty"))  # for a command that replaces nothing
 ANY_FILE = FileKind(tr_lazy("errors.a-file"), ("",))
 REPLAY = FileKind(tr_lazy("outputs.replay"), (r"capgame replay \d",))
 HISTORY = FileKind(
@@ -60,17 +80,10 @@ RANKING_PAGE = FileKind(
         rf'<!doctype html>\s*<html[^\n]*"generator" content="{RANKING_GENERATOR}"',
         r"<!doctype html>.*?<title>\d+ runs · capgame</title>",  # from before there was a generator tag
     ),
+    generator=RANKING_GENERATOR,
 )
-REPORT = FileKind(
-    tr_lazy("outputs.report"),
-    (
-        r'<!doctype html>\s*<html[^\n]*"generator" content="capgame"',
-        _SVG_TAG + r">\s*<rect [^>]*>\s*<text [^>]*>capgame</text>",
-        # Unlike a recording of a real terminal, the header has no timestamp, and the first event clears the screen.
-        r'\{"version": 2, "width": \d+, "height": \d+, "title": "[^\n]*"\}\s*\[0\.0, "o", "\\u001b\[2J',
-    ),
-    may_be_marked=True,
-)
+REPORT = FileKind(tr_lazy("outputs.report"), generator=REPORT_GENERATOR)
+SITE_PAGE = FileKind(tr_lazy("outputs.site"), (r'<!doctype html>.*?<meta name="generator" content="capgame \d',))
 ATTACK = FileKind(tr_lazy("outputs.attack"), (re.escape(ATTACK_MARK),))
 SOAK_CASE = FileKind(tr_lazy("outputs.soak-case"), (r"# [^\n]*\n# Judged again: capgame soak ",))
 # A level that is written as JSON has the same first key, and then its id.

@@ -17,7 +17,7 @@ from capgame.runtime import shell
 from capgame.runtime.file_kinds import FOLDER, FileKind
 from capgame.runtime.files import STREAM_PREFIXES, encoding_of, resolve_link
 
-RECOGNIZED_BYTES = 1_000_000  # how much of an existing file is read to tell its kind
+RECOGNIZED_BYTES = 50_000_000  # how much of an existing file is read to tell its kind; a checksum needs all of it
 STDIN_DESCRIPTOR = 0
 
 FileName = str | os.PathLike[str]

@@ -7,6 +7,7 @@ import re
 import shlex
 import sys
 from argparse import Namespace
+from itertools import permutations
 from pathlib import Path
 from types import SimpleNamespace
 from unittest import mock
@@ -21,7 +22,7 @@ from capgame.errors import BadInput
 from capgame.records.progress import Progress
 from capgame.runtime.file_kinds import FOLDER
 from tests.support.command import capgame
-from tests.support.quotes import is_not
+from tests.support.quotes import is_not, quote
 
 LEVEL = """\
 capgame: 1
@@ -70,6 +71,7 @@ WRITERS = {
     ("week", "--measure"): ("week --weeks 1", "out.jsonl"),
     ("test", "--out"): (NODE_TEST, "out.jsonl"),
     ("test", "--history"): (NODE_TEST, "out.edn out.jsonl"),
+    ("new", "PATH"): ("new", "out.yaml"),
     ("save", "FILE"): ("save export --saves saves", "out.json"),
 }
 FOLDER_WRITERS = {("soak", "--out"): "soak --runs 1", ("test", "--logs"): NODE_TEST, ("site", "DIR"): "site"}
@@ -82,7 +84,6 @@ ONLY_READ = {
 OWN_FOLDERS = {"--saves", "--runtime"}  # capgame names the files in them
 UNDECLARED = {
     ("lint", "PATH"),  # only read
-    ("new", "PATH"),  # creates its file exclusively, and so replaces nothing
     ("save", "FILE"),  # an output only of `save export`
 }
 
@@ -150,7 +151,7 @@ def test_a_users_file_is_refused_before_any_work(command, option, name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("command", "option", "name"), [case for case in CASES if case[0] != "week"])
+@pytest.mark.parametrize(("command", "option", "name"), [case for case in CASES if case[0] not in ("week", "new")])
 def test_repeating_a_command_replaces_its_earlier_output(command, option, name):
     first = run_writer(command, option, name)
     os.utime(name, (0, 0))
@@ -203,13 +204,48 @@ def test_an_input_is_never_replaced(line):
     assert "input" in completed.stderr
 
 
-@pytest.mark.parametrize("edit", ["My notes\n{}", "{}My notes\n"])
-def test_a_markdown_report_that_was_edited_is_the_users(edit):
-    run_writer("report", "--out", "out.md")
-    edited = edit.format(Path("out.md").read_text("utf-8"))
-    Path("out.md").write_text(edited, encoding="utf-8")
-    assert run_writer("report", "--out", "out.md").returncode == 2
-    assert Path("out.md").read_text("utf-8") == edited
+EDITS = {
+    "first line": lambda text: f"My notes\n{text}",
+    "last line": lambda text: f"{text}My notes\n",
+    "middle": lambda text: f"{text[: len(text) // 2]}!{text[len(text) // 2 :]}",
+}
+
+
+@pytest.mark.parametrize(
+    ("command", "option", "name"), [case for case in CASES if case[0] == "report" or case[1] == "--html"]
+)
+def test_a_report_or_a_page_that_was_edited_is_the_users(command, option, name):
+    run_writer(command, option, name)
+    written = Path(name).read_text("utf-8")
+    for place, edit in EDITS.items():
+        Path(name).write_text(edit(written), encoding="utf-8")
+        assert run_writer(command, option, name).returncode == 2, place
+        assert Path(name).read_text("utf-8") == edit(written)
+    Path(name).write_text(written, encoding="utf-8-sig", newline="\r\n")  # only saved another way
+    assert run_writer(command, option, name).returncode == 0
+
+
+def test_a_report_a_ranking_and_a_site_do_not_replace_each_other():
+    Path("public").mkdir()
+    writers = [("report", "--out"), ("rank", "--html")]
+    for first, second in permutations(writers):
+        run_writer(*first, "public/index.html")
+        before = folder_contents()
+        assert run_writer(*second, "public/index.html").returncode == 2
+        assert quote("outputs.site") in capgame("site", "public").stderr
+        assert folder_contents() == before
+        Path("public/index.html").unlink()
+
+
+@pytest.mark.parametrize("roster", [[], ["--roster", "class.csv"]], ids=["plain", "roster"])
+def test_a_ranking_is_replaced_until_a_teacher_adds_a_column(roster):
+    Path("class.csv").write_text("Name,Student ID,Email\nAda,17,ada@example.org\n", encoding="utf-8")
+    assert [run_writer("rank", "--csv", "out.csv", *roster).returncode for _ in range(2)] == [0, 0]
+    marked = Path("out.csv").read_text("utf-8").replace("\n", ",mark\n")
+    assert ("Student ID" in marked) == bool(roster)
+    Path("out.csv").write_text(marked, encoding="utf-8")
+    completed = run_writer("rank", "--csv", "out.csv", *roster)
+    assert (completed.returncode, completed.stdout, Path("out.csv").read_text("utf-8")) == (2, "", marked)
 
 
 def test_a_soak_gives_its_case_another_name_if_a_users_file_has_that_one():

@@ -31,8 +31,8 @@ ROOT = Path(__file__).parents[2]
 @pytest.mark.parametrize(
     ("words", "expected"),
     [
-        (["taken"], quote("site.free", name="index.html")),
-        (["two-rooms.yaml"], quote("errors.is-not", expected=quote("site.folder"))),
+        (["taken"], quote("outputs.site")),
+        (["two-rooms.yaml"], quote("errors.is-not", expected=quote("errors.a-folder"))),
         (["new", "--level", "gone.yaml"], "no such file"),
         (["new", "--level", "two-rooms.yaml"], quote("site.own-id")),
         (["new", "--title", "a\nb"], quote("site.title", most=100)),
@@ -54,7 +54,7 @@ def test_bad_input_is_refused_before_anything_is_written(words, expected, tmp_pa
 def test_rebuilding_replaces_the_site_and_keeps_other_files(tmp_path: Path) -> None:
     (tmp_path / "CNAME").write_text("example.org")
     for edition in (b"old", b"new"):
-        build._validate_target_folder(tmp_path)
+        build._check_site_files(tmp_path)
         build._write_site_files(tmp_path, "<b>$5 & co", dict.fromkeys(build.STARTUP_FILES, edition), b"")
     (game,) = tmp_path.glob("game-*")
     page = (tmp_path / "index.html").read_text(encoding="utf-8")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from capgame.cli.arguments import LOAD, CliArgument, CliCommand
 from capgame.cli.output import print_message
-from capgame.errors import BadInput, Problem, describe_os_error
+from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
 from capgame.levels.template import (
@@ -17,11 +17,12 @@ from capgame.levels.template import (
     new_level_text,
 )
 from capgame.levels.template_files import FAILOVER_TEMPLATE_NAME, load_template
-from capgame.runtime import shell
+from capgame.runtime import file_kinds, shell
+from capgame.runtime.named_files import write_text
 from capgame.runtime.user_files import load_arguments
 
 NEW_ARGUMENTS = (
-    CliArgument("PATH", tr_lazy("usage.new-path")),
+    CliArgument("PATH", tr_lazy("usage.new-path"), writes=file_kinds.EMPTY_FILE),
     CliArgument("--like", tr_lazy("usage.new-like"), "LEVEL"),
     LOAD,
 )
@@ -39,7 +40,7 @@ def run_new(options: argparse.Namespace) -> int:
         return _create_node_program(path, options.like)
     name = level_id_for_path(path)
     like, text = _copy_original(options.like, name) if options.like else ("", new_level_text(name))
-    _write_new_file(path, text)
+    write_text(str(path), "PATH", [text])
     quoted = shell.join([shell.as_operand(str(path)), *load_arguments()])
     print_message(tr("cli.new-level", path=path))
     print(tr("search.new-schema", path=shell.quote(str(path.parent / "level.schema.json"))))
@@ -65,28 +66,13 @@ def _create_node_program(path: Path, like: str | None) -> int:
 
     if like is not None:
         raise BadInput(Problem("--like", like, tr("cli.with-node"), tr("cli.leave-out")))
-    _write_new_file(path, starter_node_source())
+    write_text(str(path), "PATH", [starter_node_source()])
     with suppress(OSError):  # a file system without modes; `capgame test` explains what to do
         path.chmod(path.stat().st_mode | 0o111)
     print_message(tr("nodes.new-node", path=path))
     print(f"  capgame test --challenge echo --bin {shell.quote(str(path))}")
     print("  capgame test --challenges")
     return 0
-
-
-def _write_new_file(path: Path, text: str) -> None:
-    """Create the file, refusing to overwrite an existing one or to follow a link. Raises BadInput."""
-    try:
-        path.touch(exist_ok=False)
-        try:
-            path.write_text(text, encoding="utf-8", newline="\n")
-        except OSError:  # for example a full disk; a partial file would block the next attempt
-            path.unlink()
-            raise
-    except FileExistsError:
-        raise BadInput(Problem("PATH", str(path), tr("cli.a-new-file"), tr("cli.exists"))) from None
-    except (OSError, ValueError) as error:
-        raise BadInput(Problem("PATH", str(path), tr("cli.not-written", why=describe_os_error(error)))) from None
 
 
 NEW_COMMAND = CliCommand(NEW_ARGUMENTS, NEW_EXAMPLES, run_new)

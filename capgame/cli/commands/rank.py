@@ -9,7 +9,7 @@ from pathlib import Path
 
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
-from capgame.cli.class_ranking import RankedRow, RankingLayout, show_class_ranking
+from capgame.cli.class_ranking import CLASS_COLUMNS, RankedRow, RankingLayout, show_class_ranking
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.recordings import SkipHandler, find_unreadable, load_class_recordings, names_a_file, print_skipped
@@ -19,7 +19,7 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.report.ranking_page import ranking_charts, ranking_page
-from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
+from capgame.report.spreadsheet import RANKING_COLUMNS, csv_line, night_label, outcome_label, ranking_csv, ranking_row
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_bytes, write_text
 from capgame.runtime.output_guard import check_output
@@ -77,6 +77,7 @@ def run_rank(options: argparse.Namespace) -> int:
     assignment = _read_assignment(options)
     decoder = Decoder("" if options.encoding is None else check_encoding(options.encoding, "--encoding"))
     class_list = _read_class_list(options, decoder, skip)
+    _protect_added_columns(options, class_list)
     if class_list:
         decoder = replace(decoder, known_words=class_list.words)
     recordings = load_class_recordings(options.file_or_dir_or_code, skip, decoder)
@@ -94,6 +95,17 @@ def run_rank(options: argparse.Namespace) -> int:
         print_error(str(error))
         return error.exit_code
     return exit_code
+
+
+def _protect_added_columns(options: argparse.Namespace, class_list: ClassList | None) -> None:
+    """Raise BadInput if the earlier table has a column that `rank` doesn't write, such as a teacher's marks."""
+    if options.csv is None or options.replace:
+        return
+    id_headings = class_list.id_headings if class_list else ()
+    headings = (*RANKING_COLUMNS, *week_codes.RANKING_COLUMNS, *CLASS_COLUMNS, *id_headings)
+    cells = [csv_line([heading]).removesuffix("\n") for heading in headings]
+    kind = file_kinds.table_of(tr("outputs.same-columns"), cells)
+    check_output(options.csv, "--csv", kind, advice=tr("cli.other-file-there"))
 
 
 def _protect_submissions(options: argparse.Namespace, recordings: Sequence[Recording]) -> None:

@@ -24,20 +24,19 @@ from pathlib import Path
 from string import Template
 
 from capgame import __version__
-from capgame.errors import BadInput, Problem
 from capgame.i18n import ENGLISH, catalogue, languages, tr, translation
 from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.discovery import LEVEL_SUFFIX, PUZZLE_FOLDER, shipped_folder
 from capgame.levels.level import Level
 from capgame.levels.packs import MANIFEST_FILE, Pack, format_manifest
-from capgame.runtime import files
+from capgame.runtime import file_kinds, files
+from capgame.runtime.output_guard import check_output, holds_other_kind
 from capgame.web.static.packages import DownloadedPackage, find_program, load_packages, run_program
 
 PACKAGE_FOLDER = Path(__file__).parent
 PAGE_FOLDER = PACKAGE_FOLDER / "page"
 INDEX, OFFLINE, LICENCES = "index.html", "offline.js", "licences.txt"
 MESSAGE_DOMAIN = "tab"
-GENERATOR_TAG = b'<meta name="generator" content="capgame'
 # needed for the first screen
 STARTUP_FILES = ("python.bin", "head.bin", "image.bin", "data.bin", "mono.bin", "mono-bold.bin")
 # Site file name -> (package, path in it). `.bin` files are compressed. `.mjs` becomes `.js`, because some servers don't
@@ -70,7 +69,7 @@ def write_site(
     `levels` are added to the shipped ones, and `packs` are their campaigns. `runtime` caches the packages in
     `pins.txt`. `report` receives a message before each slow step.
     """
-    _validate_target_folder(folder)
+    _check_site_files(folder)
     node = find_program("node")
     folder.mkdir(parents=True, exist_ok=True)
     packages = load_packages(runtime, report)
@@ -96,14 +95,16 @@ def own_level_files(levels: Sequence[Level], packs: Sequence[Pack]) -> dict[str,
     return contents
 
 
-def _validate_target_folder(folder: Path) -> None:
-    if folder.exists() and not folder.is_dir():
-        raise BadInput(Problem("DIR", str(folder), tr("site.folder"), tr("site.folder-advice")))
-    if (folder / INDEX).is_file() and GENERATOR_TAG in (folder / INDEX).read_bytes():
+def _check_site_files(folder: Path) -> None:
+    """Raise BadInput if the folder has one of a site's files, but no site."""
+    if not folder.is_dir():
         return
-    for name in (INDEX, OFFLINE, LICENCES):
-        if (folder / name).exists():
-            raise BadInput(Problem("DIR", str(folder), tr("site.free", name=name), tr("site.folder-advice")))
+    advice = tr("site.folder-advice")
+    check_output(str(folder / INDEX), "DIR", file_kinds.SITE_PAGE, advice=advice)
+    has_site = holds_other_kind(str(folder / INDEX), "DIR", file_kinds.EMPTY_FILE)
+    kind = file_kinds.ANY_FILE if has_site else file_kinds.EMPTY_FILE
+    for name in (OFFLINE, LICENCES):
+        check_output(str(folder / name), "DIR", kind, advice=advice)
 
 
 def _vendored_files(packages: Mapping[str, DownloadedPackage]) -> dict[str, bytes]:
