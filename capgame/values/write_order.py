@@ -44,7 +44,7 @@ INITIAL_WRITE = AppliedWrite(INITIAL_VALUE, rank=(0, 0), at=0)
 class MergedVersion:
     """The version of a write in a store that merges states, and so may have no number by which to compare them.
 
-    Among three siblings `>` can form a cycle. That affects only which of several contradictory reads is blamed.
+    Among three siblings `>` can form a cycle, so compare the two versions in question, and not each with the newest.
     """
 
     value: Any

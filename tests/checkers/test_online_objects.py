@@ -385,7 +385,7 @@ def test_one_reservation_too_many_is_oversold():
     assert shift.findings == (
         tr("judge.reserved", who="customer eu1", ticket=2, key="event e1", when=answer_time("0.3 s", by="n3"))
         + ", "
-        + tr("judge.no-seat", seats=1)
+        + tr("judge.no-seat", count=1)
         + ": "
         + tr("judge.last-seat", who="eu0", when=answer_time("0.1 s", by="n1"))
     )

@@ -105,6 +105,31 @@ def test_majority_charges_the_local_read_of_the_lower_version():
     assert list(blamed_answers(run)) == [reads[0].id]
 
 
+SIBLING_CYCLE = [  # 911 has a greater dot than 920, which replaces 902, which has a greater dot than 911
+    *(request(1_000_000 + 100_000 * count, "n3", "write", 900 + count) for count in range(3)),
+    request(1_500_000, "n2", "write", 910),
+    request(3_000_000, "n2", "write", 911),
+    request(3_000_100, "n1", "write", 920),
+]
+TWO_WRITES = [request(1_000_000, "n2", "write", 911), request(1_000_100, "n1", "write", 920)]
+
+
+@pytest.mark.parametrize("cas", [[], [request(100_000, "n1", "cas", "1 2")]], ids=["zones", "search"])
+@pytest.mark.parametrize(
+    ("strategy", "writes", "moves"),
+    [(STRATEGIES[4], SIBLING_CYCLE, []), (STRATEGIES[3], TWO_WRITES, ["2s tune conflict siblings"])],
+    ids=["cycle", "tuned"],
+)
+def test_the_sibling_that_prevails_is_not_charged(strategy, writes, moves, cas):
+    reads = [request(at_s * 1_000_000, node, "read") for at_s, node in ((4, "n1"), (12, "n1"), (13, "n2"), (14, "n3"))]
+    scenario = {"faults": "{at: 500ms, for: 6s, cut: n2 | n1 n3}", "requests": ", ".join([*cas, *writes, *reads])}
+    scenario |= {"workload": "config, keys: 1, read: 100%", "duration_ms": 15_000, "allow": "tune], knobs: [conflict"}
+    run = run_level(load_text(LEVEL.format(**scenario, strategy=strategy, number=0, rate=0)), moves=moves)
+    answers = [op for op in register_operations(run)["own"] if op.f == "read"]
+    assert [read.value for read in answers] == [920, 911, 911, 911]
+    assert list(blamed_answers(run)) == [answers[0].id]
+
+
 TRAFFIC = (
     "register, keys: 1, reads: 70%",
     "config, keys: 2, read: 70%, write: 25%, cas: 5%",

@@ -46,17 +46,14 @@ def overlapping_inversion_message(read: Operation, seen: Operation, context: Nod
 
 
 def indirect_inversion_message(
-    read: Operation, write: Operation, seen: Operation, context: NodeContext
+    read: Operation, first: Operation, seen: Operation, context: NodeContext
 ) -> AnomalyMessage:
-    """Describe a read of an overlapping write, where another value was returned by `write` and later read by `seen`.
-
-    If that value's write had not been acknowledged yet, `write` is the first read of the value.
-    """
+    """Describe a read of an overlapping write. `first` had returned another value, and `seen` still read that."""
     value = format_own_value(seen)
-    if write.f == READ:
-        earlier = tr("judge.had-read-earlier", who=session_name(write), value=value, when=from_node(write))
+    if first.f == READ:
+        earlier = tr("judge.had-read-earlier", who=session_name(first), value=value, when=from_node(first))
     else:
-        earlier = was_acknowledged(value, write)
+        earlier = was_acknowledged(value, first)
     own = format_own_value(read)
     proof = tr("judge.still-read", earlier=earlier, who=session_name(seen), value=value, when=from_node(seen), own=own)
     return _read_despite(read, proof, context)

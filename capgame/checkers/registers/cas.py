@@ -34,7 +34,7 @@ from capgame.checkers.messages import register_anomalies
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.registers import diagnosis, linearizable
 from capgame.checkers.registers.search_spec import register_hints, register_step, required_value, resulting_value
-from capgame.checkers.registers.staleness import is_stale, rank_of_answer
+from capgame.checkers.registers.staleness import is_stale, outdates, rank_of_answer
 from capgame.checkers.registers.zones import has_conflicting_zones
 from capgame.checkers.search.blame import with_unknown_outcome
 from capgame.checkers.search.calls import calls_known_at
@@ -213,7 +213,8 @@ class IncrementalKeySearch:
         if self._order is None:
             return []
         rank = partial(rank_of_answer, self._order)
-        suspects = [other for other in self._history.values() if other is not op and self._is_stale(other)]
+        others = [other for other in self._history.values() if other is not op]
+        suspects = [other for other in others if self._is_stale(other) or self._outdates(op, other)]
         if self._is_stale(op):
             suspects = [suspect for suspect in suspects if rank(suspect) < rank(op)]
         return sorted(suspects, key=rank, reverse=True)
@@ -222,13 +223,21 @@ class IncrementalKeySearch:
         """Return whether the operation has completed, and the protocol's order shows that its answer was stale."""
         return self._order is not None and op.id not in self._open and is_stale(self._order, op)
 
+    def _outdates(self, op: Operation, other: Operation) -> bool:
+        """Return whether both are completed reads, and `other` missed the newer write that `op` returned."""
+        if self._order is None or op.f != READ or other.f != READ or other.id in self._open:
+            return False
+        return outdates(self._order, op.value, other)
+
     def _stale_anomaly(self, stale: Operation, op: Operation) -> Anomaly:
         """Build the anomaly for a stale answer that the later response of `op` contradicts."""
         assert self._order is not None
-        newest = self._order.newest(stale.key, stale.at)
-        writes = self._updates.get(newest.value, ())
+        missed = self._order.newest(stale.key, stale.at)  # a wipe may have taken this one before anybody saw it
+        if self._outdates(op, stale):
+            missed = self._order.newest_of_value(stale.key, op.value, stale.at) or missed
+        writes = self._updates.get(missed.value, ())
         kind = AnomalyKind.STALE_READ if stale.no else AnomalyKind.NEW_OLD_INVERSION
-        message = register_anomalies.missed_write_message(stale, newest.value, newest.at, self._context)
+        message = register_anomalies.missed_write_message(stale, missed.value, missed.at, self._context)
         return make_anomaly(kind, message, stale, *writes, op, at=op.ended)
 
     def _blame(self, op: Operation) -> Anomaly:

@@ -172,7 +172,7 @@ class TicketsChecker:
         return None
 
     def _oversold_anomaly(self, op: Operation, last: Operation | None) -> Anomaly:
-        why = tr("judge.no-seat", seats=self._limit)
+        why = tr("judge.no-seat", count=self._limit)
         if last is not None:
             why = punctuate(
                 "{}: {}", why, tr("judge.last-seat", who=phrases.session_name(last), when=phrases.by_node(last))
