@@ -18,7 +18,7 @@ from capgame.render.screen import MIN_HEIGHT, MIN_WIDTH
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.report.capture import CapturedRun
-from capgame.runtime.file_kinds import checksum
+from capgame.runtime.file_kinds import checksum_label, with_checksum
 from capgame.values.units import SECOND_US
 
 DEFAULT_SIZE = (120, 40)
@@ -44,10 +44,10 @@ def parse_size(text: str | None) -> tuple[int, int]:
 
 @in_level_words
 def asciicast(captured: CapturedRun, size: tuple[int, int] = DEFAULT_SIZE) -> str:
-    events = "".join(map(_json_line, _output_events(captured, size)))
     title = tr_prose(captured.level.title)
-    header = {"version": 2, "width": size[0], "height": size[1], "title": title, "generator": checksum(events)}
-    return _json_line(header) + events
+    header = {"version": 2, "width": size[0], "height": size[1], "title": title, "generator": checksum_label()}
+    lines = (header, *_output_events(captured, size))
+    return with_checksum("".join(f"{json.dumps(line, ensure_ascii=False)}\n" for line in lines))
 
 
 def draw_frames(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tuple[float, Canvas]]:
@@ -56,10 +56,6 @@ def draw_frames(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tuple[
     for view in captured.views[captured.run.judged.services.index(captured.run.service)]:
         at = view.now / SECOND_US
         yield at, draw_shift(size, view, animator.frame(view, state, at, 1.0))
-
-
-def _json_line(value: object) -> str:
-    return f"{json.dumps(value, ensure_ascii=False)}\n"
 
 
 def _output_events(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tuple[float, str, str]]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import zlib
-from collections.abc import Iterable
 from dataclasses import dataclass
 
 from capgame.i18n import tr_lazy
@@ -12,6 +11,7 @@ from capgame.i18n import tr_lazy
 # The generators that a page's tag and a checksum name. They are the same in every language.
 REPORT_GENERATOR = "capgame"
 RANKING_GENERATOR = "capgame rank"
+CHECKSUM_DIGITS = 8
 ATTACK_MARK = "# capgame break wrote this file, and may replace it unless you remove this line."
 
 
@@ -22,36 +22,29 @@ class FileKind:
     generator: str = ""  # the name in its checksum, if it has one. People edit such a file, and it is then theirs.
 
     def matches(self, text: str) -> bool:
-        if self.generator and _checksum_label(self.generator) in text:
-            return _is_unedited(text, self.generator)
+        if self.generator:
+            return _is_unedited(text.replace("\r\n", "\n"), self.generator)
         return any(re.match(pattern, text, re.DOTALL) for pattern in self.patterns)
 
 
-def checksum(text: str, generator: str = REPORT_GENERATOR) -> str:
-    """Return the mark for a file's first or last line, where `text` is all its other lines."""
-    return f"{_checksum_label(generator)}{zlib.crc32(text.encode()):08x}"
+def checksum_label(generator: str = REPORT_GENERATOR) -> str:
+    return f"{generator}, checksum "
+
+
+def with_checksum(text: str, generator: str = REPORT_GENERATOR) -> str:
+    """Return the text with its checksum after its `checksum_label`."""
+    before, label, after = text.rpartition(checksum_label(generator))
+    return f"{before}{label}{zlib.crc32(text.encode()):0{CHECKSUM_DIGITS}x}{after}"
 
 
 def with_checksum_comment(text: str, generator: str = REPORT_GENERATOR) -> str:
     """Return Markdown, HTML or SVG with a last line that holds its checksum. `text` must end with a newline."""
-    return f"{text}<!-- generator: {checksum(text, generator)} -->\n"
-
-
-def table_of(name: str, headings: Iterable[str]) -> FileKind:
-    """Return the kind of a CSV file that has no column besides these, which are given as CSV cells."""
-    heading = "|".join(map(re.escape, headings))
-    return FileKind(name, (rf"(?:(?:{heading}),)*(?:{heading})\r?\n",))
-
-
-def _checksum_label(generator: str) -> str:
-    return f"{generator}, checksum "
+    return with_checksum(f"{text}<!-- generator: {checksum_label(generator)} -->\n", generator)
 
 
 def _is_unedited(text: str, generator: str) -> bool:
-    text = text.replace("\r\n", "\n")
-    first_line, _, other_lines = text.partition("\n")
-    before_comment, _, _ = text.rpartition("<!-- generator: ")
-    return checksum(other_lines, generator) in first_line or with_checksum_comment(before_comment, generator) == text
+    before, label, after = text.rpartition(checksum_label(generator))
+    return bool(label) and with_checksum(before + label + after[CHECKSUM_DIGITS:], generator) == text
 
 
 _SVG_TAG = r'<svg xmlns="http://www\.w3\.org/2000/svg" [^>]*'
@@ -74,14 +67,7 @@ SWEEP_TABLE = FileKind(
     tr_lazy("outputs.sweep"), (r"\W*level\W+night\W+strategy\W[^\n]*\Wwrong\W+digest\W+note[^\w\n]*\n",)
 )
 RANKING_TABLE = FileKind(tr_lazy("outputs.ranking"), (r"\W*rank\W+who\W+score\W+(stars\W+)?outcome\W",))
-RANKING_PAGE = FileKind(
-    tr_lazy("outputs.ranking"),
-    (
-        rf'<!doctype html>\s*<html[^\n]*"generator" content="{RANKING_GENERATOR}"',
-        r"<!doctype html>.*?<title>\d+ runs · capgame</title>",  # from before there was a generator tag
-    ),
-    generator=RANKING_GENERATOR,
-)
+RANKING_PAGE = FileKind(tr_lazy("outputs.ranking-page"), generator=RANKING_GENERATOR)
 REPORT = FileKind(tr_lazy("outputs.report"), generator=REPORT_GENERATOR)
 SITE_PAGE = FileKind(tr_lazy("outputs.site"), (r'<!doctype html>.*?<meta name="generator" content="capgame \d',))
 ATTACK = FileKind(tr_lazy("outputs.attack"), (re.escape(ATTACK_MARK),))

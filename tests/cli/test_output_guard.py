@@ -207,6 +207,8 @@ def test_an_input_is_never_replaced(line):
 EDITS = {
     "first line": lambda text: f"My notes\n{text}",
     "last line": lambda text: f"{text}My notes\n",
+    "start": lambda text: f"{text[:20]} {text[20:]}",
+    "without its last line": lambda text: "".join(text.splitlines(keepends=True)[:-1]),
     "middle": lambda text: f"{text[: len(text) // 2]}!{text[len(text) // 2 :]}",
 }
 
@@ -237,11 +239,12 @@ def test_a_report_a_ranking_and_a_site_do_not_replace_each_other():
         Path("public/index.html").unlink()
 
 
+@pytest.mark.parametrize("column", ["mark", "note", "week", ""])
 @pytest.mark.parametrize("roster", [[], ["--roster", "class.csv"]], ids=["plain", "roster"])
-def test_a_ranking_is_replaced_until_a_teacher_adds_a_column(roster):
+def test_a_ranking_is_replaced_until_a_teacher_adds_a_column(roster, column):
     Path("class.csv").write_text("Name,Student ID,Email\nAda,17,ada@example.org\n", encoding="utf-8")
     assert [run_writer("rank", "--csv", "out.csv", *roster).returncode for _ in range(2)] == [0, 0]
-    marked = Path("out.csv").read_text("utf-8").replace("\n", ",mark\n")
+    marked = Path("out.csv").read_text("utf-8").replace("\n", f",{column}\n")
     assert ("Student ID" in marked) == bool(roster)
     Path("out.csv").write_text(marked, encoding="utf-8")
     completed = run_writer("rank", "--csv", "out.csv", *roster)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import re
 from collections.abc import Container, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -98,13 +99,16 @@ def run_rank(options: argparse.Namespace) -> int:
 
 
 def _protect_added_columns(options: argparse.Namespace, class_list: ClassList | None) -> None:
-    """Raise BadInput if the earlier table has a column that `rank` doesn't write, such as a teacher's marks."""
+    """Raise BadInput if the earlier table has a column that the new one would lack, such as a teacher's marks."""
     if options.csv is None or options.replace:
         return
     id_headings = class_list.id_headings if class_list else ()
-    headings = (*RANKING_COLUMNS, *week_codes.RANKING_COLUMNS, *CLASS_COLUMNS, *id_headings)
-    cells = [csv_line([heading]).removesuffix("\n") for heading in headings]
-    kind = file_kinds.table_of(tr("outputs.same-columns"), cells)
+    headers = []
+    for columns in (RANKING_COLUMNS, week_codes.RANKING_COLUMNS):
+        all_columns = (*columns, *CLASS_COLUMNS, *id_headings)
+        headers += [csv_line(all_columns[:count]).removesuffix("\n") for count in range(1, len(all_columns) + 1)]
+    patterns = tuple(rf"{re.escape(header)}\r?\n" for header in headers)
+    kind = file_kinds.FileKind(tr("outputs.same-columns"), patterns)
     check_output(options.csv, "--csv", kind, advice=tr("cli.other-file-there"))
 
 

@@ -30,7 +30,7 @@ from capgame.levels.discovery import LEVEL_SUFFIX, PUZZLE_FOLDER, shipped_folder
 from capgame.levels.level import Level
 from capgame.levels.packs import MANIFEST_FILE, Pack, format_manifest
 from capgame.runtime import file_kinds, files
-from capgame.runtime.output_guard import check_output, holds_other_kind
+from capgame.runtime.output_guard import check_output
 from capgame.web.static.packages import DownloadedPackage, find_program, load_packages, run_program
 
 PACKAGE_FOLDER = Path(__file__).parent
@@ -101,7 +101,7 @@ def _check_site_files(folder: Path) -> None:
         return
     advice = tr("site.folder-advice")
     check_output(str(folder / INDEX), "DIR", file_kinds.SITE_PAGE, advice=advice)
-    has_site = holds_other_kind(str(folder / INDEX), "DIR", file_kinds.EMPTY_FILE)
+    has_site = (folder / INDEX).is_file() and (folder / INDEX).stat().st_size > 0
     kind = file_kinds.ANY_FILE if has_site else file_kinds.EMPTY_FILE
     for name in (OFFLINE, LICENCES):
         check_output(str(folder / name), "DIR", kind, advice=advice)
