@@ -5,11 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
+from capgame.checkers.final_state import FinalValues
 from capgame.errors import SimulationError
+from capgame.game.ledger.discards import find_unreplaced
 from capgame.game.ledger.earlier import EarlierHarms
 from capgame.game.ledger.records import Copies, build_records
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.stored_answers import StoredAnswers
+from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
 from capgame.values.sequential import State
@@ -82,11 +85,13 @@ class FinalCopies:
         values = {**self._answers, **{key: copies.values for key, copies in completed.items()}}
         differ = any(len({*by_node.values()}) > 1 for by_node in values.values())
         may_have_discarded = self._probe.may_have_discarded
-        in_doubt = differ or may_have_discarded or forked or self._outside or not reader.overwrites
+        unreplaced = self._unreplaced_writes(values)
+        in_doubt = differ or may_have_discarded or unreplaced or forked or self._outside or not reader.overwrites
         return Copies(
             values,
             self._probe.reports(values, self._responders) if in_doubt else {},
             may_have_discarded=may_have_discarded,
+            unreplaced=unreplaced,
             followers=self._followers,
             fenced=set(self._service.lifted_fences),
             outside=self._outside,
@@ -95,6 +100,17 @@ class FinalCopies:
             forked=forked,
             earlier=earlier,
         )
+
+    def _unreplaced_writes(self, values: FinalValues) -> list[Operation]:
+        """Return the acknowledged writes that no final value has replaced, if a lost disk may have taken them."""
+        workload = self._service.workload
+        if workload.write_order is None or self._has_leaders or not self._probe.has_restarted:
+            return []
+        unreplaced = []
+        for key, writes in workload.reader.updates_by_key(self._service.judge.history.operations).items():
+            if finals := values.get(key):
+                unreplaced += find_unreplaced(workload.write_order, writes, finals.values())
+        return unreplaced
 
     def _complete(self, key: str, answers: Mapping[str, State]) -> KeyCopies:
         """Return the key's copies: the `answers` to the final reads, and what the nodes that gave none store."""

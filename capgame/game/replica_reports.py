@@ -53,11 +53,15 @@ class ReplicaProbe:
         return any(type(node).copy_of is not Strategy.copy_of for node in self.nodes.values())
 
     @property
+    def has_restarted(self) -> bool:
+        cluster = self._service.cluster
+        return any(cluster.machines[name].boots > 1 for name in cluster.copies)
+
+    @property
     def may_have_discarded(self) -> bool:
         """Whether the replicas follow a leader, and a change of leader or a restart may have cost them updates."""
-        cluster = self._service.cluster
-        has_restarted = any(cluster.machines[name].boots > 1 for name in cluster.copies)
-        return len(cluster.reigns) > 1 or (bool(cluster.reigns) and has_restarted)
+        reigns = self._service.cluster.reigns
+        return len(reigns) > 1 or (bool(reigns) and self.has_restarted)
 
     def states(self, name: str, keys: Sequence[str]) -> list[State]:
         """Return a replica's states as it keeps them, which is much faster than asking for each `value`."""

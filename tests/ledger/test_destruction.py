@@ -8,6 +8,7 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.parser import parse_level
 from tests.support.ledger_cases import play
+from tests.support.three_regions import request, three_regions
 
 NODES = ("n1", "n2", "n3")
 FORK = "3s promote n3"
@@ -226,24 +227,62 @@ faults:
 requests:
   - {at: 2s, to: n2, op: withdraw, key: k0, value: 500}
   - {at: 5s, to: n3, op: withdraw, key: k0, value: SECOND}
+  - {at: 25s, to: n1, op: deposit, key: k0, value: DEPOSIT}
 score: {uptime: 10%, correctness: 10%}
 """
 
 
 @pytest.mark.parametrize(
-    ("second", "wiped", "lost", "expected"),
+    ("second", "deposit", "wiped", "expected"),
     [
-        (650, "n1", 0, {1: ("overdraft", 3)}),
-        (650, "n1 n2 n3", 1, {1: ("overdraft", 3)}),
-        (400, "n1", 0, {}),
-        (400, "n1 n2 n3", 1, {1: ("money-made", 1)}),
+        (650, 1, "n1", ("overdraft", 3)),
+        (650, 1, "n1 n2 n3", ("overdraft", 3)),
+        (650, 50, "n1", ("overdraft", 2)),
+        (650, 50, "n1 n2 n3", ("overdraft", 2)),
+        (650, 250, "n1", None),
+        (650, 250, "n1 n2 n3", ("money-made", 1)),
+        (400, 1, "n1 n2 n3", ("money-made", 1)),
     ],
 )
-def test_a_wipe_keeps_the_price_of_an_overdraft_that_only_the_replicas_showed(second, wiped, lost, expected):
+def test_a_wipe_keeps_the_price_of_an_overdraft_that_only_the_replicas_showed(second, deposit, wiped, expected):
     """The second withdrawal times out, so the history alone doesn't prove that it was applied."""
-    text = TWO_WITHDRAWALS.replace("SECOND", str(second)).replace("WIPED", wiped)
+    text = TWO_WITHDRAWALS.replace("SECOND", str(second)).replace("DEPOSIT", str(deposit)).replace("WIPED", wiped)
     run = run_level(parse_level(text.encode(), "two-withdrawals.yaml"))
-    assert (run.result.ledger.lost, charges(run)) == (lost, expected)
+    assert (run.result.ledger.lost, charges(run).get(1)) == (int(wiped != "n1"), expected)
+
+
+LEADERLESS = (
+    "crdt: {}",
+    "crdt: {register: mv}",
+    "causal: {}",
+    "quorum: {r: 1, w: 1, anti-entropy-every: 1s}",
+)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["eventual", "linearizable"])
+@pytest.mark.parametrize("strategy", LEADERLESS)
+@pytest.mark.parametrize(
+    ("writes", "lost"),
+    [
+        ([("1s", "n2", 901), ("1000100us", "n1", 902)], [902]),
+        ([("1s", "n2", 901), ("2s", "n1", 902)], [902]),
+        ([("1s", "n1", 901), ("1000100us", "n2", 902)], []),
+        ([("1s", "n1", 902), ("2s", "n2", 901)], []),
+    ],
+    ids=["overlapping and newer", "later", "overlapping and older", "overwritten"],
+)
+def test_a_wiped_write_is_lost_unless_another_has_replaced_it(writes, lost, strategy, model):
+    faults = "{at: 500ms, for: 6s, cut: n1 | n2 n3}, {at: 4s, for: 1s, crash: n1, disk: wipe}"
+    requests = [request(at, node, "write", value) for at, node, value in writes]
+    workload = "kind: register, keys: 1, reads: 100%"
+    level = three_regions(
+        strategy, workload, faults, rate=0, allow="freeze", requests=requests, score=f"model: {model}"
+    )
+    run = run_level(level, traced=False)
+    operations = run.service.judge.history.operations
+    assert [operations[op_id - 1].value for op_id in charges(run)] == lost
+    assert (run.result.ledger.lost, run.result.ledger.exact) == (len(lost), True)
 
 
 @pytest.mark.slow

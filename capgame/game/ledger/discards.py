@@ -1,9 +1,9 @@
-"""Finds the acknowledged updates that a leader's log has lost, including those that later updates hide.
+"""Finds the acknowledged updates that the replicas have lost although their values don't show it.
 
 Suppose that n1 acknowledges x = 1, a failover discards that write, and n2 then acknowledges x = 2. The final values are
 the same as if nothing had been lost. But replicas that follow a leader apply all of its updates, so their reports show
 that x = 1 is gone. Without a leader the same reports prove nothing: under last-writer-wins a replica may skip a write
-that another one has replaced.
+that another one has replaced. There a write is lost only if none of the values that remain came after it.
 """
 
 from __future__ import annotations
@@ -11,14 +11,16 @@ from __future__ import annotations
 from collections.abc import Collection, Container, Iterator, Sequence
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
-from capgame.checkers.events import took_effect
+from capgame.checkers.events import NEVER, took_effect
 from capgame.checkers.final_state import FinalState, superseding_promotion
 from capgame.checkers.messages import phrases
+from capgame.checkers.messages.register_anomalies import lost_write_message
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.sides import Sides
 from capgame.history.operation import Operation
 from capgame.values.sequential import State
+from capgame.values.write_order import WriteOrder
 from capgame.workloads.copies import CopyReader, UpdateReport
 
 
@@ -65,6 +67,33 @@ def discarded_updates(
     for op in find_discarded(reader, records, sides.judged):
         if op.id not in blamed:
             yield _discard_anomaly(reader, op, ending)
+
+
+def find_unreplaced(order: WriteOrder, writes: Sequence[Operation], finals: Collection[State]) -> list[Operation]:
+    """Return those acknowledged writes of one register that no final value follows, in time or in the `order`."""
+    key = writes[0].key
+    last_call = max((write.called for write in writes if write.value in finals), default=-1)
+    final_writes = [order.newest_of_value(key, value, NEVER) for value in finals]
+    unreplaced = []
+    for write in filter(took_effect, writes):
+        applied = order.newest_of_value(key, write.value, NEVER)
+        if applied is None or (write.returned or 0) < last_call:
+            continue
+        if all(final is not None and applied.rank > final.rank for final in final_writes):
+            unreplaced.append(write)
+    return unreplaced
+
+
+def destroyed_writes(
+    _reader: CopyReader, ending: FinalState, records: ClusterRecords, sides: Sides, blamed: Container[int]
+) -> Iterator[Anomaly]:
+    """Yield an anomaly for each write, not yet `blamed`, that nothing has replaced and that went with a lost disk."""
+    values = records.values_of(sides.judged)
+    for write in records.copies.unreplaced:
+        reports = list(records.copies.reports.get(write.key, {}).values())
+        if reports and write.id not in blamed and not _is_stored(write, reports):
+            message = lost_write_message(write, values[write.key], ending.context)
+            yield make_anomaly(AnomalyKind.LOST_WRITE, message, write, at=ending.at)
 
 
 def _is_stored(update: Operation, reports: Sequence[UpdateReport]) -> bool:

@@ -96,7 +96,10 @@ def hidden_surplus(
     blamed = {(anomaly.operations[0], anomaly.kind) for anomaly in final}
     for (key, kind), readings in earlier.surplus.items():
         cancelled = _cancelled_tickets(reader, ending, key, lost)
-        anomalies = max((surplus.without(cancelled, ending) for surplus in readings), key=_size)
+        still_open = [surplus.without(cancelled, ending) for surplus in readings]
+        if kind is AnomalyKind.OVERDRAFT:
+            still_open = [_after_credits(reader, ending, overdrafts) for overdrafts in still_open]
+        anomalies = max(still_open, key=_size)
         hidden = [anomaly for anomaly in anomalies if anomaly.operations[0] in lost]
         hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
         count = max(0, len(anomalies) - remaining[key, kind])
@@ -104,6 +107,17 @@ def hidden_surplus(
             op = ending.blamed_by(anomaly)
             message = tr(_hidden_message_id(reader, kind), update=reader.describe(op))
             yield replace(make_anomaly(kind, message, op, at=ending.at, amount=anomaly.amount), key=key)
+
+
+def _after_credits(reader: CopyReader, ending: FinalState, overdrafts: Sequence[Anomaly]) -> list[Anomaly]:
+    """Return what remains of the overdrafts after the credits since. Those would have covered them without a wipe."""
+    remaining = []
+    for overdraft in overdrafts:
+        later = [op for op in reader.updates(ending.operations) if took_effect(op) and (op.ended or 0) > overdraft.at]
+        credited = sum(max(0, reader.amount(op, overdraft.key)) for op in later)
+        if credited < overdraft.amount:
+            remaining.append(replace(overdraft, amount=overdraft.amount - credited))
+    return remaining
 
 
 def _size(anomalies: Sequence[Anomaly]) -> tuple[int, int]:

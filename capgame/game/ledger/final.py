@@ -29,7 +29,7 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, is_disagreement
 from capgame.game.ledger.counted_sums import count_imbalances
-from capgame.game.ledger.discards import discarded_updates
+from capgame.game.ledger.discards import destroyed_writes, discarded_updates
 from capgame.game.ledger.divergence import divergences, stranded_updates, unreadable_updates
 from capgame.game.ledger.earlier import as_earlier_divergence, hidden_surplus
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
@@ -42,6 +42,7 @@ from capgame.history.operation import Operation
 from capgame.values.sequential import CONDITIONAL_UPDATES, SequentialSpec, apply_operation
 from capgame.workloads.copies import CopyReader
 
+FINDERS = (unreadable_updates, discarded_updates, destroyed_writes, stranded_updates, divergences, destroyed_removals)
 FinalCheck = Callable[[FinalState], Sequence[Anomaly]]
 
 
@@ -106,7 +107,7 @@ def _find_harm(
     """Return the anomalies in the final state, with at most one loss or divergence for each update."""
     anomalies = _check_values(reader, ending, records, sides, check)
     blamed = set(reader.blamed_losses(ending, anomalies))
-    for find in (unreadable_updates, discarded_updates, stranded_updates, divergences, destroyed_removals):
+    for find in FINDERS:
         for anomaly in find(reader, ending, records, sides, blamed):
             blamed.add(anomaly.operations[0])  # the finders are generators, and skip this update from now on
             anomalies.append(anomaly)

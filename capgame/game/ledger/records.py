@@ -23,11 +23,12 @@ NodesByKey = Mapping[str, Collection[str]]
 
 @dataclass(frozen=True, slots=True)
 class Copies:
-    """What was read from the replicas at one moment. The fields from `followers` on matter only after the shift."""
+    """What was read from the replicas at one moment. The fields from `unreplaced` on matter only after the shift."""
 
     values: FinalValues
     reports: Reports = field(default_factory=dict)  # one for each value, or none at all
     may_have_discarded: bool = False  # the replicas follow a leader, and one has restarted or been replaced
+    unreplaced: Sequence[Operation] = ()  # without a leader: the acknowledged writes that no value has replaced
     followers: Set[str] = frozenset()  # nodes that only copy a leader
     fenced: Set[str] = frozenset()  # nodes that the player left fenced
     outside: Set[str] = frozenset()  # silent nodes that the cluster goes on without
