@@ -5,8 +5,10 @@ from __future__ import annotations
 import pytest
 
 from capgame.analyses.account.evidence import RunEvidence
+from capgame.analyses.correctness import result_correctness
 from capgame.game.headless import run_level
 from capgame.i18n import tr
+from capgame.views.account.items import count_harm
 from capgame.views.debrief.notes import describe_first_case
 from capgame.views.wording.anomalies import describe_anomaly
 from tests.account.reading import checked_views, mechanism, views_of
@@ -23,6 +25,32 @@ def test_a_node_that_lacked_the_winner_of_two_overlapping_writes_is_called_behin
     assert (view.harm, mechanism(view)) == ("1 stale read", ("own-copy", "n1"))
 
 
+@pytest.mark.parametrize(
+    ("prices", "counted", "harm"),
+    [("stale-read: 2", 0, "1 read that went back in time"), ("stale-read: 2, new-old-inversion: 2", 1, "1 stale read")],
+)
+def test_the_account_counts_an_inversion_as_a_stale_read_exactly_if_the_meter_does(prices, counted, harm):
+    level = overlapping_writes(score=f"prices: {{{prices}}}")
+    run = run_level(level)
+    (view,) = views_of(run)
+    assert (result_correctness(level, run.result).used, count_harm(view.item)) == (counted, harm)
+
+
+def test_a_wiped_write_from_the_future_is_neither_cited_nor_the_reason_for_a_later_stale_read():
+    faults = (
+        "{at: 0s, for: 2s, clock: n1, skew: 60s}, {at: 500ms, for: 4s, cut: n1 | n2 n3}, "
+        "{at: 2s, for: 1s, crash: n1, disk: wipe}, {at: 7s, for: 3s, cut: n2 | n3 n1}"
+    )
+    requests = [request("100ms", "n1", "cas", "1 2"), request("1s", "n1", "write", 900)]
+    requests += [request("8s", "n3", "write", 901), request("8010ms", "n2", "write", 902)]
+    requests += [request("9s", "n3", "read"), request("13s", "n3", "read")]
+    slow = ", {at: 7s, for: 2s, link: c:c -> n3, delay: 5ms}, {at: 7s, for: 2s, link: n3 -> c:c, delay: 50ms}"
+    run = run_level(three_regions("crdt: {}", ONLY_READS, faults + slow, rate=1, allow="freeze", requests=requests))
+    (view,) = [view for view in views_of(run) if view.is_wrong_answer]
+    assert "the newer v902 had been applied" in view.item.anomalies[0].sentence
+    assert mechanism(view) == ("own-copy", "n3")
+
+
 def test_a_node_that_holds_a_later_write_with_an_earlier_timestamp_is_not_called_behind():
     requests = [request("1s", "n1", "write", 901), request("2s", "n2", "write", 902), request("6s", "n2", "read")]
     workload = "kind: register, keys: 1, reads: 100%"
@@ -31,7 +59,7 @@ def test_a_node_that_holds_a_later_write_with_an_earlier_timestamp_is_not_called
     evidence = RunEvidence(run.judged, run.service, range(run.judged.duration))
     [anomaly] = [charge.anomaly for charge in run.service.judge.charges if charge.anomaly.kind == "stale-read"]
     read = evidence.involved(anomaly)[0]
-    assert (read.value, evidence.may_be_fresh(read), evidence.is_order_guessed(read)) == (901, True, False)
+    assert (read.value, evidence.may_be_fresh(anomaly), evidence.is_order_guessed(read)) == (901, True, False)
 
 
 def test_no_node_is_called_behind_if_the_order_of_overlapping_writes_is_a_guess(monkeypatch):

@@ -35,7 +35,7 @@ def request(at, node, op, value=None):
     return f"{{at: {at}, to: {node}, op: {op}, key: own{argument}}}"
 
 
-def overlapping_writes(second_write_at="1000100us"):
+def overlapping_writes(second_write_at="1000100us", score=""):
     """Under a CRDT, n1 takes a write and n2 a later one. n1 is read before and after the later one reaches it."""
     requests = [
         request("1s", "n1", "write", 901),
@@ -45,7 +45,7 @@ def overlapping_writes(second_write_at="1000100us"):
     ]
     workload = "kind: register, keys: 1, reads: 100%"
     faults = "{at: 500ms, for: 3s, cut: n1 | n2 n3}"
-    return three_regions("crdt: {}", workload, faults, rate=1, allow="freeze", requests=requests)
+    return three_regions("crdt: {}", workload, faults, rate=1, allow="freeze", requests=requests, score=score)
 
 
 def hide_write_order(monkeypatch):

@@ -103,6 +103,7 @@ class AccountBuilder:
             needs_more=finding.needs_more,
             began_in_calm=first.key.sent_us < calm_until_us(self._suspects),
             stale_updates=sum(harm.kind is AnomalyKind.STALE_READ and not harm.key.is_read for harm in harms),
+            inversions=sum(harm.is_priced_apart and harm.key.is_read for harm in harms),
             anomalies=tuple(harm.anomaly for harm in harms if harm.anomaly),
             broken_contracts=tuple(dict.fromkeys(name for harm in harms for name in harm.broken_contracts)),
         )

@@ -24,7 +24,7 @@ from capgame.analyses.account.register_history import RegisterHistory
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import group_by_key, took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
-from capgame.checkers.registers.staleness import is_stale
+from capgame.checkers.registers.staleness import outdates
 from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.dirty_reads import find_dirty_reads
@@ -37,7 +37,8 @@ from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of
-from capgame.values.sequential import CAS, JOB, READ_OPERATIONS, TRANSFER
+from capgame.values.sequential import CAS, JOB, READ, READ_OPERATIONS, TRANSFER
+from capgame.values.write_order import WriteOrder
 
 MISSING_WRITE_STATES = (RareState.PROMOTED_WITHOUT_WRITE, RareState.RESTARTED_WITHOUT_WRITE)
 
@@ -122,18 +123,30 @@ class RunEvidence:
 
     def is_order_guessed(self, read: Operation) -> bool:
         """Return whether a register's read is charged only by the checker's guess at the order of the writes."""
-        order = self.service.workload.write_order
-        if read.key not in self.registers or order is None or not order.is_empty:
+        if read.key not in self.registers or not self._write_order.is_empty:
             return False
         return not self.registers[read.key].later_writes(read)
 
-    def may_be_fresh(self, read: Operation) -> bool:
+    def may_be_fresh(self, anomaly: Anomaly) -> bool:
         """Return whether a register's read is charged without proof that its node lacked a newer write."""
-        order = self.service.workload.write_order
-        if read.key not in self.registers or order is None or order.is_empty:
+        read = self.involved(anomaly)[0]
+        if read.key not in self.registers or self._write_order.is_empty:
             return self.is_order_guessed(read)
         # A node may hold a later write and still not return it, if that write has the earlier timestamp.
-        return self.service.config.strategy.leaderless and not is_stale(order, read)
+        return self.service.config.strategy.leaderless and not self.missed_newer_version(anomaly)
+
+    def missed_newer_version(self, anomaly: Anomaly) -> bool:
+        """Return whether a register's read is charged for missing a write that the protocol's own order puts later."""
+        read, *proof = self.involved(anomaly)
+        if read.key not in self.registers or read.f != READ:
+            return False
+        return any(outdates(self._write_order, op.value, read) for op in proof)
+
+    @property
+    def _write_order(self) -> WriteOrder:
+        order = self.service.workload.write_order
+        assert order is not None, "only registers have an order of writes"
+        return order
 
     def forced_splits(self) -> list[MoveRecord]:
         """Return the `force` moves that left some member out of a new cluster, earliest first."""
@@ -348,7 +361,7 @@ def _read_own_copy(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
     """Return a sighting of the charged read, unless its node was the leader or had been set to strong reads."""
     read = evidence.involved(anomaly)[0]
     asks_leader = evidence.leader_at(read.at) == read.node or evidence.read_mode(read.node or "", read.at) == "strong"
-    if asks_leader or read.f == CAS or is_only_unordered(anomaly) or evidence.may_be_fresh(read):
+    if asks_leader or read.f == CAS or is_only_unordered(anomaly) or evidence.may_be_fresh(anomaly):
         return None
     return _observed(mechanism, read)
 
@@ -367,11 +380,16 @@ def _failed_write_read(evidence: RunEvidence, mechanism: Mechanism, anomaly: Ano
 def _told_to_read_stale(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     """Return a sighting of the charged read if the player had set its node to stale reads."""
     read = evidence.involved(anomaly)[0]
-    if read.f not in READ_OPERATIONS or is_only_unordered(anomaly) or evidence.may_be_fresh(read):
+    if read.f not in READ_OPERATIONS or is_only_unordered(anomaly) or evidence.may_be_fresh(anomaly):
         return None
     if evidence.read_mode(read.node or "", read.ended or read.at) != "stale":
         return None
     return _observed(mechanism, read)
+
+
+def _stamped_too_early(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    """Return the run's sighting, unless the charged read missed a write whose timestamp was late enough."""
+    return None if evidence.missed_newer_version(anomaly) else evidence.reported(mechanism, anomaly)
 
 
 def _spent_at_several_nodes(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
@@ -390,6 +408,7 @@ FINDERS: dict[RareState, Callable[[RunEvidence, Mechanism, Anomaly], Sighting | 
     RareState.UPDATE_OVERWRITTEN: _update_overwritten,
     RareState.FAILED_WRITE_READ: _failed_write_read,
     RareState.DISK_LOST: _disk_lost,
+    RareState.STAMPED_TOO_EARLY: _stamped_too_early,
     RareState.UPDATE_RESENT: _update_resent,
     RareState.ACKNOWLEDGED_AFTER_TAKEOVER: _acknowledged_after_takeover,
     RareState.READ_OWN_COPY: _read_own_copy,

@@ -20,12 +20,14 @@ from capgame.analyses.account.items import Meter
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import is_disagreement
 from capgame.game.scoring.budgets import lookup_amount, parse_amounts
+from capgame.game.scoring.prices import price_of
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
+from capgame.workloads.base import REAL_TIME_READ_KINDS
 
 AFTER_SETTLING = sys.maxsize  # the time by which the final reads have been judged
 FAILED = "failed"  # the family of all failed requests
@@ -64,6 +66,7 @@ class Harm:
     broken_contracts: tuple[str, ...] = ()
     is_waived: bool = False
     error: str = ""  # with which the request failed, if it got one
+    is_priced_apart: bool = False  # a new-old inversion whose price is not that of a stale read
 
     @property
     def meter(self) -> Meter:
@@ -132,6 +135,7 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
     tally = judge.meters.tally
     limit = float(tally.truth.size) or 1
     broken = [name for name, is_kept in tally.contracts.items() if not is_kept]
+    prices_differ = len({price_of(judge.prices, kind) for kind in REAL_TIME_READ_KINDS}) > 1
     for charge in judge.charges:
         anomaly = charge.anomaly
         if anomaly.at < shift.start:
@@ -148,6 +152,7 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
             anomaly=anomaly,
             broken_contracts=tuple(name for name in broken if name in judge.contracts_against(anomaly)),
             is_waived=charge.refunded,
+            is_priced_apart=prices_differ and anomaly.kind is AnomalyKind.NEW_OLD_INVERSION,
         )
 
 

@@ -58,6 +58,7 @@ class Item:
     first_operation: Operation | None = field(default=None, compare=False, repr=False)
     began_in_calm: bool = True  # before the night's first fault or move
     stale_updates: int = 0  # how many of `operations` are charged as stale reads, but are updates such as a cas
+    inversions: int = 0  # how many are reads that the meter doesn't count as stale, because they have another price
 
     @property
     def count(self) -> int:

@@ -14,6 +14,7 @@ from capgame.analyses.account.harms import is_lost_after_diverging, is_only_unor
 from capgame.analyses.account.items import Account, Basis, Item, Meter
 from capgame.analyses.account.reasons import Blocked, OverlappingWrites, Refusal
 from capgame.analyses.correctness import ANY_KIND
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.config import build_topology
 from capgame.game.scoring.budgets import ONE
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr
@@ -139,7 +140,7 @@ def _count_together(items: Sequence[ItemView]) -> str:
 
 def _kind_of_all(item: Item) -> str:
     """Return the kind whose name fits each of an item's wrong answers."""
-    if item.kind is None or item.stale_updates or _may_be_fresh(item):
+    if item.kind is None or item.stale_updates or item.inversions or _may_be_fresh(item):
         return ANY_KIND
     return item.kind
 
@@ -163,11 +164,14 @@ def count_harm(item: Item) -> str:
         return tr("account.diverged-and-lost", count=item.count)
     if _may_be_fresh(item):
         return describe_counts(0, {ANY_KIND: item.count})
-    if item.kind and item.stale_updates:
-        reads = describe_counts(0, {item.kind: item.count - item.stale_updates})
-        updates = tr("account.stale-updates", count=item.stale_updates)
-        return join_names([reads, updates]) if reads else updates
-    return describe_counts(0, {item.kind or ANY_KIND: item.count})
+    counts = {
+        item.kind or ANY_KIND: item.count - item.inversions - item.stale_updates,
+        AnomalyKind.NEW_OLD_INVERSION: item.inversions,
+    }
+    parts = [describe_counts(0, {kind: count}) for kind, count in counts.items() if count]
+    if item.stale_updates:
+        parts.append(tr("account.stale-updates", count=item.stale_updates))
+    return join_names(parts)
 
 
 def describe_counts(failed: int, wrong_by_kind: Mapping[str, int]) -> str:
@@ -189,7 +193,7 @@ def describe_harm(item: Item, unit_price: Decimal = ONE) -> str:
     on_meter = _count_on_meter(item, unit_price)
     if on_meter == item.count:
         return count_harm(item)
-    if on_meter < ONE and item.share < NOTABLE_SHARE and not item.broken_contracts:  # the details have the sum
+    if 0 < on_meter < ONE and item.share < NOTABLE_SHARE and not item.broken_contracts:  # the details have the sum
         return tr("account.nearly-free", harm=count_harm(item))
     return tr("account.counted-as", harm=count_harm(item), cost=format_cost(on_meter))
 
