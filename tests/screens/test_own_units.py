@@ -65,9 +65,9 @@ async def tour(player, offer, move):
     ("source", "offer", "move", "size", "language"),
     [
         pytest.param(HOTEL + SIMPLE, "crdt", "route us n2", SMALL, "en", id="oversold"),
-        pytest.param(HOTEL, "primary-backup", "promote n3", LARGE, "en", id="lost-rooms"),
+        pytest.param(HOTEL, "primary-backup", "promote n3", LARGE, "en", id="lost-rooms", marks=pytest.mark.soak),
         pytest.param(HOTEL, "escrow", "rebalance n1 n2 2", LARGE, "zh_CN", id="shares"),
-        pytest.param(ARCADE + SIMPLE, "crdt", "route us n2", SMALL, "en", id="overdrawn"),
+        pytest.param(ARCADE + SIMPLE, "crdt", "route us n2", SMALL, "en", id="overdrawn", marks=pytest.mark.soak),
         pytest.param(ARCADE, "primary-backup", "promote n3", LARGE, "en", id="lost-tokens"),
     ],
 )

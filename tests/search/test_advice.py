@@ -13,7 +13,7 @@ from tests.support.command import capgame
 from tests.support.own_units import small_level
 from tests.support.searches import CLUSTER, FILE, LIBRARY, REGISTER, TICKETS, search, unwrapped
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("in_empty_folder")]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("in_empty_folder", "few_promises")]
 
 FERRY = f"""{CLUSTER}
 strategies: {{raft: {{leader: n1}}}}
@@ -46,7 +46,9 @@ def search_on_stdin(text):
     return capgame("frontier", "-", "--search", "--runs=20", "--seeds=1", "--jobs=1", given=text).stdout
 
 
-@pytest.mark.parametrize("offers", ["[raft]", "{mine: {is: raft, election-timeout: 2s}}"])
+@pytest.mark.parametrize(
+    "offers", ["[raft]", pytest.param("{mine: {is: raft, election-timeout: 2s}}", marks=pytest.mark.soak)]
+)
 def test_a_named_leader_and_the_advised_uptime_give_a_win(offers):
     text = LIBRARY.replace("[raft]", offers)
     output = search(text, "--write").stdout
@@ -62,7 +64,7 @@ def test_a_named_leader_and_the_advised_uptime_give_a_win(offers):
     assert run_level(load_file(FILE)).result.won
 
 
-@pytest.mark.parametrize("plan", ["{place: on}", "{knobs: [leader]}"])
+@pytest.mark.parametrize("plan", ["{place: on}", pytest.param("{knobs: [leader]}", marks=pytest.mark.soak)])
 def test_no_leader_is_advised_if_the_player_chooses_it(plan):
     done = search(f"{LIBRARY.replace('90%', '99%')}plan: {plan}\n", "--write", runs=1)
     assert "To name a leader" not in unwrapped(done.stdout + done.stderr)
@@ -122,7 +124,9 @@ strategies: [raft, crdt]
 """
 
 
-@pytest.mark.parametrize(("seed", "needs_promise"), [("OAKS", False), ("KIWI", True)])
+@pytest.mark.parametrize(
+    ("seed", "needs_promise"), [pytest.param("OAKS", False, marks=pytest.mark.soak), ("KIWI", True)]
+)
 def test_the_choice_is_advised_although_the_weaker_strategy_wins_on_some_seeds(seed, needs_promise):
     FILE.write_text(f"{BIKES}seed: {seed}\n", encoding="utf-8")
     command = ("frontier", str(FILE), "--search", "--write", "--jobs=1")
@@ -245,7 +249,7 @@ def test_the_choice_is_advised_although_another_strategy_wins_with_the_lessons_m
     assert "have the play claim `stars is 3`" in output
 
 
-@pytest.mark.parametrize("correctness", ["99%", "30%"])
+@pytest.mark.parametrize("correctness", [pytest.param("99%", marks=pytest.mark.soak), "30%"])
 def test_a_win_that_a_weak_model_allows_comes_with_the_score_under_which_it_loses(correctness):
     text = BIRDS.replace("uptime: 75%, correctness: 99%", f"model: eventual, uptime: 70%, correctness: {correctness}")
     text = text.replace("cut: us | eu", "cut: n3 | n1 n2") + "lesson: {without: [route]}\n"

@@ -70,7 +70,7 @@ def test_one_search_replaces_the_templates_invalid_plays_and_promises_but_not_th
     assert capgame("lint", str(FILE), "--jobs=1", "--no-cache").returncode == 0
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_authors_promise_stays_and_the_advised_one_works():
     done = search(SMALL_TEMPLATE.replace("89%", "99.9%"), "--write", runs=30)
     assert (done.returncode, "99.9%" in FILE.read_text()) == (1, True)

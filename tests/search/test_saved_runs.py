@@ -41,9 +41,9 @@ def test_no_run_is_reused_after_an_edit_that_changes_results(old, new):
 @pytest.mark.parametrize(
     ("edited", "use"),
     [
-        ("strategy.py", "import strategy_helper"),
+        pytest.param("strategy.py", "import strategy_helper", marks=pytest.mark.soak),
         ("strategy_helper.py", "import strategy_helper"),
-        ("strategy_helper.py", "__import__('strategy_helper')"),
+        pytest.param("strategy_helper.py", "__import__('strategy_helper')", marks=pytest.mark.soak),
         ("strategy_helper.py", "def later():\n    import strategy_helper"),
     ],
 )

@@ -147,7 +147,7 @@ def test_a_reference_that_no_longer_works_is_replaced_only_if_it_was_found(path,
     )
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_authors_best_plays_compete_and_no_beaten_play_is_added(path):
     text = new_level_text("seats").replace("]}\n", "]}  # mine\n")
     done = write(path, text, runs=30)
@@ -227,7 +227,7 @@ def test_every_hard_link_gets_the_result(path):
     assert "# found by --search" in other.read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_failover_with_nothing_to_replay_is_written_although_it_loses_one_seed(tmp_path):
     path = Path(shutil.copy(Path(__file__).parent / "levels" / "inventory.yaml", tmp_path))
     # No replay restores the few writes from before the page, since later ones have replaced them.

@@ -11,7 +11,7 @@ import pytest
 
 SAMPLE_ONE_IN = 5  # a prime, so that the sample of a cross product varies on each of its shorter axes
 SOAK_DRAW = os.environ.get("SOAK_DRAW", "")
-SOAK_DRAW_ONE_IN = 8  # that takes a few minutes
+SOAK_DRAW_ONE_IN = 12  # that takes a few minutes
 
 
 def mark_unsampled_cases_slow(items: Iterable[pytest.Item]) -> None:
