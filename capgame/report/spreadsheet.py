@@ -26,6 +26,12 @@ def csv_line(cells: Iterable[str | float]) -> str:
     return ",".join(map(_format_cell, cells)) + "\n"
 
 
+def header_pattern(columns: Iterable[str]) -> str:
+    """Return a regular expression for this header row, also as a spreadsheet saves it again."""
+    headings = [re.escape(_format_cell(column).strip('"')) for column in columns]
+    return "[,;\t]".join(f'"*{heading}"*' for heading in headings) + "[\r\n]"
+
+
 def _format_cell(value: str | float) -> str:
     """Return a cell as it is written. The `csv` module cannot quote for a second separator."""
     if not isinstance(value, str):

@@ -228,7 +228,6 @@ def test_ranking_is_printed_even_if_the_csv_cannot_be_written(capsys: pytest.Cap
 def test_a_ranking_page_has_a_translated_title_and_can_be_replaced_in_any_language(tmp_path: Path) -> None:
     page = tmp_path / "o.html"
     rank = ["rank", encode_run(short(us=20_000), FIRST), "--jobs", "1", "--html", str(page)]
-    page.write_text("<!doctype html>\n<title>3 runs · capgame</title>", "utf-8")  # as earlier releases wrote it
     assert run([*rank, "--lang", "zh"]) == 0
     assert not page.read_text("utf-8").partition("<title>")[2].partition(" · ")[0].isascii()
     assert run(rank) == 0

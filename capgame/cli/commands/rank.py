@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import re
 from collections.abc import Container, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -20,7 +19,14 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.report.ranking_page import ranking_charts, ranking_page
-from capgame.report.spreadsheet import RANKING_COLUMNS, csv_line, night_label, outcome_label, ranking_csv, ranking_row
+from capgame.report.spreadsheet import (
+    RANKING_COLUMNS,
+    header_pattern,
+    night_label,
+    outcome_label,
+    ranking_csv,
+    ranking_row,
+)
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_bytes, write_text
 from capgame.runtime.output_guard import check_output
@@ -103,12 +109,11 @@ def _protect_added_columns(options: argparse.Namespace, class_list: ClassList | 
     if options.csv is None or options.replace:
         return
     id_headings = class_list.id_headings if class_list else ()
-    headers = []
+    patterns = []
     for columns in (RANKING_COLUMNS, week_codes.RANKING_COLUMNS):
         all_columns = (*columns, *CLASS_COLUMNS, *id_headings)
-        headers += [csv_line(all_columns[:count]).removesuffix("\n") for count in range(1, len(all_columns) + 1)]
-    patterns = tuple(rf"{re.escape(header)}\r?\n" for header in headers)
-    kind = file_kinds.FileKind(tr("outputs.same-columns"), patterns)
+        patterns += [header_pattern(all_columns[:count]) for count in range(1, len(all_columns) + 1)]
+    kind = file_kinds.FileKind(tr("outputs.same-columns"), tuple(patterns))
     check_output(options.csv, "--csv", kind, advice=tr("cli.other-file-there"))
 
 
