@@ -29,7 +29,7 @@ from capgame.checkers.messages.phrases import (
 from capgame.checkers.messages.timed_text import join_names, punctuate, tr
 from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr_term
-from capgame.values.sequential import CAS, READ
+from capgame.values.sequential import CAS
 
 
 def stale_read_message(read: Operation, write: Operation, context: NodeContext) -> AnomalyMessage:
@@ -46,14 +46,23 @@ def overlapping_inversion_message(read: Operation, seen: Operation, context: Nod
 
 
 def indirect_inversion_message(
+    read: Operation, write: Operation, seen: Operation, context: NodeContext
+) -> AnomalyMessage:
+    """Describe a read of a write that overlaps `write`, whose value `seen` still read afterwards."""
+    return _read_despite_later_read(read, was_acknowledged(format_own_value(seen), write), seen, context)
+
+
+def repeated_inversion_message(
     read: Operation, first: Operation, seen: Operation, context: NodeContext
 ) -> AnomalyMessage:
-    """Describe a read of an overlapping write. `first` had returned another value, and `seen` still read that."""
+    """Describe a read of an overlapping write. `first` had read another value, and `seen` still read that."""
     value = format_own_value(seen)
-    if first.f == READ:
-        earlier = tr("judge.had-read-earlier", who=session_name(first), value=value, when=from_node(first))
-    else:
-        earlier = was_acknowledged(value, first)
+    earlier = tr("judge.had-read-earlier", who=session_name(first), value=value, when=from_node(first))
+    return _read_despite_later_read(read, earlier, seen, context)
+
+
+def _read_despite_later_read(read: Operation, earlier: str, seen: Operation, context: NodeContext) -> AnomalyMessage:
+    value = format_own_value(seen)
     own = format_own_value(read)
     proof = tr("judge.still-read", earlier=earlier, who=session_name(seen), value=value, when=from_node(seen), own=own)
     return _read_despite(read, proof, context)

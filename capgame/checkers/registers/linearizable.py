@@ -166,7 +166,9 @@ class RegisterChecker:
             message = register_anomalies.inversion_message(read, first, self._context)
         elif first.f == READ and first.called > zone.first_return:
             message = register_anomalies.overlapping_inversion_message(read, first, self._context)
-        else:  # the writes overlap, and the read that completes the contradiction ended after this one began
+        elif first.f == READ:  # the read that completes the contradiction ended after this one began
+            message = register_anomalies.repeated_inversion_message(read, first, last, self._context)
+        else:
             message = register_anomalies.indirect_inversion_message(read, first, last, self._context)
         return make_anomaly(AnomalyKind.NEW_OLD_INVERSION, message, read, write, first, last)
 
