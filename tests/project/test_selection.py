@@ -41,7 +41,7 @@ def test_short_soaks_keep_the_first_case_of_each_test_and_all_other_tests():
 
 def test_a_draw_is_repeatable_and_different_draws_reach_every_soak():
     items = [case for number in range(24) for case in cases(f"test{number}", 2, "soak")]
-    draws = [kept_soaks(items, f"commit {number}") for number in range(60)]
+    draws = [kept_soaks(items, f"commit {number}") for number in range(90)]
     assert draws[0] == kept_soaks(items, "commit 0")
-    assert {len(draw) for draw in draws} == {3}
+    assert {len(draw) for draw in draws} == {2}
     assert {name for draw in draws for name in draw} == {f"test{number}[0]" for number in range(24)}
