@@ -62,6 +62,20 @@ def test_a_node_that_holds_a_later_write_with_an_earlier_timestamp_is_not_called
     assert (read.value, evidence.may_be_fresh(anomaly), evidence.is_order_guessed(read)) == (901, True, False)
 
 
+@pytest.mark.parametrize("moves", [[], ["12s tune conflict siblings"]], ids=["no move", "tuned later"])
+def test_a_later_conflict_rule_does_not_change_the_reason_for_an_earlier_read(moves):
+    """As siblings, 902 would have prevailed. At the time of the read, 901 did, through its skewed timestamp."""
+    requests = [request("1s", "n1", "write", 901), request("2s", "n2", "write", 902), request("6s", "n2", "read")]
+    requests.append(request("8s", "n1", "write", 903))
+    strategy = "quorum: {r: 1, w: 1, anti-entropy-every: 1s}"
+    workload = "kind: register, keys: 1, reads: 100%"
+    level = three_regions(
+        strategy, workload, "{at: 0s, clock: n1, skew: 5s}", allow="tune], knobs: [conflict", requests=requests
+    )
+    (view,) = views_of(run_level(level, moves=moves))
+    assert (view.harm, mechanism(view)[0]) == ("1 stale read", "skewed-timestamps")
+
+
 def test_no_node_is_called_behind_if_the_order_of_overlapping_writes_is_a_guess(monkeypatch):
     hide_write_order(monkeypatch)
     level = overlapping_writes()

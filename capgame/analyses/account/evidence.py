@@ -24,7 +24,6 @@ from capgame.analyses.account.register_history import RegisterHistory
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import group_by_key, took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
-from capgame.checkers.registers.staleness import outdates
 from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.dirty_reads import find_dirty_reads
@@ -37,7 +36,7 @@ from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of
-from capgame.values.sequential import CAS, JOB, READ, READ_OPERATIONS, TRANSFER
+from capgame.values.sequential import CAS, JOB, READ_OPERATIONS, TRANSFER
 from capgame.values.write_order import WriteOrder
 
 MISSING_WRITE_STATES = (RareState.PROMOTED_WITHOUT_WRITE, RareState.RESTARTED_WITHOUT_WRITE)
@@ -137,10 +136,7 @@ class RunEvidence:
 
     def missed_newer_version(self, anomaly: Anomaly) -> bool:
         """Return whether a register's read is charged for missing a write that the protocol's own order puts later."""
-        read, *proof = self.involved(anomaly)
-        if read.key not in self.registers or read.f != READ:
-            return False
-        return any(outdates(self._write_order, op.value, read) for op in proof)
+        return anomaly.operations[0] in self.service.judge.outdated_reads
 
     @property
     def _write_order(self) -> WriteOrder:

@@ -35,6 +35,7 @@ from capgame.checkers.events import had_no_effect
 from capgame.checkers.final_state import FinalState, FinalValues, Promotions, is_disagreement
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import OnlineChecker
+from capgame.checkers.registers.staleness import outdates
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.events import AnomalyCharged, EventLog, RequestFailed
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport
@@ -102,6 +103,7 @@ class Judge:
     split_brain: SplitBrainChecker | None = None  # only in a level that forbids or prices split brain
     ticket_refunds: dict[int, int] = field(default_factory=dict)  # the operator's cancellations -> their sales, by id
     ledger: Ledger = field(default_factory=Ledger)  # empty until the final check
+    outdated_reads: set[int] = field(default_factory=set)  # the charged reads that missed a newer version, by id
     _checker: OnlineChecker = field(init=False)
     _prices_declines: bool = field(init=False)  # whether the level has a price for `false-decline`
     _charges_by_operation: dict[int, list[int]] = field(default_factory=dict, init=False)  # indexes in `charges`
@@ -287,8 +289,18 @@ class Judge:
         """List a charge under its operation, and log it if it is the first of its kind for that client group."""
         self._charges_by_operation.setdefault(op.id, []).append(len(self.charges))
         self.charges.append(charge)
+        self._note_if_outdated(charge.anomaly)
         if self.log.is_first(f"{op.group} {charge.anomaly.kind}"):
             self.log.emit(AnomalyCharged(self.timeline.now, charge.anomaly))
+
+    def _note_if_outdated(self, anomaly: Anomaly) -> None:
+        """Add the blamed read to `outdated_reads` if it belongs there. A later `tune` may order the versions anew."""
+        order = self.workload.write_order
+        if order is None or not self.workload.reader.stores_argument:
+            return
+        read, *proof = (self.history.operations[op_id - 1] for op_id in anomaly.operations)
+        if read.f == READ and any(outdates(order, op.value, read) for op in proof):
+            self.outdated_reads.add(read.id)
 
     def _charge_on_top(self, anomaly: Anomaly) -> None:
         """Charge an anomaly's full price, whatever else its operation costs (rule 5)."""
