@@ -203,7 +203,10 @@ class HarmLog:
                 surplus[anomaly.key, anomaly.kind].append(anomaly)
         for (key, kind), anomalies in surplus.items():
             tickets = ledger.bookings[key].tickets if key in ledger.bookings else frozenset()
-            self.harms.surplus.setdefault((key, kind), []).append(Surplus(anomalies, tickets))
+            applied = records.applied_to(key) if kind is AnomalyKind.OVERDRAFT else frozenset[int]()
+            self.harms.surplus.setdefault((key, kind), []).append(Surplus(anomalies, tickets, applied))
+        for key in self.harms.overdrawn_keys:
+            self.harms.applied |= records.applied_to(key)
 
     def _note_wiped_removals(self, doomed: str, records: ClusterRecords) -> None:
         """Mark the open removals that neither another replica nor a hint may preserve once `doomed` is wiped."""

@@ -285,6 +285,26 @@ def test_a_wiped_write_is_lost_unless_another_has_replaced_it(writes, lost, stra
     assert (run.result.ledger.lost, run.result.ledger.exact) == (len(lost), True)
 
 
+@pytest.mark.parametrize(
+    ("sent_at", "amount", "fault", "overdrafts"),
+    [
+        ("19700ms", 250, '{at: 18s, for: 4s, link: "n1 -> c:hall", delay: 400ms}', [250]),
+        ("25s", 250, '{at: 24s, for: 5s, cut: "n1 -/> c:hall"}', [250]),
+        ("25s", 500, '{at: 24s, for: 5s, cut: "n1 -/> c:hall"}', []),
+        ("25s", 500, '{at: 24s, for: 5s, cut: "c:hall -/> n1"}', [500]),
+    ],
+    ids=["acknowledged after the wipe", "unacknowledged part", "unacknowledged whole", "never applied"],
+)
+@pytest.mark.parametrize("wiped", ["n3", "n1 n2 n3"])
+def test_an_applied_deposit_counts_once_against_an_overdraft(wiped, sent_at, amount, fault, overdrafts):
+    """The withdrawals overdraw the account by 500. Wiping one disk erases nothing."""
+    text = TWO_WITHDRAWALS.replace("SECOND", "900").replace("DEPOSIT", str(amount)).replace("WIPED", wiped)
+    text = text.replace("at: 25s", f"at: {sent_at}").replace("requests:\n", f"  - {fault}\nrequests:\n")
+    run = run_level(parse_level(text.encode(), "two-withdrawals.yaml"))
+    anomalies = [charge.anomaly for charge in run.service.judge.standing_charges]
+    assert [anomaly.amount for anomaly in anomalies if anomaly.kind == "overdraft"] == overdrafts
+
+
 @pytest.mark.slow
 def test_writes_on_a_remnant_without_a_leader_are_lost_and_no_split_brain():
     result = run_level(find_level("the-leap"), moves=["page 1 + 5s force c3 c4"], traced=False).result

@@ -77,7 +77,9 @@ def find_unreplaced(order: WriteOrder, writes: Sequence[Operation], finals: Coll
     unreplaced = []
     for write in filter(took_effect, writes):
         applied = order.newest_of_value(key, write.value, NEVER)
-        if applied is None or (write.returned or 0) < last_call:
+        assert write.returned is not None
+        is_followed_in_time = write.returned < last_call
+        if applied is None or is_followed_in_time:
             continue
         if all(final is not None and applied.rank > final.rank for final in final_writes):
             unreplaced.append(write)

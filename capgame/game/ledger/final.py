@@ -17,7 +17,7 @@ Rules:
 4. A report can reveal a loss, but can't excuse one that the history and the values prove.
 5. A sale that ends without a seat is lost, if the level charges for that.
 6. Destroying a copy hides nothing: an update that had diverged, overdrawn or been doubled before it was lost is
-   still listed for that (`earlier.py`).
+   still listed for that (`earlier.py`, `surplus.py`).
 """
 
 from __future__ import annotations
@@ -31,13 +31,14 @@ from capgame.checkers.final_state import FinalState, FinalValues, is_disagreemen
 from capgame.game.ledger.counted_sums import count_imbalances
 from capgame.game.ledger.discards import destroyed_writes, discarded_updates
 from capgame.game.ledger.divergence import divergences, stranded_updates, unreadable_updates
-from capgame.game.ledger.earlier import as_earlier_divergence, hidden_surplus
+from capgame.game.ledger.earlier import as_earlier_divergence
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.exactness import is_exact
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.removals import destroyed_removals
 from capgame.game.ledger.seats import Booking, find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
+from capgame.game.ledger.surplus import hidden_surplus
 from capgame.history.operation import Operation
 from capgame.values.sequential import CONDITIONAL_UPDATES, SequentialSpec, apply_operation
 from capgame.workloads.copies import CopyReader
@@ -90,7 +91,7 @@ def close_ledger(
     return Ledger(
         fates=fates,
         anomalies=tuple(anomalies),
-        hidden=tuple(hidden_surplus(reader, ending, records.copies.earlier, anomalies, lost)),
+        hidden=tuple(hidden_surplus(reader, ending, records, anomalies, lost)),
         missing=tuple(harmed),
         replayable=waiting - {op.id for op in declined},
         refundable=no_seat | sold_out,

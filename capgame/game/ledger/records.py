@@ -73,6 +73,13 @@ class ClusterRecords:
                 lost[key] = ids
         return lost
 
+    def applied_to(self, key: str) -> set[int]:
+        """Return the key's updates that some replica has. Only reports show those that were not acknowledged."""
+        ids = {op.id for op in self.updates.get(key, ())}
+        if reports := self.copies.reports.get(key):
+            return {op_id for op_id in ids if any(report.includes(op_id) for report in reports.values())}
+        return ids & set[int]().union(*(replica.held for replica in self.replicas.values()))
+
     def keys_with_gaps(self, nodes: Collection[str]) -> list[str]:
         records = (record for node, record in self.replicas.items() if node in nodes)
         return sorted({key for record in records for key in (*record.missing, *record.superseded)})
