@@ -226,6 +226,10 @@ class Workload:
         """Return an online checker for one of `models`."""
         raise NotImplementedError
 
+    def register_operations(self, op: Operation) -> tuple[Operation, ...]:
+        """Return the operation as `write_order` knows it: one operation for each register that it touches."""
+        return (op,)
+
     def checker_parameters(self, model: str) -> dict[str, Any]:
         """Return what `capgame check` needs besides the level's parameters to judge a history as `referee` did."""
         return {}

@@ -13,6 +13,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.online import FallbackChecker, OnlineChecker
+from capgame.history.operation import Operation
 from capgame.i18n import tr_lazy
 from capgame.sim.group import Arrival
 from capgame.values.sequential import FEED_READ, POST, SET_ACL, Feed
@@ -95,6 +96,11 @@ class FeedWorkload(Workload):
         if model == "linearizable":  # a slow read can leak, although each of its two registers is linearizable
             return FallbackChecker(checker, FeedChecker(create_register_checker("causal", context), at_once=True))
         return checker
+
+    def register_operations(self, op: Operation) -> tuple[Operation, ...]:
+        from capgame.checkers.registers.feeds import to_register_operations
+
+        return to_register_operations(op)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         from capgame.checkers.registers.feeds import feed_history_as_registers, final_feeds_as_registers

@@ -62,6 +62,19 @@ def test_a_node_that_holds_a_later_write_with_an_earlier_timestamp_is_not_called
     assert (read.value, evidence.may_be_fresh(anomaly), evidence.is_order_guessed(read)) == (901, True, False)
 
 
+@pytest.mark.parametrize(("reader", "reason"), [("n3", "own-copy"), ("n2", "skewed-timestamps")])
+@pytest.mark.parametrize(
+    ("workload", "update"), [("kind: feed, users: 1, read: 100%", "post"), ("kind: register, reads: 100%", "write")]
+)
+def test_a_skewed_clock_explains_only_the_read_at_a_node_that_had_the_write(workload, update, reader, reason):
+    requests = [request("1s", "n1", update, 901), request("2s", "n2", update, 902), request("5s", reader, "read")]
+    requests.append(request("10s", "n2", update, 903))
+    faults = "{at: 0s, clock: n1, skew: 3s}, {at: 500ms, for: 8s, cut: n3 | n1 n2}"
+    level = three_regions("crdt: {}", workload, faults, allow="freeze", requests=requests, score="model: linearizable")
+    (view,) = views_of(run_level(level))
+    assert mechanism(view)[0] == reason
+
+
 @pytest.mark.parametrize("moves", [[], ["12s tune conflict siblings"]], ids=["no move", "tuned later"])
 def test_a_later_conflict_rule_does_not_change_the_reason_for_an_earlier_read(moves):
     """As siblings, 902 would have prevailed. At the time of the read, 901 did, through its skewed timestamp."""

@@ -129,7 +129,7 @@ class RunEvidence:
     def may_be_fresh(self, anomaly: Anomaly) -> bool:
         """Return whether a register's read is charged without proof that its node lacked a newer write."""
         read = self.involved(anomaly)[0]
-        if read.key not in self.registers or self._write_order.is_empty:
+        if self.service.workload.write_order is None or self._write_order.is_empty:
             return self.is_order_guessed(read)
         # A node may hold a later write and still not return it, if that write has the earlier timestamp.
         return self.service.config.strategy.leaderless and not self.missed_newer_version(anomaly)

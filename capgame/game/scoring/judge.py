@@ -296,11 +296,13 @@ class Judge:
     def _note_if_outdated(self, anomaly: Anomaly) -> None:
         """Add the blamed read to `outdated_reads` if it belongs there. A later `tune` may order the versions anew."""
         order = self.workload.write_order
-        if order is None or not self.workload.reader.stores_argument:
+        blamed, *proof = (self.history.operations[op_id - 1] for op_id in anomaly.operations)
+        if order is None or blamed.f != READ:
             return
-        read, *proof = (self.history.operations[op_id - 1] for op_id in anomaly.operations)
-        if read.f == READ and any(outdates(order, op.value, read) for op in proof):
-            self.outdated_reads.add(read.id)
+        cited = [part for op in proof for part in self.workload.register_operations(op)]
+        for read in self.workload.register_operations(blamed):
+            if any(outdates(order, op.value, read) for op in cited if op.key == read.key):
+                self.outdated_reads.add(blamed.id)
 
     def _charge_on_top(self, anomaly: Anomaly) -> None:
         """Charge an anomaly's full price, whatever else its operation costs (rule 5)."""
