@@ -23,7 +23,7 @@ class FileKind:
 
     def matches(self, text: str) -> bool:
         if self.generator:
-            return _is_unedited(text.replace("\r\n", "\n"), self.generator)
+            return _is_unedited(text, self.generator)
         return any(re.match(pattern, text, re.DOTALL) for pattern in self.patterns)
 
 
@@ -43,6 +43,7 @@ def with_checksum_comment(text: str, generator: str = REPORT_GENERATOR) -> str:
 
 
 def _is_unedited(text: str, generator: str) -> bool:
+    text = text.replace("\r\n", "\n").rstrip("\n") + "\n"  # editors change line endings by themselves
     before, label, after = text.rpartition(checksum_label(generator))
     return bool(label) and with_checksum(before + label + after[CHECKSUM_DIGITS:], generator) == text
 

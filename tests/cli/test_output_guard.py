@@ -223,7 +223,7 @@ def test_a_report_or_a_page_that_was_edited_is_the_users(command, option, name):
         Path(name).write_text(edit(written), encoding="utf-8")
         assert run_writer(command, option, name).returncode == 2, place
         assert Path(name).read_text("utf-8") == edit(written)
-    Path(name).write_text(written, encoding="utf-8-sig", newline="\r\n")  # only saved another way
+    Path(name).write_text(written.rstrip(), encoding="utf-8-sig", newline="\r\n")  # only saved another way
     assert run_writer(command, option, name).returncode == 0
 
 
