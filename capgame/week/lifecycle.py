@@ -17,7 +17,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import takewhile
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
@@ -386,8 +385,11 @@ class Week:
         served_correctly = [
             response_status(op) is IN_TIME and not service.judge.meters.is_charged(op)
             for service in session.services
-            for op in takewhile(lambda op: op.at >= dawn - NIGHT_US, reversed(service.judge.history.operations))
+            for op in service.judge.history.operations
         ]
+        # Count over the whole week, since tonight's reads can prove an earlier night's answer wrong.
+        served = sum(served_correctly) - sum(night.served for night in self.results)
+        offered = len(served_correctly) - sum(night.offered for night in self.results)
         cost = self.cost()._replace(split=len(split))
         result = NightResult(
             day=self.day,
@@ -398,8 +400,8 @@ class Week:
             moves=moves,
             cost=cost,
             par=self._par_for(cost, moves),
-            served=sum(served_correctly),
-            offered=len(served_correctly),
+            served=max(0, served),
+            offered=offered,
             budgets_hold=session.tally.holds,
             called_debt=tonight.called_debt,
             helped=tuple(dict(tonight.helped)),

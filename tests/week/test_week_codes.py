@@ -12,10 +12,12 @@ from capgame import week as weeks
 from capgame.cli.app import run
 from capgame.cli.class_ranking import table_page
 from capgame.errors import NotVerified
+from capgame.game.scoring.refusals import IN_TIME, response_status
 from capgame.i18n import tr, using_language
 from capgame.records import daily
 from capgame.records.progress import Progress
 from capgame.week import Week, WeekRecord
+from capgame.week.troubles import DAY_US
 from tests.support.quotes import QuotableText, quote
 from tests.week.nights import IMPROVEMENTS, TROUBLES, night, played
 
@@ -65,6 +67,19 @@ def test_released_week_verifies_and_resumes(edition, name, tmp_path):
     record = weeks.find_record_to_resume(Progress(tmp_path), "KIWI")
     week, found = weeks.resume_week(record)
     assert (found, found.name, week.edition.number, week.day, week.is_night) == (record, name, edition, 1, True)
+
+
+@pytest.mark.slow
+def test_an_answer_that_a_later_night_proves_wrong_is_not_counted_as_served():
+    code = (RELEASED / "week-1.txt").read_text("utf-8").split()[-1]
+    week = weeks.replay_week_code(code).week
+    judges = [service.judge for service in week.session.services]
+    charged = [(judge, charge.anomaly) for judge in judges for charge in judge.charges]
+    blamed = [(judge.history.operations[anomaly.operations[0] - 1], anomaly) for judge, anomaly in charged]
+    assert any(op.f == "read" and op.at // DAY_US < anomaly.at // DAY_US for op, anomaly in blamed)
+    in_time = [op for judge in judges for op in judge.history.operations if response_status(op) is IN_TIME]
+    wrong = {id(op) for op, _ in blamed if response_status(op) is IN_TIME}
+    assert sum(night.served for night in week.results) == len(in_time) - len(wrong)
 
 
 @pytest.mark.slow
