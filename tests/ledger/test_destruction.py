@@ -5,6 +5,7 @@ from itertools import permutations
 import pytest
 
 from capgame.game.headless import run_level
+from capgame.game.replica_reports import ReplicaProbe
 from capgame.levels.catalogue import find_level
 from capgame.levels.parser import parse_level
 from tests.support.ledger_cases import play
@@ -285,6 +286,16 @@ def test_a_wiped_write_is_lost_unless_another_has_replaced_it(writes, lost, stra
     assert (run.result.ledger.lost, run.result.ledger.exact) == (len(lost), True)
 
 
+def overdrafts_after_deposit(sent_at, amount, faults, wiped="n1 n2 n3"):
+    """Return the amounts of the overdrafts that are charged, after withdrawals have overdrawn the account by 500."""
+    text = TWO_WITHDRAWALS.replace("SECOND", "900").replace("DEPOSIT", str(amount)).replace("WIPED", wiped)
+    fault_lines = "".join(f"  - {fault}\n" for fault in faults)
+    text = text.replace("at: 25s", f"at: {sent_at}").replace("requests:\n", f"{fault_lines}requests:\n")
+    run = run_level(parse_level(text.encode(), "two-withdrawals.yaml"))
+    anomalies = [charge.anomaly for charge in run.service.judge.standing_charges]
+    return [anomaly.amount for anomaly in anomalies if anomaly.kind == "overdraft"]
+
+
 @pytest.mark.parametrize(
     ("sent_at", "amount", "fault", "overdrafts"),
     [
@@ -297,12 +308,18 @@ def test_a_wiped_write_is_lost_unless_another_has_replaced_it(writes, lost, stra
 )
 @pytest.mark.parametrize("wiped", ["n3", "n1 n2 n3"])
 def test_an_applied_deposit_counts_once_against_an_overdraft(wiped, sent_at, amount, fault, overdrafts):
-    """The withdrawals overdraw the account by 500. Wiping one disk erases nothing."""
-    text = TWO_WITHDRAWALS.replace("SECOND", "900").replace("DEPOSIT", str(amount)).replace("WIPED", wiped)
-    text = text.replace("at: 25s", f"at: {sent_at}").replace("requests:\n", f"  - {fault}\nrequests:\n")
-    run = run_level(parse_level(text.encode(), "two-withdrawals.yaml"))
-    anomalies = [charge.anomaly for charge in run.service.judge.standing_charges]
-    assert [anomaly.amount for anomaly in anomalies if anomaly.kind == "overdraft"] == overdrafts
+    """Wiping one disk erases nothing, and so gives the reference."""
+    assert overdrafts_after_deposit(sent_at, amount, [fault], wiped) == overdrafts
+
+
+def test_an_unacknowledged_deposit_still_counts_after_a_second_wipe():
+    faults = ['{at: 22s, for: 2s, cut: "n1 -/> c:hall"}', "{at: 27s, for: 1s, crash: n1 n2 n3, disk: wipe}"]
+    assert overdrafts_after_deposit("23s", 200, faults) == [300]
+
+
+def test_an_earlier_deposit_counts_once_without_reports_too(monkeypatch):
+    monkeypatch.setattr(ReplicaProbe, "reports", lambda *_: {})
+    assert overdrafts_after_deposit("15s", 200, []) == [300]
 
 
 @pytest.mark.slow

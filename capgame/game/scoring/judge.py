@@ -301,7 +301,7 @@ class Judge:
             return
         cited = [part for op in proof for part in self.workload.register_operations(op)]
         for read in self.workload.register_operations(blamed):
-            if any(outdates(order, op.value, read) for op in cited if op.key == read.key):
+            if any(outdates(order, op.value, read) for op in cited):
                 self.outdated_reads.add(blamed.id)
 
     def _charge_on_top(self, anomaly: Anomaly) -> None:
