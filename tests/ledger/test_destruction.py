@@ -318,7 +318,7 @@ def test_an_unacknowledged_deposit_still_counts_after_a_second_wipe():
 
 
 def test_an_earlier_deposit_counts_once_without_reports_too(monkeypatch):
-    monkeypatch.setattr(ReplicaProbe, "reports", lambda *_: {})
+    monkeypatch.setattr(ReplicaProbe, "report", lambda *_: None)
     assert overdrafts_after_deposit("15s", 200, []) == [300]
 
 
