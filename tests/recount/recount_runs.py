@@ -95,11 +95,13 @@ def compare(service, wiped=(), *, has_reports=True):
     if len({reign.node for reign in service.cluster.reigns}) != 1:  # copies of one leader's log can only lag
         bounds.add("lost", *diverged)
     hidden = bounds.pop("hidden in a sum", (0, 0))[1]
-    if hidden and has_reports and not str(service.config.knobs.get("type")).startswith("op"):
-        # `test_exact_sums.py` has the exact count of what a strategy's report adds.
+    if hidden and has_reports:
+        # `test_exact_sums.py` and `tests/ledger/test_leaderless.py` have the exact count of what a report adds.
         charged["lost"] += charged.pop("unbalanced", 0)
         bounds.add("lost", bounds.pop("unbalanced", (0, 0))[0] - bounds["overdrawn"][1], hidden)
-        bounds.add("doubled", 0, sum(op.attempts > 1 for op in judge.history.operations))
+        retried = sum(op.attempts > 1 for op in judge.history.operations)
+        applies_duplicates = service.config.knobs.get("type") == "op-unchecked"
+        bounds.add("doubled", 0, hidden if applies_duplicates else retried)
     # The final reads don't show what a side that was fenced or wiped had, if another update may have replaced that.
     # Nor do they show what a failover discarded; `tests/ledger/test_discards.py` has the exact count of that.
     read = {node for values in service.final_values.values() for node in values} - set(wiped)

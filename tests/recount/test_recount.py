@@ -44,6 +44,20 @@ def test_shipped_plays_agree_with_the_recount(path):
         assert disagreements(RunChoices.of_play(play).run(level, traced=False)) == [], play.name
 
 
+@pytest.mark.slow
+def test_the_doubled_and_the_lost_likes_add_up_to_the_final_counts():
+    """Every like is acknowledged, and the cable repeats a message once at most. n2 gets all the repeats."""
+    level = find_level("ten-million-likes")
+    (play,) = [play for play in level.plays if play.name == "tempting, every like is a message"]
+    run = RunChoices.of_play(play).run(level, traced=False)
+    likes = [op for op in run.service.judge.history.operations if op.f == "add"]
+    assert {op.completion for op in likes} == {"ok"}
+    shown = sum(values["n2"] for values in run.service.final_values.values())
+    counts = run.result.counts
+    assert min(counts["double-add"], counts["lost-add"]) > 10
+    assert shown == len(likes) + counts["double-add"] - counts["lost-add"]
+
+
 def test_recount_notices_a_judge_that_skips_charges(monkeypatch):
     charge = Judge._charge
     monkeypatch.setattr(
