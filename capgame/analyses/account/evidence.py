@@ -136,7 +136,7 @@ class RunEvidence:
 
     def missed_newer_version(self, anomaly: Anomaly) -> bool:
         """Return whether a register's read is charged for missing a write that the protocol's own order puts later."""
-        return anomaly.operations[0] in self.service.judge.outdated_reads
+        return anomaly.operations[0] in self.service.judge.missed_newer_version
 
     @property
     def _write_order(self) -> WriteOrder:

@@ -103,7 +103,7 @@ class Judge:
     split_brain: SplitBrainChecker | None = None  # only in a level that forbids or prices split brain
     ticket_refunds: dict[int, int] = field(default_factory=dict)  # the operator's cancellations -> their sales, by id
     ledger: Ledger = field(default_factory=Ledger)  # empty until the final check
-    outdated_reads: set[int] = field(default_factory=set)  # the charged reads that missed a newer version, by id
+    missed_newer_version: set[int] = field(default_factory=set)  # ids of charged reads, by the protocol's order
     _checker: OnlineChecker = field(init=False)
     _prices_declines: bool = field(init=False)  # whether the level has a price for `false-decline`
     _charges_by_operation: dict[int, list[int]] = field(default_factory=dict, init=False)  # indexes in `charges`
@@ -289,12 +289,12 @@ class Judge:
         """List a charge under its operation, and log it if it is the first of its kind for that client group."""
         self._charges_by_operation.setdefault(op.id, []).append(len(self.charges))
         self.charges.append(charge)
-        self._note_if_outdated(charge.anomaly)
+        self._note_missed_version(charge.anomaly)
         if self.log.is_first(f"{op.group} {charge.anomaly.kind}"):
             self.log.emit(AnomalyCharged(self.timeline.now, charge.anomaly))
 
-    def _note_if_outdated(self, anomaly: Anomaly) -> None:
-        """Add the blamed read to `outdated_reads` if it belongs there. A later `tune` may order the versions anew."""
+    def _note_missed_version(self, anomaly: Anomaly) -> None:
+        """Note whether a blamed read missed a newer version. Ask now, since a later `tune` may change their order."""
         order = self.workload.write_order
         blamed, *proof = (self.history.operations[op_id - 1] for op_id in anomaly.operations)
         if order is None or blamed.f != READ:
@@ -302,7 +302,7 @@ class Judge:
         cited = [part for op in proof for part in self.workload.register_operations(op)]
         for read in self.workload.register_operations(blamed):
             if any(outdates(order, op.value, read) for op in cited):
-                self.outdated_reads.add(blamed.id)
+                self.missed_newer_version.add(blamed.id)
 
     def _charge_on_top(self, anomaly: Anomaly) -> None:
         """Charge an anomaly's full price, whatever else its operation costs (rule 5)."""
