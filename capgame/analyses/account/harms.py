@@ -17,6 +17,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.analyses.account.items import Meter
+from capgame.analyses.correctness import HarmUnit
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import is_disagreement
 from capgame.game.scoring.budgets import lookup_amount, parse_amounts
@@ -27,7 +28,6 @@ from capgame.history.operation import Operation
 from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
-from capgame.workloads.base import REAL_TIME_READ_KINDS
 
 AFTER_SETTLING = sys.maxsize  # the time by which the final reads have been judged
 FAILED = "failed"  # the family of all failed requests
@@ -135,7 +135,7 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
     tally = judge.meters.tally
     limit = float(tally.truth.size) or 1
     broken = [name for name, is_kept in tally.contracts.items() if not is_kept]
-    prices_differ = len({price_of(judge.prices, kind) for kind in REAL_TIME_READ_KINDS}) > 1
+    stale_reads = HarmUnit(AnomalyKind.STALE_READ, price_of(judge.prices, AnomalyKind.STALE_READ))
     for charge in judge.charges:
         anomaly = charge.anomaly
         if anomaly.at < shift.start:
@@ -143,6 +143,7 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
         op = judge.history.operations[anomaly.operations[0] - 1]
         if op.part_of:
             op = judge.history.operations[op.part_of - 1]
+        is_stale_read = stale_reads.counts(anomaly.kind, price_of(judge.prices, anomaly.kind))
         yield Harm(
             key=_key(service, _family(anomaly.kind), op),
             operation=op,
@@ -152,7 +153,7 @@ def _charges(service: Service, shift: range) -> Iterator[Harm]:
             anomaly=anomaly,
             broken_contracts=tuple(name for name in broken if name in judge.contracts_against(anomaly)),
             is_waived=charge.refunded,
-            is_priced_apart=prices_differ and anomaly.kind is AnomalyKind.NEW_OLD_INVERSION,
+            is_priced_apart=anomaly.kind is AnomalyKind.NEW_OLD_INVERSION and not is_stale_read,
         )
 
 
