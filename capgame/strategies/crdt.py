@@ -208,7 +208,7 @@ class Crdt(GossipStrategy):
     acknowledges_alone = True
     mechanisms = (
         SKEWED_TIMESTAMPS.at(register="lww"),
-        OWN_COPY.at(register="lww"),
+        OWN_COPY,
         REPEATED_RETRY,
         LOST_DISK,
         UNCOORDINATED,

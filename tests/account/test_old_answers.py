@@ -62,6 +62,16 @@ def test_a_node_that_holds_a_later_write_with_an_earlier_timestamp_is_not_called
     assert (read.value, evidence.may_be_fresh(anomaly), evidence.is_order_guessed(read)) == (901, True, False)
 
 
+@pytest.mark.parametrize("register", ["lww", "mv"])
+def test_a_cut_off_node_is_called_behind_under_either_kind_of_register(register):
+    requests = [request("1s", "n2", "write", 902), request("2s", "n1", "read")]
+    strategy = f"crdt: {{register: {register}}}"
+    faults = "{at: 500ms, for: 3s, cut: n1 | n2 n3}"
+    level = three_regions(strategy, "kind: register, reads: 100%", faults, allow="freeze", requests=requests)
+    (view,) = checked_views(level)
+    assert (view.harm, mechanism(view)) == ("1 stale read", ("own-copy", "n1"))
+
+
 @pytest.mark.parametrize(("reader", "reason"), [("n3", "own-copy"), ("n2", "skewed-timestamps")])
 @pytest.mark.parametrize(
     ("workload", "update"), [("kind: feed, users: 1, read: 100%", "post"), ("kind: register, reads: 100%", "write")]
