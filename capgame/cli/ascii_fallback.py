@@ -1,4 +1,4 @@
-"""Fits a command's text to an output whose encoding lacks some of our glyphs, such as a pipe on Windows.
+"""Fits a command's text to an output whose encoding lacks some of our glyphs, such as a Latin-1 terminal.
 
 1. A drawing that can't be encoded becomes ASCII as a whole, so that a meter is not half blocks and half substitutes.
 2. Anything else stays if the encoding has it, since it may be part of a name.
@@ -25,7 +25,7 @@ _SPELLED_OUT = str.maketrans({"≤": "<=", "≥": ">="})  # in a sentence, their
 
 
 def use_locale_encoding(stream: TextIO | None) -> None:
-    """Undo Python's UTF-8 mode, the default since 3.15, on a stream whose reader expects the locale's encoding.
+    """Undo Python's UTF-8 mode, which is on by default, on a stream whose reader expects the locale's encoding.
 
     An encoding that the environment asks for stays. So does UTF-8 in the C locale, which says nothing about the reader.
     """
@@ -35,7 +35,8 @@ def use_locale_encoding(stream: TextIO | None) -> None:
         return
     if locale.setlocale(locale.LC_CTYPE) in ("C", "POSIX"):
         return
-    if stream is not None and hasattr(stream, "reconfigure"):
+    # Any other encoding is the choice of whoever redirected the stream.
+    if stream is not None and hasattr(stream, "reconfigure") and stream.encoding == "utf-8":
         with suppress(LookupError):  # Python has no codec for this locale
             stream.reconfigure(encoding=locale.getencoding(), errors=stream.errors)
 
