@@ -31,4 +31,4 @@ body:
     id: system
     attributes:
       label: System, Python version, terminal and its size
-      placeholder: Debian 12, Python 3.11, tmux in xterm, 80x24
+      placeholder: Debian 12, Python 3.15, tmux in xterm, 80x24

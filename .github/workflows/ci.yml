@@ -28,33 +28,26 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          # .ci/run tests on the oldest supported version, and compares a digest with the newer one.
-          python-version: |
-            3.13
-            3.11
+          python-version-file: .python-version
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - run: .ci/run
-        env:
-          PYTHON: python3.11
 
   quick:
-    name: Quick tests on ${{ matrix.os }}, Python ${{ matrix.python }}
+    name: Quick tests on ${{ matrix.os }}
     if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
         os: [macos-latest, windows-latest]
-        python: ["3.11"]
-        include:
-          - os: ubuntu-24.04
-            python: "3.x" # the newest release
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: ${{ matrix.python }}
-          check-latest: true
+          python-version-file: .python-version
       - run: python -m pip install -c .ci/constraints.txt -e ".[test]"
       - run: pytest
 
@@ -67,6 +60,6 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - run: python -m pip install -c .ci/constraints.txt -e ".[test]"
       - run: pytest -m soak
