@@ -226,7 +226,7 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
 
 
 @pytest.hookimpl(hookwrapper=True)
-def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> Generator[None, Any, None]:
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> Generator[None, Any]:
     """Don't ignore named levels. pytest 9 reduces `. build/levels` to `.`, and then skips `build` by its name."""
     outcome = yield
     if outcome.excinfo:
@@ -339,7 +339,7 @@ def _resembles_level_name(name: str, folder: Path) -> bool:
     try:
         path = folder / name
         files = {file.stem: file for file in path.parent.glob(f"*{SUFFIX}")}
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
     return any(_is_level(files[stem]) for stem in get_close_matches(path.stem, files, cutoff=TYPO_SIMILARITY))
 
@@ -358,14 +358,14 @@ def _read_start(path: Path, size: int) -> str:
             return ""
         with path.open("rb") as file:
             data = file.read(size)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ""
     # UTF-16 has a NUL in every ASCII letter.
     return BYTE_ORDER_MARK.sub(b"", data).replace(b"\0", b"").decode("utf-8", "replace")
 
 
 @pytest.hookimpl(hookwrapper=True, trylast=True)
-def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
+def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any]:
     """Pass on notices for the summary. Show a BadInput with only the user's own lines, because its message says all."""
     report = (yield).get_result()
     if shared_state := sys.modules.get("capgame.game.shared_state"):

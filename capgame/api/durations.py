@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from datetime import timedelta
 from math import isfinite
-from typing import TypeAlias
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.values.units import SECOND_US, parse_duration
 
-TimeSpan: TypeAlias = str | float | timedelta
+type TimeSpan = str | float | timedelta
 
 
 def to_microseconds(span: TimeSpan, argument: str) -> int:

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from capgame.api.argument_types import require_type
 from capgame.api.durations import to_microseconds
@@ -23,8 +23,8 @@ from capgame.values.units import format_duration
 if TYPE_CHECKING:
     from capgame.levels.editing.draft import LevelDraft
 
-FaultSource: TypeAlias = str | Mapping[str, Any]
-FaultKeys: TypeAlias = dict[str, Any]  # as in a level file: {"at": "2s", "cut": "n1 | n2 n3"}
+type FaultSource = str | Mapping[str, Any]
+type FaultKeys = dict[str, Any]  # as in a level file: {"at": "2s", "cut": "n1 | n2 n3"}
 
 FAULT_EXAMPLE = "2s cut: n1 | n2 n3, for: 6s"
 _TIME_KEYS = ("at", "for")

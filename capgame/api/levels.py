@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from os import PathLike
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 from capgame.api.argument_types import require_type
 from capgame.errors import BadInput, Problem, suggest_name
@@ -18,7 +18,7 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
 from capgame.levels.sections.plays import Play
 
-LevelSource: TypeAlias = str | PathLike[str] | Mapping[str, Any] | Level
+type LevelSource = str | PathLike[str] | Mapping[str, Any] | Level
 
 
 def load_level(level: LevelSource) -> Level:

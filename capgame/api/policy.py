@@ -16,7 +16,7 @@ from functools import partial
 from importlib.machinery import ModuleSpec, SourceFileLoader
 from importlib.util import module_from_spec
 from pathlib import Path
-from typing import Protocol, TypeAlias, TypeVar
+from typing import Protocol
 
 from capgame.api.durations import TimeSpan, to_microseconds
 from capgame.api.game import Game, submit_move
@@ -27,8 +27,6 @@ from capgame.i18n import tr
 from capgame.runtime.named_files import require_python_file
 from capgame.runtime.policy_code import call_policy_code
 from capgame.values.units import SECOND_US
-
-T = TypeVar("T")
 
 CALLBACKS = ("page", "tick")
 
@@ -71,7 +69,7 @@ class _TimeIsUp(BaseException):
     """Ends a policy that still waits for something when the run is over, and would otherwise loop forever."""
 
 
-Callback: TypeAlias = Callable[[Desk], object]
+type Callback = Callable[[Desk], object]
 
 
 class PageHandler(Protocol):
@@ -103,7 +101,7 @@ class PolicyFile:
         return cls(name, str(Path(name).resolve()), call_policy_code(name, Path(name).read_bytes))
 
 
-PolicySource: TypeAlias = str | os.PathLike[str] | PolicyFile | Callback | PageHandler | TickHandler | Policy
+type PolicySource = str | os.PathLike[str] | PolicyFile | Callback | PageHandler | TickHandler | Policy
 
 
 def load_policy(source: PolicySource) -> Policy:
@@ -188,6 +186,6 @@ def _load_file(file: PolicyFile) -> Policy:
     return Policy(callbacks.get("page"), callbacks.get("tick"))
 
 
-def _call_in_file(path: str, function: Callable[..., T], argument: object) -> T:
+def _call_in_file[T](path: str, function: Callable[..., T], argument: object) -> T:
     with redirect_stdout(sys.stderr):  # a debugging `print` must not corrupt the output of `--json`
         return call_policy_code(path, partial(function, argument))

@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 from itertools import count
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 
@@ -23,8 +23,6 @@ from capgame.i18n import tr
 from capgame.records.replay_file import REPLAY_SUFFIX
 from capgame.runtime import shell
 
-Played = TypeVar("Played", Game, Result)
-
 MAX_REPORTED_GAMES = 5  # a test that plays hundreds would otherwise keep them all in memory
 MAX_FILE_STEM = 100  # characters
 REPORT_SECTION = "capgame"
@@ -34,7 +32,7 @@ REPORT_SECTION = "capgame"
 Explain = Callable[[Sequence[Game | Result], str], list[str]]
 
 
-class _Fixture(partial[Played]):
+class _Fixture[Played: (Game, Result)](partial[Played]):
     """A fixture's function, with a short repr for pytest's list of a failed test's arguments."""
 
     def __repr__(self) -> str:
@@ -58,7 +56,9 @@ class GameRecorder:
         """Return `run` as a fixture, which remembers each result for the report of a failed test."""
         return _Fixture(self._record, runs.run, default_seed)
 
-    def _record(self, play: Callable[..., Played], default_seed: str, level: Any, **options: Any) -> Played:
+    def _record[Played: (Game, Result)](
+        self, play: Callable[..., Played], default_seed: str, level: Any, **options: Any
+    ) -> Played:
         __tracebackhide__ = True
         if options.get("seed") in (None, ""):  # 0 is a seed
             options["seed"] = default_seed
@@ -69,14 +69,14 @@ class GameRecorder:
         return played
 
     @pytest.hookimpl(hookwrapper=True)
-    def pytest_runtest_call(self) -> Generator[None, Any, None]:
+    def pytest_runtest_call(self) -> Generator[None, Any]:
         yield
         for game in self._games:
             if isinstance(game, Game):  # one that was never finished has not been checked
                 game._session.shared_state.report()
 
     @pytest.hookimpl(hookwrapper=True)
-    def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
+    def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any]:
         """If the test failed, save the replays of its games and add an explanation to its report."""
         report = (yield).get_result()
         if report.failed and self._games:

@@ -6,7 +6,7 @@ import warnings
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from os import PathLike, fspath
-from typing import TYPE_CHECKING, TypeAlias, TypeVar
+from typing import TYPE_CHECKING
 
 from capgame.api.argument_types import require_type
 from capgame.api.durations import TimeSpan, to_microseconds
@@ -34,8 +34,7 @@ from capgame.strategies.user_strategies import is_built_in, register_strategy
 if TYPE_CHECKING:
     from capgame.game.session import Session
 
-T = TypeVar("T")
-Knobs: TypeAlias = Mapping[str, str | int | bool | Mapping[str, int]]
+type Knobs = Mapping[str, str | int | bool | Mapping[str, int]]
 
 
 class LevelWarning(UserWarning):
@@ -168,7 +167,7 @@ def _is_unoffered_user_strategy(name: str, level: Level) -> bool:
     return not is_offered and name in STRATEGIES and not is_built_in(STRATEGIES[name])
 
 
-def _as_tuple(items: Sequence[T] | None, argument: str) -> tuple[T, ...]:
+def _as_tuple[T](items: Sequence[T] | None, argument: str) -> tuple[T, ...]:
     """Take a lone string or dict as one item, not as a sequence of its letters or keys."""
     if items is None:
         return ()

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import os
-from typing import TypeVar
 
 from capgame.api.argument_types import require_type
 from capgame.strategies import user_strategies
 from capgame.strategies.strategy import Strategy
 
-S = TypeVar("S", bound=Strategy)
 
-
-def register(strategy: type[S]) -> type[S]:
+def register[S: Strategy](strategy: type[S]) -> type[S]:
     """Let levels name a class by its `id`, and return the class, so that this also works as a decorator."""
     user_strategies.register_strategy(strategy)
     return strategy

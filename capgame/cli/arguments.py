@@ -12,14 +12,12 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import NoReturn, TypeVar
+from typing import NoReturn
 
 from capgame.errors import BadInput, CapgameError, Problem, suggest_name
 from capgame.i18n import tr, tr_lazy
 from capgame.runtime.file_kinds import FileKind
 from capgame.values.units import parse_whole_number, read_integer
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +67,7 @@ class CliCommand:
     main: Callable[[Sequence[str]], int] | None = None  # replaces parsing and `run`, to mimic another tool
 
 
-def select_one_or_all(kind: str, name: str | None, known: Mapping[str, T]) -> dict[str, T]:
+def select_one_or_all[T](kind: str, name: str | None, known: Mapping[str, T]) -> dict[str, T]:
     """Return the entry called `name`, or all entries if it is None. Raises BadInput for an unknown name."""
     if name is None:
         return dict(known)
@@ -78,7 +76,7 @@ def select_one_or_all(kind: str, name: str | None, known: Mapping[str, T]) -> di
     return {name: known[name]}
 
 
-def parse_count(flag: str, text: str | None, default: T, maximum: int) -> int | T:
+def parse_count[T](flag: str, text: str | None, default: T, maximum: int) -> int | T:
     """Parse a whole number from 1 to `maximum`; return `default` if the option is absent. Raises BadInput."""
     return default if text is None else read_integer(text, 1, maximum, flag)
 

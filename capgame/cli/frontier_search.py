@@ -187,7 +187,7 @@ def _finish(level: Level, result: SearchResult, original: bytes | None) -> int:
 def _can_write(level: Level) -> bool:
     try:
         _read_for_writing(level)
-    except (BadInput, OSError):
+    except BadInput, OSError:
         return False
     return True
 

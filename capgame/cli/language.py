@@ -70,7 +70,7 @@ def _saved_language(folder: str | None) -> str | None:
     try:  # `Progress` would import the whole game. A damaged save is reported by the commands that need it.
         save = (saves_folder(folder) / "progress.json").read_bytes()
         language = json.loads(save)["player"]["settings"]["language"]
-    except (BadInput, OSError, ValueError, LookupError, TypeError, RuntimeError):
+    except BadInput, OSError, ValueError, LookupError, TypeError, RuntimeError:
         return None
     return language if language in languages() else None
 
@@ -87,6 +87,6 @@ def _option_value(flag: str, argv: Sequence[str]) -> str | None:
 def _stdout_can_encode(language: str) -> bool:
     try:
         native_name(language).encode(getattr(sys.stdout, "encoding", None) or "utf-8")
-    except (UnicodeError, LookupError):
+    except UnicodeError, LookupError:
         return False
     return True

@@ -126,7 +126,7 @@ def names_a_file(word: str) -> bool:
     """Return whether an argument is meant as a path. A known suffix is enough, so that a missing file is reported."""
     try:
         return word == STDIN or Path(word).suffix.lower() in TEXT_SUFFIXES or Path(word).exists()
-    except (OSError, ValueError):  # too long for a path, or contains NUL
+    except OSError, ValueError:  # too long for a path, or contains NUL
         return False
 
 

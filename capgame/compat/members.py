@@ -10,21 +10,19 @@ from collections.abc import Callable, Mapping
 from functools import partial, wraps
 from importlib import import_module
 from inspect import Parameter, Signature, isfunction, signature
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from capgame.compat.renamed import RENAMED
-
-_Released = TypeVar("_Released", bound=Callable[..., Any])
 
 _old_members: list[_OldMember] = []  # those that a program could patch on their class
 
 
-def aliased(released: _Released) -> _Released:
+def aliased[Released: Callable[..., Any]](released: Released) -> Released:
     """Give a class or a function the old members and keywords that `RENAMED` lists for it."""
     entries = parse_entries(RENAMED[f"{released.__module__.split('.')[1]}.{released.__name__}"])
     if not isinstance(released, type):
         [(_, _, keywords)] = entries
-        return cast("_Released", _accept_old_keywords(released, keywords))
+        return cast("Released", _accept_old_keywords(released, keywords))
     for old, new, keywords in entries:
         if old != new:
             setattr(released, old, _OldMember(released, old, new, keywords))
@@ -38,7 +36,7 @@ def aliased(released: _Released) -> _Released:
     renamed = {old: new for old, new, _ in entries if old != new}
     _old_members.extend(vars(released)[old] for old, new in renamed.items() if new in vars(released))
     _on_subclass(released, partial(_call_old_overrides, released, renamed))
-    return cast("_Released", released)
+    return cast("Released", released)
 
 
 def follow_patches() -> None:

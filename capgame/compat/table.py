@@ -224,7 +224,7 @@ MOVED: dict[str, dict[str, str]] = {
             "bounds=final_bounds imbalance=find_imbalances"
         ),
         "checkers.numeric.subset_sum": (
-            "Item WORK=MAX_WORK Weighed=WeightedItems at_least=smallest_subset_reaching exactly=smallest_subset_within"
+            "WORK=MAX_WORK Weighed=WeightedItems at_least=smallest_subset_reaching exactly=smallest_subset_within"
         ),
         "checkers.value_types": "NUMBERS=NUMBER_TYPES beginning=initial_sum is_number",
     },
@@ -241,7 +241,7 @@ MOVED: dict[str, dict[str, str]] = {
     },
     "capgame.checkers.transactions": {
         "checkers.transactions.checker": (
-            "ISOLATION=ISOLATION_PARAMETER LIST_APPEND=LIST_APPEND_TYPE LIST_APPEND_MODEL Learned=EvidenceT "
+            "ISOLATION=ISOLATION_PARAMETER LIST_APPEND=LIST_APPEND_TYPE LIST_APPEND_MODEL "
             "RW_REGISTER=RW_REGISTER_TYPE RW_REGISTER_MODEL WORST_FIRST judge=check_transactions "
             "list_append=check_list_append rw_register=check_rw_register"
         ),
@@ -361,7 +361,7 @@ MOVED: dict[str, dict[str, str]] = {
             "Truth=TruthResult Uptime=UptimeResult WrongAnswer brief=strip_details budgets_spent=budget_burn_series "
             "worst_of=worst_product_index"
         ),
-        "game.results.serialization": "T as_json from_json",
+        "game.results.serialization": "as_json from_json",
         "game.scoring.budgets": (
             "Budget=ErrorBudget CONTEXT=DECIMAL_CONTEXT LN2 LOST_SCORE_MOST=MAX_LOSING_SCORE ONE Outcome=RunOutcome "
             "SHARE_MOST=MAX_SPENT_SHARE STALE_READS Tally ZERO amount=lookup_amount amounts=parse_amounts "
@@ -442,7 +442,7 @@ MOVED: dict[str, dict[str, str]] = {
             "TYPES=EVENT_TYPES advice_without=missing_field_advice client_name=find_process_field"
         ),
         "history.source": (
-            "BEGIN=SNIFF_BYTES Found=T HEAD=SNIFF_LENGTH MAGIC=GZIP_MAGIC MARKS=BYTE_ORDER_MARKS PIECE=CHUNK_BYTES "
+            "BEGIN=SNIFF_BYTES HEAD=SNIFF_LENGTH MAGIC=GZIP_MAGIC MARKS=BYTE_ORDER_MARKS PIECE=CHUNK_BYTES "
             "Source=HistorySource encoding=detect_encoding unpacked=open_decompressed"
         ),
     },
@@ -493,7 +493,7 @@ MOVED: dict[str, dict[str, str]] = {
             "READING=PARSER_PACKAGES TOP=_PACKAGE_ROOT keep=write_cached_level known=read_cached_level"
         ),
         "levels.loader": (
-            "KEPT_MAX=MEMORY_CACHE_MAX T load_bytes load_file load_text read_file=read_file_bytes "
+            "KEPT_MAX=MEMORY_CACHE_MAX load_bytes load_file load_text read_file=read_file_bytes "
             "with_level=call_with_level"
         ),
         "levels.template": "NAME=TEMPLATE_NAME begin=new_level_text id_for=level_id_for_path",
@@ -526,7 +526,7 @@ MOVED: dict[str, dict[str, str]] = {
     },
     "capgame.levels.diagnostics": {
         "levels.schema.diagnostics": (
-            "Diagnostic KEY=PYDANTIC_KEY_MARKER Loc=KeyPath NOTED=DIAGNOSTICS_ERROR_TYPE Notes=DiagnosticCollector T "
+            "Diagnostic KEY=PYDANTIC_KEY_MARKER Loc=KeyPath NOTED=DIAGNOSTICS_ERROR_TYPE Notes=DiagnosticCollector "
             "located=locate_problem node_at not_a_text=not_scalar_problem path_of=format_key_path "
             "problems_of=translate_validation_error refuse=validation_error"
         ),
@@ -577,7 +577,7 @@ MOVED: dict[str, dict[str, str]] = {
         ),
         "levels.schema.keys": (
             "Checked=CheckedBy ConvertedFrom Declared=DeclaredKey Key=FileKey Row=ReferenceRow Shaped=SchemaExtras "
-            "Spread=Shorthand T ValueType default_of=field_default found_in=find_annotation keys_of=declared_keys"
+            "Spread=Shorthand ValueType default_of=field_default found_in=find_annotation keys_of=declared_keys"
         ),
         "levels.schema.patterns": (
             "decimal=decimal_pattern length=duration_pattern lengths=duration_range_pattern "
@@ -629,7 +629,7 @@ MOVED: dict[str, dict[str, str]] = {
             "read_together=read_product_views shares_of=product_shares view_of=single_product_view"
         ),
         "levels.validation.validator": (
-            "T named_twice=duplicate_play_problems placed=locate_plays read_checked=validate_tree "
+            "named_twice=duplicate_play_problems placed=locate_plays read_checked=validate_tree "
             "read_level=validate_level"
         ),
     },
@@ -722,7 +722,7 @@ MOVED: dict[str, dict[str, str]] = {
     "capgame.nemesis.fault": {
         "nemesis.parser": (
             "Alternative FACTOR_MAX=MAX_SLOW_FACTOR Mapped=FaultMapping Plain=FixedFaultMapping "
-            "RATE_MAX_MILLI=MAX_RATE_MILLI T parse_fault parse_open_fault=parse_variable_fault"
+            "RATE_MAX_MILLI=MAX_RATE_MILLI parse_fault parse_open_fault=parse_variable_fault"
         ),
         "nemesis.partitions.validation": "check_cut check_machines check_node",
     },
@@ -873,7 +873,7 @@ MOVED: dict[str, dict[str, str]] = {
         "sim.requests": "Ok Read Refused Request Write",
         "sim.rng": "below=random_below happens=chance",
         "sim.timeline": "ARRIVAL=RANK_ARRIVAL Owner=EventOwner TIMER=RANK_TIMER Timeline",
-        "sim.timeouts": "A Awaited=Expirable Timeouts=TimeoutQueue",
+        "sim.timeouts": "Awaited=Expirable Timeouts=TimeoutQueue",
         "values.sequential": "READS=READ_OPERATIONS",
     },
     "capgame.sim.cluster": {
@@ -909,7 +909,7 @@ MOVED: dict[str, dict[str, str]] = {
         ),
         "sim.clock": "Clock=MachineClock",
         "sim.disk": "Disk",
-        "sim.incarnation": "Incarnation T",
+        "sim.incarnation": "Incarnation",
         "sim.load": "Load=BackgroundLoad",
         "sim.machine": "SYNC_US=DISK_SYNC_US",
         "sim.network": "Envelope Take=MessageSink",
@@ -947,7 +947,7 @@ MOVED: dict[str, dict[str, str]] = {
         "sim.call": "Call=PendingCall NoQuorum",
         "sim.cluster": "Cluster Reign=Leadership",
         "sim.handlers": (
-            "Bound=BoundHandler F Handlers=HandlerTable Hearer=HandlerOwner Part=NodeComponent Role "
+            "Bound=BoundHandler Handlers=HandlerTable Hearer=HandlerOwner Part=NodeComponent Role "
             "bind=bind_handlers handlers_of=collect_handlers on"
         ),
         "sim.machine": "Machine",
@@ -1592,7 +1592,7 @@ MOVED: dict[str, dict[str, str]] = {
         "sim.monitor": "Site=MonitorNode",
         "sim.node": "Node",
         "sim.requests": "Ok Refused Reply Vitals Write",
-        "strategies.knob": "ANY=ANY_VALUE Duration Knob KnobOf=TypedKnob Risk Sin=FailureMode Switch V",
+        "strategies.knob": "ANY=ANY_VALUE Duration Knob KnobOf=TypedKnob Risk Sin=FailureMode Switch",
         "strategies.latency": (
             "GoodDay=BaselineLatency between_us=round_trip_us majority_us=majority_round_trip_us mean=mean_latency "
             "nearest_us=nearest_replies_us"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TypeVar
 
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
@@ -12,10 +11,8 @@ from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import MessageKind
 from capgame.values.rejection import Rejection
 
-T = TypeVar("T")
 
-
-def ask(question: Callable[..., T], *args: object) -> T | None:
+def ask[T](question: Callable[..., T], *args: object) -> T | None:
     """Return None, with a notice, if it raises. The run doesn't depend on the answer."""
     try:
         return question(*args)

@@ -233,7 +233,7 @@ class EdnReader:
             for pattern, value in NUMBER_PARSERS:
                 if pattern.fullmatch(text):
                     return value(text)
-        except (ValueError, ZeroDivisionError, OverflowError):
+        except ValueError, ZeroDivisionError, OverflowError:
             self.source.refuse(offset, "EDN", text[:MAX_QUOTED_LENGTH], tr("formats.a-short-number"))
         if text.startswith("##"):
             self.source.refuse(

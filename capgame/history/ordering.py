@@ -58,7 +58,7 @@ class LineOrder:
 
 
 def _is_ascending(values: Sequence[int]) -> bool:
-    return all(map(lt, values, values[1:]))
+    return all(map(lt, values, values[1:], strict=False))
 
 
 def _keeps_process_order(positions: Sequence[int], operations: Sequence[Operation]) -> bool:

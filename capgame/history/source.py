@@ -17,14 +17,12 @@ import zlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from gzip import BadGzipFile
-from typing import Any, BinaryIO, NoReturn, Protocol, TypeVar
+from typing import Any, BinaryIO, NoReturn, Protocol
 
 from capgame.errors import BadInput, Problem
 from capgame.history.entry import EVENT_TYPES, FINAL_READ, KNOSSOS_DIALECT, NEMESIS, HistoryEntry
 from capgame.history.skipped import AffectedVerdicts, SkipLog, SkippedKind
 from capgame.i18n import tr
-
-T = TypeVar("T")
 
 CHUNK_BYTES = 1 << 18
 SNIFF_LENGTH = 1 << 16  # characters used to detect the format
@@ -158,7 +156,7 @@ class HistorySource:
         self.mark = self._counted = 0
         self._begin = -column
 
-    def _catch_gzip_errors(self, read: Callable[[], T]) -> T:
+    def _catch_gzip_errors[T](self, read: Callable[[], T]) -> T:
         try:
             return read()
         except (EOFError, BadGzipFile, zlib.error) as error:

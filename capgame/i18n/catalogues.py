@@ -104,7 +104,7 @@ def _read(path: Path) -> str:
     """Return a translation file's text, or nothing if it is unreadable; `capgame words` reports that."""
     try:
         return path.read_text(encoding="utf-8")
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return ""
 
 

@@ -77,7 +77,7 @@ def tr(id_: str, /, **named: Any) -> str:
         try:
             form = translated[plural_rule(_language)(named["count"]) if len(translated) > 1 else 0]
             return _fill(_with_own_terms(id_, form, _language), named)
-        except (LookupError, ValueError):
+        except LookupError, ValueError:
             pass  # a faulty translation must not end the game; `capgame words` reports it
     return _with_own_terms(id_, _english_form(id_, named), ENGLISH).format_map(named)
 
@@ -129,7 +129,7 @@ def _with_unit(id_: str, named: dict[str, Any]) -> str:
     try:
         form = forms[plural_rule(language)(named["count"]) if len(forms) > 1 else 0]
         return _fill(_with_own_terms(id_, form, language), _unit_parameters(unit, is_single=number == 1) | named)
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return ""  # a faulty translation, as in `tr`
 
 

@@ -12,9 +12,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
 from functools import wraps
-from typing import Any, Protocol, TypeVar, cast
-
-Function = TypeVar("Function", bound=Callable[..., Any])
+from typing import Any, Protocol, cast
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +79,7 @@ def using_level_words(words: LevelWords) -> Iterator[None]:
         _block_words.reset(token)
 
 
-def in_level_words(function: Function) -> Function:
+def in_level_words[Function: Callable[..., Any]](function: Function) -> Function:
     """Run a function with the words of its first argument, a level or a captured run. It must not be a generator."""
 
     @wraps(function)

@@ -63,7 +63,7 @@ def select_level_files(folder: Path, files: Sequence[Path]) -> list[Path]:
 def is_shipped(path: Path) -> bool:
     try:
         return path.resolve().is_relative_to(shipped_folder().resolve())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False  # opening the file will report the error
 
 

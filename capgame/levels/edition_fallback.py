@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from capgame.errors import BadInput, CapgameError, sanitize
 from capgame.i18n import tr
@@ -21,8 +20,6 @@ from capgame.levels.nights import draw_night, resolve_play
 from capgame.levels.paging import page_times
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.values.page_instants import parse_leading_instant, starts_with_page_instant
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +35,7 @@ class RunArguments:
 
 
 @dataclass(frozen=True, slots=True)
-class EditionChoice(Generic[T]):
+class EditionChoice[T]:
     """The chosen edition, and in `value` the scripts as parsed for it."""
 
     value: T
@@ -68,7 +65,7 @@ class EarlierEditionAccepts(BadInput):
         self.args = (f"{refusal}\n{advice}",)
 
 
-def resolve_edition(
+def resolve_edition[T](
     argument: str,
     level: Level,
     scripts: Sequence[RunArguments],
@@ -101,7 +98,7 @@ def resolve_edition(
 
 
 @dataclass(frozen=True, slots=True)
-class _EditionSearch(Generic[T]):
+class _EditionSearch[T]:
     """Tries scripts on the earlier editions of one level, newest first."""
 
     level: str

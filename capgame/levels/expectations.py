@@ -25,7 +25,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
 from fractions import Fraction
-from typing import Protocol, TypeAlias
+from typing import Protocol
 
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
@@ -35,8 +35,8 @@ from capgame.values.page_instants import resolve_page_instant
 from capgame.values.seed import canonical_seed
 from capgame.values.units import WHOLE_PPM, parse_duration, parse_instant, parse_share
 
-ClaimValue: TypeAlias = Fraction | str | None
-ClaimArgument: TypeAlias = str | int
+type ClaimValue = Fraction | str | None
+type ClaimArgument = str | int
 
 
 class ValueKind(Enum):
@@ -90,7 +90,7 @@ class ClaimFailed:
         return tr("loader.expected-got", expected=self.expected, got=self.got)
 
 
-ClaimVerdict: TypeAlias = ClaimHeld | ClaimFailed
+type ClaimVerdict = ClaimHeld | ClaimFailed
 
 # The keys of a result that a claim may name, with their types.
 RESULT_PATHS: dict[str, ValueKind] = {

@@ -11,7 +11,6 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
-from typing import Generic, TypeVar
 
 from capgame.levels.level import Level
 from capgame.levels.nights import as_written, draw_night, with_all_causes
@@ -23,9 +22,6 @@ from capgame.nemesis.targets import hits_nothing
 from capgame.nemesis.variation import FaultVariation, TimeRange
 from capgame.runtime.identity_cache import cached_by_identity
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US
-
-T = TypeVar("T")
-U = TypeVar("U")
 
 BEFORE_SHIFT = -1  # the time of the choice page
 _NEVER = 1 << 62
@@ -52,7 +48,7 @@ class Forecast:
 
 
 @dataclass(frozen=True, slots=True)
-class FaultSchedule(Generic[T]):
+class FaultSchedule[T]:
     """Each announcement of a fault, earliest fault first, with the times at which the forecast shows it.
 
     Those times are tonight's, so nothing but `at` may reach the player.
@@ -63,7 +59,7 @@ class FaultSchedule(Generic[T]):
     def at(self, now: int) -> tuple[T, ...]:
         return tuple([fault for times, fault in self.entries if now in times])
 
-    def convert(self, function: Callable[[T], U]) -> FaultSchedule[U]:
+    def convert[U](self, function: Callable[[T], U]) -> FaultSchedule[U]:
         return FaultSchedule(tuple((times, function(fault)) for times, fault in self.entries))
 
 

@@ -107,7 +107,7 @@ def find_enclosing_pack(path: Path) -> Pack | None:
         return shipped.packs[shipped_campaign(path.stem)]
     try:
         folder = next((parent for parent in path.resolve().parents if (parent / MANIFEST_FILE).is_file()), None)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None  # opening the file will report the error
     return None if folder is None else _with_unique_id(read_pack(folder), shipped.packs)
 

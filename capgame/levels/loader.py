@@ -11,7 +11,6 @@ from collections import OrderedDict
 from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
-from typing import TypeVar
 
 from capgame.errors import BadInput, Problem, describe_os_error
 from capgame.i18n import tr
@@ -20,9 +19,6 @@ from capgame.levels.index import shipped_campaign
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.levels.yaml.tree import FILE_BYTES_MAX
 from capgame.strategies.registry import STRATEGIES
-
-T = TypeVar("T")
-
 
 MEMORY_CACHE_MAX = 64
 
@@ -48,7 +44,7 @@ def load_text(text: str, name: str = "level") -> Level:
     return load_bytes(text.encode("utf-8", "surrogatepass"), name)
 
 
-def call_with_level(job: Callable[..., T], source: str, name: str, *args: object) -> T:
+def call_with_level[T](job: Callable[..., T], source: str, name: str, *args: object) -> T:
     """Load a level from its `source` and `path`, and call `job` with it."""
     return job(load_text(source, name), *args)
 

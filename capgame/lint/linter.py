@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from functools import partial
-from typing import Any, TypeAlias
+from typing import Any
 
 from capgame.errors import Undecided
 from capgame.game.headless import RunChoices
@@ -25,7 +25,7 @@ from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import Pool, WorkerLost
 
 # Called with the level id, the number of finished trials and the expected total.
-ProgressCallback: TypeAlias = Callable[[str, int, int], None]
+type ProgressCallback = Callable[[str, int, int], None]
 
 
 def lint_level(level: Level, pool: Pool, cache: OutcomeCache) -> LintReport:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
-from typing import TypeVar
 
 from capgame.errors import BadInput, Problem, close_matches, suggest_name
 from capgame.i18n import tr, tr_lazy
@@ -43,7 +42,6 @@ MAX_SLOW_FACTOR = 1_000
 MAX_RATE_MILLI = 2_000_000
 EXPECTED_TEXT = tr_lazy("faults.a-text")  # what a problem expects if a key has a mapping for its value
 
-T = TypeVar("T")
 FaultMapping = Mapping[str, str | Mapping[str, str]]
 
 
@@ -256,17 +254,17 @@ class _FaultReader:
             self._add_problem(subject, text, tr("faults.no-time"), tr("moves.for-example", example="3s"))
         return length
 
-    def _read_required(self, key: str, parse: Callable[[str, str], T]) -> T | None:
+    def _read_required[T](self, key: str, parse: Callable[[str, str], T]) -> T | None:
         if key in self.mapping:
             return self._read_optional(key, parse)
         self._add_problem("fault", "", tr("faults.lacks", key=key), tr("moves.for-example", example=f"{key}: 12s"))
         return None
 
-    def _read_optional(self, key: str, parse: Callable[[str, str], T]) -> T | None:
+    def _read_optional[T](self, key: str, parse: Callable[[str, str], T]) -> T | None:
         text = self._read_text(key)
         return None if text is None else self._collect_errors(lambda: parse(text, key))
 
-    def _collect_errors(self, parse: Callable[[], T]) -> T | None:
+    def _collect_errors[T](self, parse: Callable[[], T]) -> T | None:
         try:
             return parse()
         except BadInput as error:
@@ -339,7 +337,7 @@ def parse_variable_fault(mapping: FaultMapping, topology: Topology) -> Fault:
     )
 
 
-def _collect_problems(problems: list[Problem], read: Callable[[], T]) -> T | None:
+def _collect_problems[T](problems: list[Problem], read: Callable[[], T]) -> T | None:
     try:
         return read()
     except BadInput as error:

@@ -11,7 +11,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import TypeVar
 
 from capgame.nemesis.faults import Fault, Flap
 from capgame.nemesis.kinds import FAULTS, FaultKind, FaultOption, FaultSpec, OptionKind, TargetKind
@@ -19,7 +18,6 @@ from capgame.nemesis.partitions.syntax import MIN_RING_NODES
 from capgame.nemesis.partitions.topology import CLIENT_PREFIX, HOLDER, Topology
 from capgame.values.units import format_duration
 
-T = TypeVar("T")
 Draw = Callable[[], float]  # returns a random number in [0, 1)
 FaultMaker = Callable[["FaultSampler"], Fault]
 
@@ -63,11 +61,11 @@ class FaultSampler:
         """Return an integer in [low, high]."""
         return low + int(self._draw() * (high - low + 1))
 
-    def one(self, of: Sequence[T]) -> T:
+    def one[T](self, of: Sequence[T]) -> T:
         """Return one random item."""
         return of[self.between(0, len(of) - 1)]
 
-    def some(self, of: Sequence[T], count: int) -> list[T]:
+    def some[T](self, of: Sequence[T], count: int) -> list[T]:
         """Return `count` distinct items, in the order drawn."""
         rest = list(of)
         return [rest.pop(self.between(0, len(rest) - 1)) for _ in range(count)]

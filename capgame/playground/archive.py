@@ -14,7 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, describe_os_error
 from capgame.i18n import join_names, tr
@@ -43,7 +43,7 @@ ARCHIVE_EDITS_KEY = "editor_drafts"  # each draft's name and text, and the path 
 _YAML_SUFFIXES = (LEVEL_SUFFIX, ".yml")
 _EDITOR_DRAFT_NAME = re.compile(r"(?P<name>.*?)\.(?P<digest>[0-9a-f]{12})(\.[0-9a-f]{12})?\.yaml")
 
-Row: TypeAlias = dict[str, Any]
+type Row = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from capgame.analyses.cap_labels import run_label
 from capgame.analyses.correctness import CorrectnessUsage
@@ -33,7 +33,6 @@ from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.ending import correctness_usage
 from capgame.workloads import WORKLOADS
 
-T = TypeVar("T")
 # Further rows for a playground without traffic: the usual ways to trade fresh reads for quick ones.
 VARIANTS = (
     StrategySetting("primary-backup", (("reads", "nearest"),)),
@@ -170,7 +169,7 @@ def measure(text: str, candidate: Candidate, fault_count: int | None = None) -> 
     return run_candidate(text, candidate, run)
 
 
-def run_candidate(text: str, candidate: Candidate, run: Callable[[Level, str], T]) -> T | NotMeasured:
+def run_candidate[T](text: str, candidate: Candidate, run: Callable[[Level, str], T]) -> T | NotMeasured:
     """Call `run` with the candidate's level and the name of its offer."""
     if candidate.setting is not None and candidate.setting.strategy not in STRATEGIES:  # pinned under `--load`
         return NotMeasured(tr("compare.not-loaded", strategy=candidate.setting.strategy))

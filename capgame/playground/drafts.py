@@ -52,7 +52,7 @@ class DraftStore:
         try:
             rows = json.loads(self._path.read_text(encoding="utf-8"))["drafts"]
             return [row for row in rows if isinstance(row["number"], int)]
-        except (ValueError, TypeError, KeyError, RecursionError):
+        except ValueError, TypeError, KeyError, RecursionError:
             if replacing:
                 path = files.resolve_link(self._path)
                 path.rename(files.unused_path(path.with_name(f"{path.name}.damaged")))

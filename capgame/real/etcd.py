@@ -159,7 +159,7 @@ class EtcdDriver(Driver):
             )
         except httpcore.ConnectError:
             raise NotExecuted(Reason(ReasonCode.CANNOT_REACH, node=name)) from None
-        except (httpcore.NetworkError, httpcore.ProtocolError):
+        except httpcore.NetworkError, httpcore.ProtocolError:
             raise RequestError(Reason(ReasonCode.NO_ANSWER, node=name)) from None
         self._idle[name].append(connection)  # after an error or a cancellation, httpcore has closed it
         try:

@@ -22,7 +22,7 @@ def check_version(spec: Backend, program: str) -> None:
             stdin=subprocess.DEVNULL, capture_output=True, env=server_environment(), timeout=VERSION_TIMEOUT_S,
             check=False,
         ).stdout  # fmt: skip
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return  # starting the server will say what is wrong
     version = VERSION_PATTERN.search(output.decode(errors="replace"))
     if version and (int(version[2]), int(version[3])) < spec.oldest_version:

@@ -32,7 +32,7 @@ def parse_samples(text: object) -> tuple[ScoreSample, ...]:
         return (
             tuple(ScoreSample(*map(int, sample.split(","))) for sample in text.split()) if isinstance(text, str) else ()
         )
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return ()
 
 
@@ -42,7 +42,7 @@ def parse_saved_moves(saved: object) -> TimedMoves | None:
         return None
     try:
         return tuple((int(at), parse_move(text)) for at, text in saved)
-    except (TypeError, ValueError, OverflowError, AttributeError, BadInput):
+    except TypeError, ValueError, OverflowError, AttributeError, BadInput:
         return None
 
 

@@ -74,7 +74,7 @@ def _git_origin_url(checkout: Path) -> str:
         return subprocess.run(
             command, capture_output=True, text=True, timeout=GIT_TIMEOUT_S, check=False
         ).stdout.strip()
-    except (OSError, ValueError, subprocess.SubprocessError):
+    except OSError, ValueError, subprocess.SubprocessError:
         return ""
 
 

@@ -12,7 +12,7 @@ import errno
 import json
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 from capgame.errors import sanitize
 from capgame.i18n import tr
@@ -30,8 +30,8 @@ SAVE_BYTES_MAX = 64_000_000  # of a save, and of an export; `page.js` has the sa
 COUNTER_KEYS = ("played", "won", "stars", "score")
 RUN_COUNTER_KEYS = ("moves", "uptime", "truth")
 
-SaveDocument: TypeAlias = dict[str, Any]
-SaveChange: TypeAlias = Callable[[SaveDocument], None]
+type SaveDocument = dict[str, Any]
+type SaveChange = Callable[[SaveDocument], None]
 
 
 class SaveFile:
@@ -70,7 +70,7 @@ class SaveFile:
         """
         try:
             data = retry_on_windows(lambda: read_save_bytes(self.folder / SAVE_FILE_NAME))
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             return True
         except OSError as error:
             return self._warn(tr("records.unreadable", strerror=error.strerror or error))
@@ -140,7 +140,7 @@ def parse_save(data: bytes) -> SaveDocument | None:
     """Return the document if the bytes are a valid save or come from a newer capgame, otherwise None."""
     try:
         document = json.loads(data)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     return document if is_valid_save(document) or is_from_newer_version(document) else None
 

@@ -113,7 +113,7 @@ def clean_code(text: str) -> str:
     form = code_format(text)
     try:
         rules, content = decode_frame(text, "", form)
-    except (BadInput, Undecided):
+    except BadInput, Undecided:
         return ""
     return encode_frame(content, rules, form)
 

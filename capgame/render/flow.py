@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from enum import Enum, auto
 from functools import cached_property
 from itertools import groupby, pairwise, zip_longest
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from capgame.render.canvas import Span
 from capgame.render.text import hard_wrap, text_width, to_printable, wrap_document
@@ -26,7 +26,7 @@ class Gap(Enum):
     RULE = auto()
 
 
-StyledText: TypeAlias = str | Span | Gap | Sequence["StyledText"]
+type StyledText = str | Span | Gap | Sequence["StyledText"]
 
 COLUMN, SPACER, RULE = Gap.COLUMN, Gap.SPACER, Gap.RULE
 NEXT_LINE: StyledText = ("\n", COLUMN)  # continues beside the label above

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from contextlib import closing, suppress
-from typing import TypeVar
 
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
@@ -13,8 +12,6 @@ from capgame.reruns.snapshots import SessionQuery, SnapshotProcess, fork_first_s
 from capgame.runtime import gc
 from capgame.runtime.pools.fork import wait_for_exit
 from capgame.sim.stepped import run_stepped
-
-T = TypeVar("T")
 
 
 class Checkpoints:
@@ -30,7 +27,7 @@ class Checkpoints:
                 self._snapshots.append(fork_first_snapshot(session))
 
     @gc.gc_paused()
-    def branch_before(self, at: int, query: SessionQuery[T]) -> T:
+    def branch_before[T](self, at: int, query: SessionQuery[T]) -> T:
         """Return the query's result on a session that hasn't reached `at`: the latest snapshot, or else a new one.
 
         Raises EOFError if the snapshot's fork ends without an answer.

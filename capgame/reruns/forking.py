@@ -11,9 +11,9 @@ import sys
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
-from typing import Protocol, Self, TypeVar, cast
+from typing import Protocol, Self, cast
 
-from capgame.runtime.pools.base import T, WorkerLost, pack_outcome, unpack_result
+from capgame.runtime.pools.base import WorkerLost, pack_outcome, unpack_result
 from capgame.runtime.pools.fork import fork, wait_for_exit
 
 # Only Linux lists a process's threads. On macOS, a forked child can also crash in the system's libraries.
@@ -23,9 +23,6 @@ PLATFORM_CAN_FORK = sys.platform == "linux" and hasattr(os, "fork")
 class Replayable(Protocol):
     def copy(self) -> Self:
         """Return an equal object, made by playing the same moves from the start."""
-
-
-R = TypeVar("R", bound=Replayable)
 
 
 def can_fork() -> bool:
@@ -44,14 +41,14 @@ def count_threads() -> int | None:
         return None
 
 
-def run_on_copy(original: R, task: Callable[[R], T]) -> T:
+def run_on_copy[R: Replayable, T](original: R, task: Callable[[R], T]) -> T:
     """Return the task's result on a copy of `original`: a fork if possible, and otherwise a replay."""
     if can_fork():
         return run_in_fork(partial(task, original))
     return task(original.copy())
 
 
-def run_in_fork(task: Callable[[], T]) -> T:
+def run_in_fork[T](task: Callable[[], T]) -> T:
     """Return the result of a task without letting it change this process. Raise WorkerLost if the fork dies."""
     read_end, write_end = os.pipe()
 

@@ -6,13 +6,9 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from enum import Flag, auto
 from types import GeneratorType
-from typing import Any, Generic, ParamSpec, Protocol, TypeVar, overload
+from typing import Any, Protocol, overload
 
 from capgame.reruns.steps import Steps
-
-T_co = TypeVar("T_co", covariant=True)
-T = TypeVar("T")
-P = ParamSpec("P")
 
 
 class Worker(Flag):
@@ -24,7 +20,7 @@ class Worker(Flag):
 
 
 @dataclass(frozen=True, slots=True)
-class Job(Generic[T_co]):
+class Job[T]:
     """A module-level function and its arguments, which must be immutable and all that its result depends on.
 
     The function returns its result, or is a generator of `Steps`. Equal jobs have equal results.
@@ -35,14 +31,14 @@ class Job(Generic[T_co]):
     keywords: tuple[tuple[str, object], ...] = ()
     worker: Worker = Worker.ANALYSIS
 
-    def on(self, worker: Worker) -> Job[T_co]:
+    def on(self, worker: Worker) -> Job[T]:
         return replace(self, worker=worker)
 
-    def steps(self) -> Steps[T_co]:
+    def steps(self) -> Steps[T]:
         result: Any = self.function(*self.args, **dict(self.keywords))
         if isinstance(result, GeneratorType):
             result = yield from result
-        final: T_co = result
+        final: T = result
         return final
 
 
@@ -52,18 +48,18 @@ class JobRunner(Protocol):
     The answer is None for a job that fails.
     """
 
-    async def run(self, job: Job[T]) -> T | None: ...
+    async def run[T](self, job: Job[T]) -> T | None: ...
 
-    async def run_all(self, jobs: Iterable[Job[T]]) -> list[T | None]:
+    async def run_all[T](self, jobs: Iterable[Job[T]]) -> list[T | None]:
         """Return the answers in the order of the jobs, which may run at the same time."""
 
 
 @overload
-def job(function: Callable[P, Steps[T]], *args: P.args, **keywords: P.kwargs) -> Job[T]: ...
+def job[**P, T](function: Callable[P, Steps[T]], *args: P.args, **keywords: P.kwargs) -> Job[T]: ...
 
 
 @overload
-def job(function: Callable[P, T], *args: P.args, **keywords: P.kwargs) -> Job[T]: ...
+def job[**P, T](function: Callable[P, T], *args: P.args, **keywords: P.kwargs) -> Job[T]: ...
 
 
 def job(function: Callable[..., Any], *args: object, **keywords: object) -> Job[Any]:

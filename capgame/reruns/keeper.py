@@ -16,7 +16,7 @@ from __future__ import annotations
 import os
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, NamedTuple, Protocol
 
 from capgame.game.config import RunConfig
 from capgame.game.crashes import describe_crash
@@ -39,8 +39,6 @@ MIN_SNAPSHOTS = 6  # this many always fit; if memory use cannot be measured, twi
 SNAPSHOTS_PER_MEMORY_CHECK = 4  # a check takes as long as simulating a second or two
 MAX_IDLE_SESSIONS = 2  # for `ReplayKeeper`, whose sessions share no memory
 
-T = TypeVar("T")
-
 
 class RunKeeper(Protocol):
     """Answers queries about one run.
@@ -48,10 +46,10 @@ class RunKeeper(Protocol):
     Every call passes all `moves` submitted up to the queried time. There are few, so no increments are tracked.
     """
 
-    def follow(self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
+    def follow[T](self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
         """Advance to `now` and return the query's result there, or `ahead_us` later if no further move is made."""
 
-    def query_past(self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
+    def query_past[T](self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
         """Return the query's result at the earlier time `at`, without moving the followed run."""
 
     def close(self) -> None: ...
@@ -78,7 +76,7 @@ class SnapshotKeeper:
         self._created_count = 0  # snapshots created so far, including dropped ones
         self._at_memory_limit = False
 
-    def follow(self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
+    def follow[T](self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
         if not self._head.leads_to(moves, now):
             self._rewind_to(moves, now)
         while (stop := self._snapshots[-1].at + SNAPSHOT_INTERVAL_US) <= now:
@@ -89,7 +87,7 @@ class SnapshotKeeper:
         self._head.advance(moves, now)
         return self._head.run_query(moves, now + ahead_us, query)
 
-    def query_past(self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
+    def query_past[T](self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
         return self._nearest(moves, at).run_query(moves, at, query)
 
     def close(self) -> None:
@@ -148,7 +146,7 @@ def _process_memory_mb(pid: int) -> float | None:
     try:
         lines = Path(f"/proc/{pid}/smaps_rollup").read_text("ascii").splitlines()
         return int(next(line for line in lines if line.startswith("Pss:")).split()[1]) / 1024
-    except (OSError, ValueError, StopIteration):
+    except OSError, ValueError, StopIteration:
         return None
 
 
@@ -163,10 +161,10 @@ class ReplayKeeper:
         self._setting = config
         self._idle: list[tuple[RunPosition, Session]] = []  # least recently used first
 
-    def follow(self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
+    def follow[T](self, moves: TimedMoves, now: int, query: SessionQuery[T], ahead_us: int = 0) -> T:
         return self.query_past(moves, now + ahead_us, query)
 
-    def query_past(self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
+    def query_past[T](self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
         session = self._take_session(moves, at)
         with ExitStack() as cleanup, gc.gc_paused():
             cleanup.callback(session.close)
@@ -247,7 +245,7 @@ def handle_request(config: RunConfig, request: KeeperRequest) -> Any:
         if request.is_past:
             return keeper.query_past(request.moves, request.now, request.query)
         return keeper.follow(request.moves, request.now, request.query, request.ahead_us)
-    except (EOFError, OSError):  # the next request starts a new keeper
+    except EOFError, OSError:  # the next request starts a new keeper
         _keeper_cache.close()
         return None
     except Exception as error:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import TypeAlias
 
 from capgame.game.crashes import RunCrash
 from capgame.game.headless import RunChoices
@@ -95,8 +94,8 @@ class TrialOutcome:
 
 
 LOST_EARLY = TrialOutcome(None)  # for a run that was stopped as soon as it could not win
-TrialOutcomes: TypeAlias = Mapping[RunChoices, TrialOutcome]
-OutcomeDict: TypeAlias = dict[RunChoices, TrialOutcome]
+type TrialOutcomes = Mapping[RunChoices, TrialOutcome]
+type OutcomeDict = dict[RunChoices, TrialOutcome]
 
 
 def summarize(result: RunResult) -> RunResult:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import Self, TypeVar
+from typing import Self
 
 from capgame.game.config import RunConfig
 from capgame.game.headless import RunChoices, build_move_script
@@ -23,7 +23,6 @@ from capgame.values.units import SECOND_US
 
 STEP_US = SECOND_US  # simulated time between two chances to interrupt a rerun
 
-T = TypeVar("T")
 TimedHooks = Sequence[tuple[int, SessionHook]]
 
 
@@ -81,7 +80,7 @@ class Rerun:
                 return
             yield None
 
-    def branch(self, moves: Sequence[TimedMove], task: Callable[[Rerun], T]) -> T | None:
+    def branch[T](self, moves: Sequence[TimedMove], task: Callable[[Rerun], T]) -> T | None:
         """Return the task's result on a copy that goes on with other `moves`, as in `resume`.
 
         This is a short cut for a run that could also be played from 0:00. It returns None if no copy can be made, or

@@ -18,7 +18,7 @@ from collections.abc import Callable, Coroutine
 from dataclasses import dataclass
 from functools import partial
 from multiprocessing.connection import Connection, Pipe
-from typing import Any, NamedTuple, NoReturn, TypeVar, cast
+from typing import Any, NamedTuple, NoReturn, cast
 
 from capgame.errors import CapgameError, SimulationError
 from capgame.game.crashes import crash_reason, is_crash
@@ -31,10 +31,9 @@ from capgame.sim.stepped import run_stepped
 WORK_TIMEOUT_S = 30
 MAX_OPEN_FILES = 1_024  # more than a keeper opens; the system's limit is not used because it may be -1
 
-T = TypeVar("T")
 # A query run against a session. It must be picklable (a module-level function or a partial of one), and it may advance
 # or settle the session.
-SessionQuery = Callable[[Session], Coroutine[Any, Any, T]]
+type SessionQuery[T] = Callable[[Session], Coroutine[Any, Any, T]]
 
 
 class AdvanceCommand(NamedTuple):
@@ -92,7 +91,7 @@ class SnapshotProcess(RunPosition):
         self.at = at
         self.moves = moves
 
-    def run_query(self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
+    def run_query[T](self, moves: TimedMoves, at: int, query: SessionQuery[T]) -> T:
         """Return the query's result at `at`. Raises SimulationError if the strategy fails, EOFError if none arrives."""
         return cast("T", self._execute(QueryCommand(moves, at, query)))
 
@@ -153,7 +152,7 @@ def _serve_commands(session: Session, connection: Connection) -> NoReturn:
                     _send_result(connection, partial(Rerun.resume(session, moves).advance, at))
                 case QueryCommand():
                     wait_for_exit(fork(partial(_send_result, connection, partial(_run_query, session, command))))
-        except (EOFError, OSError):
+        except EOFError, OSError:
             os._exit(0)
 
 

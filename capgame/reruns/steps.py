@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Generator
-from typing import TypeAlias, TypeVar
-
-T = TypeVar("T")
 
 # A step yields None, or a preliminary result that is worth showing.
-Steps: TypeAlias = Generator[object, None, T]
+type Steps[T] = Generator[object, None, T]
 
 
-def finish(steps: Steps[T]) -> T:
+def finish[T](steps: Steps[T]) -> T:
     """Take all the remaining steps, and return the result."""
     while True:
         try:

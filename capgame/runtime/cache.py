@@ -19,7 +19,7 @@ def user_folder(name: str) -> Path | None:
 
     try:
         folder = user_cache_path("capgame", appauthor=False) / name
-    except (RuntimeError, KeyError):
+    except RuntimeError, KeyError:
         return None
     return None if folder.parts[0] == "~" else folder
 

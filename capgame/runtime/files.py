@@ -23,15 +23,14 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import BinaryIO, TypeAlias, TypeVar
+from typing import BinaryIO
 
 from capgame.i18n import tr
 
 if sys.platform == "win32":
     import msvcrt
 
-T = TypeVar("T")
-Text: TypeAlias = str | bytes | Iterable[str]  # bytes are written as they are
+type Text = str | bytes | Iterable[str]  # bytes are written as they are
 
 WINDOWS = sys.platform == "win32"
 RETRY_DELAYS_S = (0.01, 0.02, 0.05, 0.1, 0.2)
@@ -45,7 +44,7 @@ STREAM_PREFIXES = ("/dev/std", "/dev/fd/", "/proc/")  # these name files that ar
 _STANDARD_DESCRIPTORS = {"/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
 
 
-def retry_on_windows(action: Callable[[], T]) -> T:
+def retry_on_windows[T](action: Callable[[], T]) -> T:
     """Call `action`. On Windows, retry a few times while another process has the file open."""
     for delay_s in RETRY_DELAYS_S if WINDOWS else ():
         try:

@@ -5,14 +5,12 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Hashable
 from functools import wraps
-from typing import Any, TypeVar, cast
-
-F = TypeVar("F", bound=Callable[..., Any])
+from typing import Any, cast
 
 MAX_ENTRIES = 16
 
 
-def cached_by_identity(function: F) -> F:
+def cached_by_identity[F: Callable[..., Any]](function: F) -> F:
     """Keep the latest results. The first argument must be the very same object, and the others equal."""
     entries: deque[tuple[object, tuple[Hashable, ...], object]] = deque(maxlen=MAX_ENTRIES)
 

@@ -45,7 +45,7 @@ def _source_arguments(requirement: str) -> list[str]:
     """Return the requirement with the folder, file or repository that capgame came from, unless that was an index."""
     try:
         origin = json.loads(distribution("capgame").read_text("direct_url.json") or "")
-    except (PackageNotFoundError, ValueError):
+    except PackageNotFoundError, ValueError:
         return [requirement]
     url = origin["url"]
     if repository := origin.get("vcs_info"):

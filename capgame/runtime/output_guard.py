@@ -82,7 +82,7 @@ def _check_writable(path: str, argument: str) -> None:
 def _is_same_file(path: str, other: FileName | int) -> bool:
     try:
         return os.path.samestat(os.stat(path), os.stat(other))
-    except (OSError, ValueError):  # `other` is no file, but a level's id or a share code, for example
+    except OSError, ValueError:  # `other` is no file, but a level's id or a share code, for example
         return False
 
 

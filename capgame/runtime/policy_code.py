@@ -4,15 +4,12 @@ from __future__ import annotations
 
 import traceback
 from collections.abc import Callable
-from typing import TypeVar
 
 from capgame.errors import BadInput, CapgameError, Problem, SimulationError
 from capgame.i18n import tr
 
-T = TypeVar("T")
 
-
-def call_policy_code(name: str, call: Callable[[], T]) -> T:
+def call_policy_code[T](name: str, call: Callable[[], T]) -> T:
     """Run the user's code, turning its exceptions into a BadInput with their line number in the file `name`."""
     try:
         return call()

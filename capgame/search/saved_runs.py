@@ -46,7 +46,7 @@ def _user_code_digest() -> bytes | None:
     sources = [file.source for file in LOADED_FILES.values()]
     try:
         sources += [path.read_bytes() for path in sorted({*_named_modules(), *_imported_user_modules()})]
-    except (OSError, ImportError, SyntaxError, ValueError, AttributeError):  # the last is for a namespace package
+    except OSError, ImportError, SyntaxError, ValueError, AttributeError:  # the last is for a namespace package
         return None
     return b"".join(hashlib.sha256(source).digest() for source in sources)
 

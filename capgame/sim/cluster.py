@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, NamedTuple, Protocol
 
 from capgame.sim.evidence import Evidence
 from capgame.sim.geography import Geography, MonitorConfig, dedicated_sites, one_way_delay_us, site_endpoint
@@ -20,8 +20,6 @@ from capgame.sim.timeline import Timeline
 from capgame.values.rejection import Rejection
 from capgame.values.sequential import Register, SequentialSpec
 from capgame.values.write_order import WriteOrder
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -196,7 +194,7 @@ class Cluster:
         links = [self.network.links.get(pair) for pair in ((CONSOLE_ENDPOINT, node), (node, CONSOLE_ENDPOINT))]
         return not any(link.down for link in links if link is not None)
 
-    def answering(self, kind: type[T]) -> dict[str, T]:
+    def answering[T](self, kind: type[T]) -> dict[str, T]:
         """Return the component of type `kind` of each member that is up and reachable from the console, by name."""
         nodes = {name: self.machines[name].node for name in self.members if self.machines[name].up}
         parts = {name: node.part(kind) for name, node in nodes.items() if node is not None}

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Mapping
-from typing import Any, ClassVar, Protocol, TypeVar
+from typing import Any, ClassVar, Protocol
 
 from capgame.sim.timeline import TaskScope
-
-F = TypeVar("F", bound=Callable[..., Any])
 
 HandlerTable = Mapping[type, tuple[str, bool]]  # message type -> (method name, whether it is async)
 BoundHandler = tuple[Callable[..., Any], bool, TaskScope | None]
@@ -21,7 +19,7 @@ class HandlerOwner(Protocol):
     def handlers(self) -> HandlerTable: ...
 
 
-def on(*messages: type) -> Callable[[F], F]:
+def on[F: Callable[..., Any]](*messages: type) -> Callable[[F], F]:
     """Mark a method as the handler of these message types. It is called with the sender's name and the message."""
 
     def mark(handler: F) -> F:

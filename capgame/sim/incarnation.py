@@ -5,12 +5,10 @@
 
 from __future__ import annotations
 
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from capgame.sim.requests import Refused, Reply
 from capgame.sim.timeline import EventOwner
-
-T = TypeVar("T")
 
 
 class Incarnation(Protocol):
@@ -44,6 +42,6 @@ class Incarnation(Protocol):
     @property
     def role(self) -> object: ...
 
-    def part(self, kind: type[T]) -> T | None: ...
+    def part[T](self, kind: type[T]) -> T | None: ...
 
     def view(self) -> Any: ...

@@ -13,7 +13,7 @@ Rules:
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import trio
 from outcome import Error, Value
@@ -21,8 +21,6 @@ from trio.lowlevel import Abort, current_task, reschedule, wait_task_rescheduled
 
 from capgame.sim.timeline import Cancelled, Task, Timeline
 from capgame.sim.trace import Trace
-
-T = TypeVar("T")
 
 
 class LiveTimeline(Timeline):
@@ -107,11 +105,11 @@ def _allow_abort(_: Callable[[], None]) -> Abort:
     return Abort.SUCCEEDED
 
 
-def run_live(timeline: LiveTimeline, main: Callable[[], Awaitable[T]]) -> T:
+def run_live[T](timeline: LiveTimeline, main: Callable[[], Awaitable[T]]) -> T:
     return trio.run(host_timeline, timeline, main)
 
 
-async def host_timeline(timeline: LiveTimeline, main: Callable[[], Awaitable[T]]) -> T:
+async def host_timeline[T](timeline: LiveTimeline, main: Callable[[], Awaitable[T]]) -> T:
     """Run `main` inside trio with a nursery for the timeline's tasks, then close the timeline and cancel them."""
     failure: Exception
     async with trio.open_nursery() as nursery:

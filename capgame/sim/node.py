@@ -43,7 +43,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Coroutine, Iterable, Mapping
 from math import floor
-from typing import Any, ClassVar, NamedTuple, TypeVar
+from typing import Any, ClassVar, NamedTuple
 
 from capgame.i18n import Reason, ReasonCode, tr
 from capgame.runtime.user_errors import print_notice
@@ -69,9 +69,6 @@ from capgame.sim.timeline import RANK_TIMER, EventOwner, Task
 from capgame.sim.timeouts import TimeoutQueue
 from capgame.sim.waiting import WaitQueue, WatermarkGoal
 from capgame.values.log import CorruptLog
-
-P = TypeVar("P", bound=NodeComponent)
-T = TypeVar("T")
 
 MessageWeights = Mapping[type, Callable[[Any], int]]
 OutgoingMessage = tuple[Link, int, Any, str]  # (link, call id, body, body formatted for the trace)
@@ -125,7 +122,7 @@ class Node:
         self._dispatch: dict[type, BoundHandler] = self._base_handlers  # those, and the current role's
         self.rng: UniformSource = self._timeline.streams.draw(f"node/{cluster.address}{self.name}/{boot}")
 
-    def hold(self, part: P) -> P:
+    def hold[P: NodeComponent](self, part: P) -> P:
         """Add a component and register its handlers. Call this from `__init__`. Return the component."""
         assert self.role is None, "hold() must be called before the node takes a role"
         self._components.append(part)
@@ -133,7 +130,7 @@ class Node:
             self._base_handlers.setdefault(message, bound)
         return part
 
-    def part(self, kind: type[T]) -> T | None:
+    def part[T](self, kind: type[T]) -> T | None:
         """Return this node or its first component that is an instance of `kind`, or None."""
         return next((part for part in (self, *self._components) if isinstance(part, kind)), None)
 

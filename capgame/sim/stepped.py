@@ -8,15 +8,13 @@ from __future__ import annotations
 
 import types
 from collections.abc import Callable, Coroutine, Generator
-from typing import Any, TypeVar
+from typing import Any
 
 from capgame.runtime import gc
 from capgame.sim.timeline import Cancelled, Task, Timeline
 
-T = TypeVar("T")
 
-
-def run_stepped(coroutine: Coroutine[Any, Any, T]) -> T:
+def run_stepped[T](coroutine: Coroutine[Any, Any, T]) -> T:
     """Run a coroutine that never suspends and return its result. Raise RuntimeError if it does suspend."""
     try:
         coroutine.send(None)
@@ -27,7 +25,7 @@ def run_stepped(coroutine: Coroutine[Any, Any, T]) -> T:
     raise RuntimeError("a stepped run suspended: something in it awaits trio")
 
 
-def run_headless(timeline: Timeline, main: Callable[[], Coroutine[Any, Any, T]]) -> T:
+def run_headless[T](timeline: Timeline, main: Callable[[], Coroutine[Any, Any, T]]) -> T:
     """Run `main` on the timeline's kernel, stepped or live, then close the timeline."""
     with gc.gc_paused():
         if not isinstance(timeline, SteppedTimeline):
@@ -67,7 +65,7 @@ class SteppedTimeline(Timeline):
                 task.carrier.throw(Cancelled())
             else:
                 task.carrier.send(task.value)
-        except (StopIteration, Cancelled):
+        except StopIteration, Cancelled:
             self._finish(task)
         except Exception as error:  # a bug in a strategy; reported with the seed and event number
             self._fail(task.owner, error)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from capgame.sim.timeline import RANK_TIMER, EventOwner, Timeline
 
@@ -20,10 +20,7 @@ class Expirable(Protocol):
     def over(self) -> bool: ...
 
 
-A = TypeVar("A", bound=Expirable)
-
-
-class TimeoutQueue(Generic[A]):
+class TimeoutQueue[A: Expirable]:
     """Calls `ring(awaited)` for each item that is not `over` when its timeout expires."""
 
     def __init__(self, timeline: Timeline, owner: EventOwner, ring: Callable[[A], object]) -> None:

@@ -15,7 +15,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TypeVar
 
 from capgame.errors import BadInput
 from capgame.levels.level import Level, has_traffic
@@ -32,7 +31,6 @@ from capgame.soak.trial import CaseOutcome, run_case
 from capgame.values.seed import seed_from_number
 from capgame.values.units import SECOND_US, TENTH_US
 
-T = TypeVar("T")
 DEFAULT_RUNS = 400
 SEEDS_TO_TRY = 3  # when the setup changes
 
@@ -116,7 +114,7 @@ class Shrinker:
             self.attempt(_with_requests(self.case, on_key))
         self._remove_chunks(lambda case: case.requests, _with_requests)
 
-    def _remove_chunks(
+    def _remove_chunks[T](
         self, get_items: Callable[[Level], Sequence[T]], with_items: Callable[[Level, Sequence[T]], Level]
     ) -> None:
         """Try removing a whole list, then ever smaller chunks of it."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Sequence, Set
 from functools import cached_property
-from typing import Any, ClassVar, NamedTuple, TypeVar
+from typing import Any, ClassVar, NamedTuple
 
 from capgame.history.operation import Operation
 from capgame.sim.causality import SentMessage
@@ -23,8 +23,6 @@ from capgame.strategies.stored import ReadVersions, Stored
 from capgame.values.log import LogEntry
 from capgame.values.rejection import Rejection
 from capgame.values.sequential import Bank, Counter, Feed, Register, State
-
-T = TypeVar("T")
 
 _COMMON_KINDS: MessageKinds = {
     Read: MessageKind.FORWARD,
@@ -237,12 +235,12 @@ class ReplicaInspector:
         """Return the versions, as passed to `note_version`, that make up the node's sum or set; None if unknown."""
         return None
 
-    def component(self, name: str, kind: type[T]) -> T | None:
+    def component[T](self, name: str, kind: type[T]) -> T | None:
         """Return the node's component of this type, or None if it has none or is down."""
         node = self.cluster.machines[name].node
         return None if node is None else node.part(kind)
 
-    def components(self, kind: type[T]) -> dict[str, T]:
+    def components[T](self, kind: type[T]) -> dict[str, T]:
         """Return each running node's component of this type, by node name."""
         return {name: part for name in self.cluster.machines if (part := self.component(name, kind)) is not None}
 

@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
 from capgame.values.units import format_duration, parse_duration, parse_whole_number
 
 KnobValue = str | int | bool | tuple[tuple[str, int], ...]
-V = TypeVar("V", covariant=True)
 
 SWITCH_VALUES = {"on": True, "off": False}
 OFF = "off"
@@ -37,7 +36,7 @@ class Risk:
     sin: FailureMode = FailureMode.NONE
 
 
-class TypedKnob(Protocol[V]):
+class TypedKnob[V](Protocol):
     """A knob typed by the result of its `parse`, so that `self.knob(TIMEOUT)` is known to be an int."""
 
     @property
@@ -78,7 +77,7 @@ class Knob:
         """A description of the accepted values, for help and error messages."""
         raise NotImplementedError
 
-    def of(self: TypedKnob[V], knobs: Mapping[str, Any]) -> V:
+    def of[V](self: TypedKnob[V], knobs: Mapping[str, Any]) -> V:
         """Return this knob's value from a mapping of all knob values. An opt-in knob may be missing from it."""
         if self.opt_in and self.name not in knobs:
             return self.parse(self.default)

@@ -19,7 +19,7 @@ from capgame.sim.monitor import MonitorNode
 from capgame.sim.node import Node
 from capgame.sim.requests import Vitals
 from capgame.strategies.inspector import ReplicaInspector
-from capgame.strategies.knob import FailureMode, Knob, TypedKnob, V
+from capgame.strategies.knob import FailureMode, Knob, TypedKnob
 from capgame.strategies.latency import BaselineLatency, mean_latency
 from capgame.strategies.locks import checks_tokens
 from capgame.strategies.mechanisms import REPEATED_RETRY, Mechanism
@@ -129,7 +129,7 @@ class Strategy(Node):
         cls.title = getattr(cls, "title", cls.__name__)
 
     @overload
-    def knob(self, knob: TypedKnob[V]) -> V: ...
+    def knob[V](self, knob: TypedKnob[V]) -> V: ...
 
     @overload
     def knob(self, knob: str) -> Any: ...

@@ -72,7 +72,7 @@ def check_encoding(encoding: str, argument: str) -> str:
     """Return the name of an encoding that extends ASCII, or raise BadInput. UTF-16 is known by its byte order mark."""
     try:
         is_usable = b"cap1:\xff".decode(encoding, "replace").startswith("cap1:")
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         is_usable = False
     if not is_usable:
         raise BadInput(Problem(argument, encoding, tr("records.an-encoding"), tr("records.encoding-advice")))

@@ -60,7 +60,7 @@ def read_markup(markup: str) -> list[Passage]:
     try:
         reader.feed(markup)  # `close` is not called: it takes quadratic time on unfinished tags
         rest = unescape(reader.rawdata)
-    except (AssertionError, ValueError):  # the parser may reject `<![unknown`, or `&#` with thousands of digits
+    except AssertionError, ValueError:  # the parser may reject `<![unknown`, or `&#` with thousands of digits
         return [Passage(markup)]
     reader.end_link()
     reader.passages[-1][1].append(rest)

@@ -40,7 +40,7 @@ def encodings_for(charset: str) -> tuple[str, ...]:
     label = re.split(r"[\s(*]", charset.strip().lower())[0].removeprefix("x-")  # a comment or a language may follow
     try:
         name = codecs.lookup(_ALIASES.get(label, label)).name
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return ()
     return *_MEANT_ENCODINGS.get(name, ()), name  # cp1252 lacks five bytes of Latin-1
 
@@ -94,5 +94,5 @@ def join_flowed_lines(text: str, *, deletes_space: bool) -> str:
 def _decode_words(words: re.Match[str]) -> str:
     try:
         return "".join(decode_leniently(data, charset or "") for data, charset in decode_header(words[0]))
-    except (HeaderParseError, ValueError):
+    except HeaderParseError, ValueError:
         return words[0]

@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def pareto_frontier(items: Iterable[T], position: Callable[[T], tuple[float, float]]) -> list[T]:
+def pareto_frontier[T](items: Iterable[T], position: Callable[[T], tuple[float, float]]) -> list[T]:
     """Return the items that no other beats, by rising uptime. Of equal items, the first stays.
 
     `position` gives an item's uptime and correctness.

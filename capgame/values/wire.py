@@ -12,9 +12,7 @@ from __future__ import annotations
 import dataclasses
 from collections.abc import Callable
 from functools import lru_cache
-from typing import Any, TypeVar
-
-_Class = TypeVar("_Class", bound=type)
+from typing import Any
 
 FORMAT_CHUNK = 64  # elements of a set that are formatted, and cached, together
 UNSTORED = {"stored": False}  # the metadata of a dataclass field that stored data leaves out; it needs a default
@@ -23,13 +21,13 @@ _NAMES: dict[type, str] = {}
 _FIELDS: dict[type, dict[str, str]] = {}
 
 
-def wire(name: str, fields: str = "") -> Callable[[_Class], _Class]:
+def wire[Class: type](name: str, fields: str = "") -> Callable[[Class], Class]:
     """Pin the stored name of a NamedTuple or dataclass, and those of its fields, in order and separated by spaces.
 
     A NamedTuple's `repr` uses these names too, because that is how a tuple inside a message appears in the trace.
     """
 
-    def pin(cls: _Class) -> _Class:
+    def pin(cls: Class) -> Class:
         python_names, stored_names = _python_fields(cls), fields.split()
         if len(python_names) != len(stored_names):
             raise TypeError(f"@wire names {len(stored_names)} fields, but {cls.__name__} has {len(python_names)}")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypeVar
 
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
@@ -17,8 +16,6 @@ from capgame.week.editions import EDITIONS, nights_it_may_help, strip_edition
 from capgame.week.lifecycle import USE_KIT_PREFIX, NightCost, Week
 from capgame.week.night import BORROW
 from capgame.week.troubles import NodeRoles, random_choice, seeded_rng
-
-T = TypeVar("T")
 
 
 class Desk:
@@ -97,7 +94,7 @@ class Desk:
         """Return the remaining nights on which the calendar suggests that the improvement may help."""
         return nights_it_may_help(self._week.seed, self.day, improvement)
 
-    def any_of(self, things: Sequence[T], name: str = "") -> T:
+    def any_of[T](self, things: Sequence[T], name: str = "") -> T:
         """Return a random element, always the same for one seed, day and `name`."""
         return random_choice(seeded_rng(strip_edition(self._week.seed), f"policy/{self.day}/{name}"), things)
 

@@ -16,7 +16,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache
-from itertools import pairwise
+from itertools import pairwise, starmap
 
 from capgame.sim.rng import UniformSource, random_below
 from capgame.values.units import SECOND_US
@@ -257,7 +257,7 @@ def _draw_nights_2(rng: UniformSource) -> list[NightPlan]:
     others = ("switch", *shuffled(rng, ("deploy", "rollout", *("door",) * ("blackout" not in primary))))
     week = [_TROUBLES_2[name] for name in (*primary, random_choice(rng, _CABLE_TROUBLES), *others)[:SUNDAY]]
     week = shuffled(rng, week)
-    while not _suits_monday(week[0]) or week[-1].id == "door" or any(map(_same_moves_work, week, week[1:])):
+    while not _suits_monday(week[0]) or week[-1].id == "door" or any(starmap(_same_moves_work, pairwise(week))):
         week = shuffled(rng, week)
     sunday = (_TROUBLES_2[random_choice(rng, _LOAD_BALANCER_TROUBLES[1:])], _TROUBLES_2[last])
     foggy = shuffled(rng, range(1, NIGHTS))[:FOGGY_NIGHTS]

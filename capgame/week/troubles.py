@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
 from itertools import product
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from capgame.game.config import build_topology
 from capgame.levels.level import Level
@@ -26,8 +26,6 @@ from capgame.nemesis.parser import parse_fault
 from capgame.sim.rng import RandomStreams, UniformSource, random_below
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
-
-T = TypeVar("T")
 
 NIGHTS = 7
 SUNDAY = NIGHTS - 1
@@ -208,9 +206,9 @@ def seeded_rng(seed: str, name: str) -> UniformSource:
     return RandomStreams(canonical_seed(seed)).draw(f"week/{name}")
 
 
-def random_choice(rng: UniformSource, items: Sequence[T]) -> T:
+def random_choice[T](rng: UniformSource, items: Sequence[T]) -> T:
     return items[random_below(rng, len(items))]
 
 
-def shuffled(rng: UniformSource, items: Sequence[T]) -> list[T]:
+def shuffled[T](rng: UniformSource, items: Sequence[T]) -> list[T]:
     return sorted(items, key=lambda _: rng())

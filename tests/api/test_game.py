@@ -91,7 +91,7 @@ def test_any_sequence_of_calls_has_a_replay_that_verifies(strategy, steps):
     for method, *arguments in steps:
         try:
             getattr(game, method)(*arguments)
-        except (capgame.MoveRefused, capgame.BadInput):  # a value written twice, or the shift is over
+        except capgame.MoveRefused, capgame.BadInput:  # a value written twice, or the shift is over
             assert method in ("move", "write") or game.ended or strategy == "crdt"
     result = game.finish()
     assert capgame.verify(result.share_code()) == result

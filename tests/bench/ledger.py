@@ -39,6 +39,6 @@ def measure(name: str, scale: int) -> tuple[float, float, float]:
 
 if __name__ == "__main__":
     for case in CASES:
-        small, large = ([*map(min, *(measure(case, scale) for _ in range(3)))] for scale in (1, 10))
+        small, large = ([*map(min, *(measure(case, scale) for _ in range(3)), strict=True)] for scale in (1, 10))
         parts = zip(("live", "final check", "whole run"), small, large, strict=True)
         print(f"{case:14}", *(f"{part} {1000 * ten:6.1f} ms, x{ten / one:4.1f} " for part, one, ten in parts))

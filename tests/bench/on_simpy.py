@@ -28,7 +28,7 @@ from load import (
 
 from capgame.sim.requests import format_message
 
-Process = Generator[simpy.Event, Any, None]
+Process = Generator[simpy.Event, Any]
 
 
 class PendingWrite:

@@ -13,11 +13,9 @@ from __future__ import annotations
 import gc
 import time
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 CALIBRATION_S = 0.0233
-
-T = TypeVar("T")
 
 
 def calibration_loop() -> int:
@@ -47,7 +45,7 @@ def measure_slowdown(rounds: int = 5) -> float:
     return best_cpu_s(calibration_loop, rounds) / CALIBRATION_S
 
 
-def with_slowdown(work: Callable[[], T]) -> tuple[T, float]:
+def with_slowdown[T](work: Callable[[], T]) -> tuple[T, float]:
     """Return the result of `work`, and the mean of the machine's slowdown before and after it."""
     before = measure_slowdown()
     result = work()

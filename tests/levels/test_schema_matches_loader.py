@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import zip_longest
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 import pytest
 from jsonschema import Draft7Validator, ValidationError
@@ -23,7 +23,7 @@ from capgame.levels.sections.workload import COMMON_PARAMETERS, HOT_PARAMETER
 from capgame.workloads import WORKLOADS
 
 VALIDATOR = Draft7Validator(build_editor_schema())
-Rows: TypeAlias = dict[str, tuple[list[str], list[str]]]
+type Rows = dict[str, tuple[list[str], list[str]]]
 LONG = "x" * 121
 
 # By key: values that are right, then values that are wrong by themselves. The first right ones make a level.

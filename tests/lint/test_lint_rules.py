@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import TypeAlias
 
 import pytest
 
@@ -28,7 +27,7 @@ SEED = "seed: KIWI"
 LIE = "  - {name: the lie"
 
 Change = tuple[str, str]
-Linted: TypeAlias = Callable[..., LintReport]
+type Linted = Callable[..., LintReport]
 
 # What is done to the level, and the rules that must speak; each in the order of the rules.
 SABOTAGE: dict[str, tuple[list[Change], list[str]]] = {

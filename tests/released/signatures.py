@@ -38,7 +38,7 @@ def parameters_of(module, name):
     try:
         target = pkgutil.resolve_name(f"{module}:{name}")
         parameters = inspect.signature(target).parameters.values()
-    except (ImportError, AttributeError, TypeError, ValueError):
+    except ImportError, AttributeError, TypeError, ValueError:
         return None
     if not str(getattr(target, "__module__", "")).startswith("capgame") or isinstance(target, type(Enum)):
         return None

@@ -9,6 +9,7 @@ import inspect
 import re
 import subprocess
 import sys
+from annotationlib import Format
 from functools import cache
 from importlib import import_module
 from pathlib import Path
@@ -55,7 +56,7 @@ def problems(owner, entries):
             if not (isinstance(owner, type) and has_instance_attribute(owner, name)):
                 yield f"{owner.__name__}.{name} is missing"
         elif keywords:
-            parameters = inspect.signature(getattr(owner, name)).parameters
+            parameters = inspect.signature(getattr(owner, name), annotation_format=Format.STRING).parameters
             yield from (f"{name} lost the keyword {kw}" for kw in keywords.split(",") if kw not in parameters)
 
 

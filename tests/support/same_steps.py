@@ -39,7 +39,7 @@ def step_table_text(text: str = FIVE_STEPS) -> str:
     for candidate in list_candidates(state):
         rows.append([candidate.name, *(answer_cell(report, brief=True).text for report in run_steps(text, candidate))])
     widths = [max(map(text_width, column)) for column in zip(*rows, strict=True)]
-    return "\n".join("  ".join(map(pad, row, widths)).rstrip() for row in rows)
+    return "\n".join("  ".join(map(pad, row, widths, strict=True)).rstrip() for row in rows)
 
 
 if __name__ == "__main__":

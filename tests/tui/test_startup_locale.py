@@ -27,7 +27,6 @@ print(startup_locale.startup_environment().get("LC_CTYPE", ""))
     ids=["set by Python", "set by the user", "set by the user, in UTF-8 mode"],
 )
 def test_only_the_users_character_type_is_kept(variables, expected):
-    """UTF-8 mode is the default from Python 3.15 on."""
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(("LC_", "PYTHONUTF8"))}
     environment = inherited | {"LANG": "C"} | variables
     output = subprocess.check_output([sys.executable, "-c", PROGRAM], env=environment, text=True)

@@ -75,7 +75,7 @@ class LevelNight:
         first_change_us = min(cause.at_us for cause in without)
         try:
             return self._checkpoints.branch_before(first_change_us, partial(_play_rest, script))
-        except (CapgameError, EOFError):
+        except CapgameError, EOFError:
             return None
 
     def close(self) -> None:

@@ -10,15 +10,14 @@ equal. Beyond `MAX_WORK`, callers fall back to taking the largest amounts first.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 MAX_WORK = 1_000_000  # candidates times partial sums; about half a second
 
-Item = TypeVar("Item")
-WeightedItems = Sequence[tuple[Any, Item]]  # (positive amount, item)
+type WeightedItems[Item] = Sequence[tuple[Any, Item]]  # (positive amount, item)
 
 
-def smallest_subset_within(candidates: WeightedItems[Item], least: Any, most: Any) -> list[Item] | None:
+def smallest_subset_within[Item](candidates: WeightedItems[Item], least: Any, most: Any) -> list[Item] | None:
     """Return the fewest items whose sum is between `least` (positive) and `most`. None if there are none, or it is too
     slow.
     """
@@ -39,7 +38,7 @@ def smallest_subset_within(candidates: WeightedItems[Item], least: Any, most: An
     return _linked_list_items(min(fitting, key=lambda solution: solution[0])[1]) if fitting else None
 
 
-def smallest_subset_reaching(candidates: WeightedItems[Item], least: Any) -> list[Item]:
+def smallest_subset_reaching[Item](candidates: WeightedItems[Item], least: Any) -> list[Item]:
     """Return the fewest items whose sum is at least `least`, or all of them if that is impossible."""
     taken, total = [], 0
     for amount, item in sorted(candidates, key=lambda weighed: -weighed[0]):
@@ -50,7 +49,9 @@ def smallest_subset_reaching(candidates: WeightedItems[Item], least: Any) -> lis
     return taken
 
 
-def _subset_of_equal_amounts(candidates: WeightedItems[Item], amount: Any, low: Any, high: Any) -> list[Item] | None:
+def _subset_of_equal_amounts[Item](
+    candidates: WeightedItems[Item], amount: Any, low: Any, high: Any
+) -> list[Item] | None:
     count = int(low // amount) + (low % amount > 0)
     if count > len(candidates) or count * amount > high:
         return None

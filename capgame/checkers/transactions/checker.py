@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from capgame.checkers.anomaly import IsolationAnomalyKind, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
@@ -55,7 +55,6 @@ from capgame.history.recorded import RecordedHistory
 from capgame.i18n import punctuate, tr, tr_lazy
 
 WORST_FIRST = list(WEAKEST_LEVELS_RULED_OUT)
-EvidenceT = TypeVar("EvidenceT", bound=TransactionEvidence)
 
 
 class _Finding(NamedTuple):
@@ -66,7 +65,7 @@ class _Finding(NamedTuple):
     operations: Sequence[Operation]
 
 
-def check_transactions(
+def check_transactions[EvidenceT: TransactionEvidence](
     recorded: RecordedHistory,
     budget: CheckBudget,
     learn: Callable[[RecordedHistory], EvidenceT],

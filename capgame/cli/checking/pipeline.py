@@ -157,7 +157,7 @@ def _explain_if_possible(
     """Explain the result; if that runs out of memory or stack, add a note instead."""
     try:
         return _explain(model, recorded, result, options, retry_option)
-    except (MemoryError, RecursionError):
+    except MemoryError, RecursionError:
         pass  # the verdict holds without an explanation
     recorded = replace(recorded, notes=(*recorded.notes, tr("check.unexplained")))
     return model, recorded, result, None, None, retry_option

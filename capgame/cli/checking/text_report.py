@@ -110,7 +110,7 @@ def _completion_table(stats: CompletionStats) -> list[str]:
     rows = [[tr(f"check.column-{name}") for name in ("operation", "ok", "failed", "unsure")]]
     rows += [[to_printable(shorten(f, MAX_NAME_LENGTH)), *(f"{count:,}" for count in row)] for f, row in stats.items()]
     name, *widths = [max(map(text_width, column)) for column in zip(*rows, strict=True)]
-    return ["  ".join([f"  {pad(f, name)}", *map(_align_right, counts, widths)]) for f, *counts in rows]
+    return ["  ".join([f"  {pad(f, name)}", *map(_align_right, counts, widths, strict=True)]) for f, *counts in rows]
 
 
 def _align_right(text: str, width: int) -> str:

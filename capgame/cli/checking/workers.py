@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from capgame.cli import arguments
 from capgame.history.formats.etcd_folder import EtcdReport, operation_files
@@ -14,7 +14,6 @@ from capgame.history.formats.etcd_folder import EtcdReport, operation_files
 if TYPE_CHECKING:
     from concurrent.futures import Future
 
-T = TypeVar("T")
 HistoryInput = str | EtcdReport
 
 MIN_PARALLEL_BYTES = 32_000  # bytes in all: less than this is usually checked before the workers have started
@@ -32,7 +31,7 @@ def job_count(histories: Sequence[HistoryInput], jobs: str | None) -> int:
 
 
 @contextmanager
-def check_in_parallel(
+def check_in_parallel[T](
     check: Callable[[HistoryInput], T],
     histories: Sequence[HistoryInput],
     jobs: int,
@@ -55,7 +54,7 @@ def check_in_parallel(
 
     with ProcessPool(jobs, copies=can_fork()) as pool:
         # All are submitted at once, so that one slow history does not leave the other workers idle.
-        yield map(result, histories, [pool.submit(partial(check, history)) for history in histories])
+        yield map(result, histories, [pool.submit(partial(check, history)) for history in histories], strict=True)
 
 
 def _size_bytes(history: HistoryInput) -> int | None:

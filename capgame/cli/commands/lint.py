@@ -156,7 +156,7 @@ def _invalid_plays(path: Path, error: BadInput) -> set[str]:
 def _read_again(path: Path) -> str:
     try:
         return decode_text(read_file_bytes(path, "level"))
-    except (BadInput, OSError, ValueError):  # under --watch, the file may have changed again
+    except BadInput, OSError, ValueError:  # under --watch, the file may have changed again
         return ""
 
 
@@ -164,7 +164,7 @@ def _has_stale_plays(text: str, keys: set[str]) -> bool:
     """Return whether a search would replace any of the plays with these keys."""
     try:
         replaceable = replaceable_play_indexes(text) if text else []
-    except (BadInput, ValueError):
+    except BadInput, ValueError:
         return False
     return any(f"plays[{index}]" in keys for index in replaceable)
 

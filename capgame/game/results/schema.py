@@ -11,7 +11,6 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import accumulate
-from typing import TypeAlias
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.compat.members import aliased
@@ -28,7 +27,7 @@ from capgame.values.wire import UNSTORED, wire
 RESULT_FORMAT = "capgame-result-1"
 RULES_VERSION = 21  # covers everything that decides a score; older replays cannot be verified after a change
 
-Number: TypeAlias = int | float  # an int if the value is integral
+type Number = int | float  # an int if the value is integral
 
 
 @wire("LevelPlayed", "id hash title")

@@ -6,11 +6,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import fields, is_dataclass
 from enum import Enum
 from functools import cache
-from typing import Any, TypeVar, cast, get_args, get_origin, get_type_hints
+from typing import Any, cast, get_args, get_origin, get_type_hints
 
 from capgame.values.wire import wire_dict, wire_fields
-
-T = TypeVar("T")
 
 
 def as_json(thing: object) -> Any:
@@ -26,7 +24,7 @@ def as_json(thing: object) -> Any:
     return thing
 
 
-def from_json(kind: Callable[..., T], document: Any) -> T:
+def from_json[T](kind: Callable[..., T], document: Any) -> T:
     """Rebuild a dataclass of type `kind` from the output of `as_json`. Unknown keys are ignored."""
     keys = wire_fields(cast("type", kind))
     added_later = {field.name for field in fields(cast("type", kind)) if field.kw_only}

@@ -14,7 +14,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar
+from typing import Any
 
 from capgame.history.details import (
     COMPACT,
@@ -41,7 +41,6 @@ from capgame.history.skipped import AffectedVerdicts, SkipLog, SkippedKind
 from capgame.history.source import HistorySource
 from capgame.values.sequential import READ, WRITE
 
-T = TypeVar("T")
 JsonFields = Mapping[str, Any]
 
 REQUEST_TYPE_PATTERN = re.compile(r'"Type"\s*:\s*"(?:range|txn|leaseGrant|leaseRevoke|defragment|compact)"')
@@ -285,7 +284,7 @@ def _required_object(fields: JsonFields, name: str) -> JsonFields:
     return value
 
 
-def _get_field(fields: JsonFields, name: str, kind: type[T]) -> T:
+def _get_field[T](fields: JsonFields, name: str, kind: type[T]) -> T:
     """Return a field, or Go's zero value if it is omitted."""
     value = fields.get(name)
     if value is None:

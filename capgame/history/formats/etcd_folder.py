@@ -102,7 +102,7 @@ def _client_folder(path: Path) -> Path | None:
     try:
         first = operation_files(EtcdReport(str(folder.parent)))[:1] if path.exists() else []
         return folder if any(etcd.is_report(source.head()) for source in _open_sources(first)) else None
-    except (OSError, BadInput):
+    except OSError, BadInput:
         return None  # reading the path by itself will report the error
 
 

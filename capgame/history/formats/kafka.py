@@ -104,9 +104,9 @@ def without_rebalance(completed: Any) -> Any:
 
 def answers_prefix(completed: Any, invoked: tuple[Any, ...]) -> bool:
     """Return whether the completed steps match the first invoked steps."""
-    return (
-        type(completed) is tuple and len(completed) <= len(invoked) and all(map(is_same_log_step, invoked, completed))
-    )
+    if type(completed) is not tuple or len(completed) > len(invoked):
+        return False
+    return all(map(is_same_log_step, invoked, completed, strict=False))
 
 
 def is_same_log_step(invoked: Any, completed: Any) -> bool:

@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from itertools import takewhile
 from pathlib import PurePath
-from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
+from typing import TYPE_CHECKING, Any, get_args, get_origin
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import ENGLISH, join_names, tr, using_language
@@ -43,7 +43,6 @@ if TYPE_CHECKING:
     from pydantic_core import ErrorDetails, PydanticCustomError
 
 
-T = TypeVar("T")
 KeyPath = tuple[int | str, ...]
 
 _LISTS_OF_SENTENCES = ("expect", "hints", "moves", "sources")  # the other lists of scalars hold single words
@@ -84,7 +83,7 @@ class DiagnosticCollector:
         """Record a problem at a position, or at the value's own if `mark` is None."""
         self.found.append(Diagnostic(problem, mark, self.below))
 
-    def attempt(self, node: YamlNode, read: Callable[[str], T]) -> T | None:
+    def attempt[T](self, node: YamlNode, read: Callable[[str], T]) -> T | None:
         """Return `read(text)` for a scalar. If the node is not a scalar or `read` rejects it, record that and return
         None.
         """

@@ -10,7 +10,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, TypeAlias
+from typing import Any
 
 from capgame.i18n import tr_lazy
 from capgame.levels.schema.patterns import decimal_pattern, duration_pattern, duration_range_pattern, integer_pattern
@@ -20,7 +20,7 @@ from capgame.nemesis.parser import MAX_RATE_MILLI, MAX_SLOW_FACTOR
 from capgame.strategies.knob import OFF, SWITCH_VALUES, Choice, Count, Duration, Interval, Knob, Shares, Switch
 from capgame.values.units import PER_SECOND_MILLI, format_duration
 
-JsonSchema: TypeAlias = dict[str, Any]
+type JsonSchema = dict[str, Any]
 
 RATE_MAX_PER_S = MAX_RATE_MILLI // PER_SECOND_MILLI
 

@@ -23,7 +23,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import KW_ONLY, MISSING, Field, dataclass, fields, is_dataclass
 from functools import cache
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, get_args, get_origin, get_type_hints
+from typing import TYPE_CHECKING, Any, NamedTuple, get_args, get_origin, get_type_hints
 
 from capgame.i18n import tr
 from capgame.levels.schema.json_schema import JsonSchema
@@ -32,9 +32,6 @@ from capgame.levels.yaml.tree import YamlNode
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
     from pydantic_core import CoreSchema
-
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,6 +176,6 @@ def field_default(field: Field[Any]) -> Any:
     return field.default if field.default_factory is MISSING else field.default_factory()
 
 
-def find_annotation(kind: Any, sort: type[T]) -> T | None:
+def find_annotation[T](kind: Any, sort: type[T]) -> T | None:
     """Return the first instance of `sort` in the metadata of the `Annotated` type `kind`, or None."""
     return next((item for item in getattr(kind, "__metadata__", ()) if isinstance(item, sort)), None)

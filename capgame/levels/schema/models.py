@@ -25,7 +25,6 @@ from capgame.levels.schema.keys import (
     ConvertedFrom,
     SchemaExtras,
     Shorthand,
-    T,
     declared_keys,
     find_annotation,
 )
@@ -117,7 +116,7 @@ def _pydantic_annotation(annotation: Any) -> Any:
             return annotation
 
 
-def validate_mapping(made: type[T], tree: YamlMapping, names: object) -> T:
+def validate_mapping[T](made: type[T], tree: YamlMapping, names: object) -> T:
     """Build the dataclass `made` from a mapping, with `names` as the validation context. Raises ValidationError."""
     return cast("T", _build_dataclass(made, pydantic_model_for(cast("type", made)).model_validate(tree, context=names)))
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterable
 from decimal import Decimal
 from functools import partial
-from typing import TYPE_CHECKING, Annotated, Any, TypeAlias
+from typing import TYPE_CHECKING, Annotated, Any
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
@@ -46,7 +46,7 @@ from capgame.values.units import (
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
 
-Suggester: TypeAlias = Callable[[str, Iterable[str]], str]  # gives advice for an unknown word, from the known ones
+type Suggester = Callable[[str, Iterable[str]], str]  # gives advice for an unknown word, from the known ones
 
 SLUG_MAX = 60
 LINE_MAX = 120

@@ -122,7 +122,7 @@ def read_nodes(text: str) -> tuple[str, ...]:
     return nodes
 
 
-def read_client_rates(node: YamlNode, _: "ValidationInfo") -> tuple[RateStep, ...]:
+def read_client_rates(node: YamlNode, _: ValidationInfo) -> tuple[RateStep, ...]:
     """Parse a constant rate or a mapping from times to rates. The rate before the first step is 0."""
     notes = DiagnosticCollector()
     if isinstance(node, YamlMapping):
@@ -175,7 +175,7 @@ def read_witness(text: str, names: DeclaredNames) -> str:
     return text
 
 
-def read_shard(nodes: tuple[str, ...], info: "ValidationInfo") -> tuple[str, ...]:
+def read_shard(nodes: tuple[str, ...], info: ValidationInfo) -> tuple[str, ...]:
     """Check a shard's nodes: if an offer stores every key in every region, the shard needs a node in each."""
     names = declared_names_in(info)
     fully_replicated = [
@@ -191,7 +191,7 @@ def read_shard(nodes: tuple[str, ...], info: "ValidationInfo") -> tuple[str, ...
     return nodes
 
 
-def expand_rtt_table(pairs: dict[str, int], info: "ValidationInfo") -> dict[tuple[str, str], int]:
+def expand_rtt_table(pairs: dict[str, int], info: ValidationInfo) -> dict[tuple[str, str], int]:
     """Return round-trip times by ordered pair of regions. `us~eu` applies in both directions."""
     table = {}
     for pair, us in pairs.items():

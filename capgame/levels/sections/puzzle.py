@@ -52,7 +52,7 @@ PLAYER_CHOSEN_KEYS = tuple(key for key in COMMON_KEYS if key != "for")  # not al
 _PLACEHOLDER = re.compile(r"(?<![\w:-])[XYZ](?![\w-])")
 
 
-def read_fault_template(node: YamlNode, info: "ValidationInfo") -> Fault:
+def read_fault_template(node: YamlNode, info: ValidationInfo) -> Fault:
     """Parse a fault without a start time, treating the placeholders as extra nodes of the cluster."""
     names, notes = declared_names_in(info), DiagnosticCollector()
     keys = node if isinstance(node, YamlMapping) else YamlMapping()
@@ -243,7 +243,7 @@ class PuzzleSpec:
     ] = ""
 
 
-def check_puzzle_spec(chair: PuzzleSpec, info: "ValidationInfo") -> PuzzleSpec:
+def check_puzzle_spec(chair: PuzzleSpec, info: ValidationInfo) -> PuzzleSpec:
     """Check that the scripts use only the menu's faults, that `par` is the script's price, and that `holds` excludes
     `par`.
     """
@@ -262,7 +262,7 @@ def check_puzzle_spec(chair: PuzzleSpec, info: "ValidationInfo") -> PuzzleSpec:
 
 
 def _price_or_report(
-    script: tuple[Fault, ...], key: str, chair: PuzzleSpec, info: "ValidationInfo", notes: DiagnosticCollector
+    script: tuple[Fault, ...], key: str, chair: PuzzleSpec, info: ValidationInfo, notes: DiagnosticCollector
 ) -> int:
     """Return the script's price, or record its problems and return 0."""
     try:

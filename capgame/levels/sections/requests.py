@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from functools import partial
-from typing import Annotated, TypeAlias
+from typing import Annotated
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
@@ -26,7 +26,7 @@ from capgame.values.wire import wire
 NUMBER_MAX = 999_999_999
 
 # One number; the expected and the new number of a cas; or the receiving account and the amount of a transfer.
-RequestValue: TypeAlias = int | tuple[int | str, int] | None
+type RequestValue = int | tuple[int | str, int] | None
 
 _KEY = re.compile(r"[a-z][a-z0-9-]{0,23}")
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import TypeVar
 
 from capgame.errors import BadInput, Problem
 from capgame.levels.level import Level
@@ -14,7 +13,6 @@ from capgame.levels.validation.cross_checks import check_across_keys, check_play
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlSequence, format_position
 from capgame.workloads import WORKLOADS
 
-T = TypeVar("T")
 SECTIONS_USING_NAMES = ("faults", "strategies", "plays", "requests", "causes", "chair")
 
 
@@ -35,7 +33,7 @@ def validate_level(tree: YamlMapping, name: str, others: Iterable[YamlMapping] =
     )
 
 
-def validate_tree(
+def validate_tree[T](
     made: type[T], tree: YamlMapping, names: DeclaredNames, name: str, found: list[tuple[FilePosition, Problem]]
 ) -> T:
     """Build the dataclass `made` from a tree. Raises BadInput with its problems and those already `found`."""

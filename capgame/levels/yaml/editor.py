@@ -218,7 +218,8 @@ def _match(entries: Sequence[Entry], items: Sequence[_Item]) -> list[tuple[int, 
     for index, (_, value) in enumerate(items):
         if isinstance(value, CommentedItem):
             new[index] = _Identity() if value.replaces is None else old[value.replaces]
-    if len(old) == len(new) and all(each.content for each in old + new) and sum(map(operator.ne, old, new)) <= 1:
+    is_comparable = len(old) == len(new) and all(identity.content for identity in old + new)
+    if is_comparable and sum(map(operator.ne, old, new, strict=True)) <= 1:
         return [(index, index) for index in range(len(old))]  # among equal items, a diff might see a shift
     matches: list[tuple[int, int]] = []
     for tag, *ends in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
 
 from capgame.errors import Notice
 
@@ -72,7 +71,7 @@ class YamlDocument(YamlMapping):
     notices: tuple[Notice, ...] = ()  # about text that YAML reads otherwise than it was probably meant
 
 
-YamlNode: TypeAlias = YamlScalar | YamlSequence | YamlMapping
+type YamlNode = YamlScalar | YamlSequence | YamlMapping
 
 
 def make_scalar(text: str, mark: FilePosition, steady: bool = False) -> YamlScalar:

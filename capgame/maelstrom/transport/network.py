@@ -94,7 +94,7 @@ class MaelstromNetwork:
             message = _decode(line.decode())
             src, dest, body = message["src"], message["dest"], message["body"]
             text = encode_json(body)
-        except (ValueError, KeyError, TypeError, RecursionError):
+        except ValueError, KeyError, TypeError, RecursionError:
             self._recorder.note("stdout", "", lambda: _describe_invalid_line(node, line))
             return
         if type(src) is not str or type(dest) is not str or type(body) is not dict:
@@ -278,7 +278,7 @@ def _describe_invalid_line(node: str, line: bytes) -> str:
         return tr("nodes.stdout-blank", node=node)
     try:
         message, end = json.JSONDecoder().raw_decode(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         if text.startswith("{"):
             return tr("nodes.stdout-broken", node=node, line=shorten(text))
         message, end = None, 0

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
-from typing import TypeVar
 
 from capgame.game.headless import HeadlessRun, build_move_script
 from capgame.game.request_path import RequestHop, RequestPath
@@ -18,8 +17,6 @@ from capgame.sim.causality import SentMessage, trace_messages
 from capgame.views.sequence.tracing import SAMPLE_INTERVAL_US, OperationTrail
 
 FOLLOW_US = 1_000_000
-
-T = TypeVar("T")
 
 
 def trace_requests(run: HeadlessRun, product: int, ops: Sequence[Operation]) -> dict[int, list[RequestHop]]:
@@ -43,7 +40,9 @@ def trace_requests(run: HeadlessRun, product: int, ops: Sequence[Operation]) -> 
     return {number: path.hops for number, path in paths.items()}
 
 
-def sample_service(run: HeadlessRun, product: int, times: Iterable[int], read: Callable[[Service], T]) -> dict[int, T]:
+def sample_service[T](
+    run: HeadlessRun, product: int, times: Iterable[int], read: Callable[[Service], T]
+) -> dict[int, T]:
     """Return what `read` finds at each of the times, after that instant's events."""
     samples: dict[int, T] = {}
 

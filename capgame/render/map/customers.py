@@ -181,7 +181,7 @@ def _count_spans(canvas: Canvas, group: GroupView, max_width: int, *, simple: bo
     if not sum(counts):
         return [Span("" if simple else first_that_fits(max_width, tr("screens.nobody-asks"), "–"), palette.muted)]
     colours = (palette.ok, palette.unanswered, palette.unanswered, palette.unanswered, palette.muted, palette.wrong)
-    ok, late, refused, unanswered, old, wrong = map(_Count, counts, map(tr_term, _OUTCOME_TERMS), colours)
+    ok, late, refused, unanswered, old, wrong = map(_Count, counts, map(tr_term, _OUTCOME_TERMS), colours, strict=True)
     failed = _Count(group.not_answered + group.late, tr("display.unit-unanswered-brief"), palette.unanswered)
     everything = (ok, late, refused, unanswered, old, wrong)
     candidates = (

@@ -19,14 +19,13 @@ from collections.abc import Callable, Generator, Iterable
 from concurrent.futures import Future
 from functools import partial
 from types import TracebackType
-from typing import Any, TypeVar
+from typing import Any
 
 from capgame.errors import CapgameError, Undecided
 from capgame.i18n import Wording, current_wording, set_language, set_level_words, tr
 from capgame.runtime.user_errors import as_user_error
 from capgame.runtime.user_files import LOADED_FILES, UserFile, match_loaded_files
 
-T = TypeVar("T")
 _QUEUED_PER_WORKER = 4  # enough that no worker is idle
 
 
@@ -47,7 +46,7 @@ class Pool(ABC):
     jobs: int
 
     @abstractmethod
-    def submit(self, task: Callable[[], T]) -> Future[T]:
+    def submit[T](self, task: Callable[[], T]) -> Future[T]:
         """Queue a task behind those already submitted."""
 
     @abstractmethod
@@ -66,7 +65,7 @@ class InlinePool(Pool):
 
     jobs = 0
 
-    def submit(self, task: Callable[[], T]) -> Future[T]:
+    def submit[T](self, task: Callable[[], T]) -> Future[T]:
         future: Future[T] = Future()
         try:
             future.set_result(task())
@@ -78,7 +77,7 @@ class InlinePool(Pool):
         """Do nothing; no task is ever unfinished."""
 
 
-def submit_in_order(pool: Pool, tasks: Iterable[Callable[[], T]]) -> Generator[Future[T], None, None]:
+def submit_in_order[T](pool: Pool, tasks: Iterable[Callable[[], T]]) -> Generator[Future[T]]:
     """Yield the tasks' futures in order. `tasks` may be endless, because only a few are submitted ahead."""
     waiting: deque[Future[T]] = deque()
     for task in tasks:

@@ -21,7 +21,7 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
 from capgame.runtime.cache import code_digest
 from capgame.runtime.installation import install_command
-from capgame.runtime.pools.base import Pool, PoolUnavailable, T, WorkerLost, pack_task, unpack_result
+from capgame.runtime.pools.base import Pool, PoolUnavailable, WorkerLost, pack_task, unpack_result
 from capgame.runtime.pools.processes import WorkerGroup
 from capgame.runtime.pools.user_modules import collect_user_modules, run_with_modules
 from capgame.runtime.user_files import LOADED_FILES
@@ -49,7 +49,7 @@ class DaskPool(Pool):
         try:
             _check_listening(address)
             self._client = dask.Client(address, timeout=_CONNECT_TIMEOUT_S, set_as_default=False)
-        except (OSError, ValueError, TypeError):
+        except OSError, ValueError, TypeError:
             advice = tr("pool.scheduler-advice", example=EXAMPLE_ADDRESS)
             raise BadInput(Problem("--dask", address, tr("pool.a-scheduler"), advice)) from None
         try:
@@ -98,7 +98,7 @@ class DaskPool(Pool):
                 self._scheduler_lost = True
         return self._jobs
 
-    def submit(self, task: Callable[[], T]) -> Future[T]:
+    def submit[T](self, task: Callable[[], T]) -> Future[T]:
         future: Future[T] = Future()
         pickled = pickle.dumps(partial(run_with_modules, self._modules, pack_task(task)))
         try:

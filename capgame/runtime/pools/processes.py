@@ -25,7 +25,7 @@ from pathlib import Path
 from queue import SimpleQueue
 from typing import Any, BinaryIO
 
-from capgame.runtime.pools.base import Pool, T, WorkerLost, pack_task, run_packed_task, unpack_result
+from capgame.runtime.pools.base import Pool, WorkerLost, pack_task, run_packed_task, unpack_result
 from capgame.runtime.pools.fork import ForkedProcess
 
 MAX_ATTEMPTS = 2  # per task; its first worker may have died for an unrelated reason
@@ -117,7 +117,7 @@ class WorkerGroup:
             child = self._worker_for_thread()
             try:
                 return child.run(task)
-            except (EOFError, OSError, pickle.UnpicklingError):
+            except EOFError, OSError, pickle.UnpicklingError:
                 self._thread_local.child = None
                 child.kill()
         raise WorkerLost
@@ -202,7 +202,7 @@ class ProcessPool(Pool):
         self._workers = WorkerGroup(jobs if copies else 0)
         self._threads = ThreadPoolExecutor(jobs)
 
-    def submit(self, task: Callable[[], T]) -> Future[T]:
+    def submit[T](self, task: Callable[[], T]) -> Future[T]:
         return self._threads.submit(self._run, pack_task(task))
 
     def _run(self, task: bytes) -> Any:

@@ -5,9 +5,6 @@ from __future__ import annotations
 from bisect import bisect
 from collections.abc import Callable, Mapping, Sequence
 from itertools import accumulate
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
 class CaseRng:
@@ -20,14 +17,14 @@ class CaseRng:
         """Return an integer from `low` to `high`, inclusive."""
         return low + int(self.draw() * (high - low + 1))
 
-    def choice(self, items: Sequence[T]) -> T:
+    def choice[T](self, items: Sequence[T]) -> T:
         return items[self.between(0, len(items) - 1)]
 
-    def weighted(self, weights: Mapping[T, float]) -> T:
+    def weighted[T](self, weights: Mapping[T, float]) -> T:
         totals = list(accumulate(weights.values()))
         return list(weights)[bisect(totals, self.draw() * totals[-1], hi=len(totals) - 1)]
 
-    def sample(self, items: Sequence[T], count: int) -> list[T]:
+    def sample[T](self, items: Sequence[T], count: int) -> list[T]:
         """Return up to `count` items, in their original order."""
         rest = list(range(len(items)))
         taken = sorted(rest.pop(self.between(0, len(rest) - 1)) for _ in range(min(count, len(rest))))

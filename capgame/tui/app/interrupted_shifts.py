@@ -45,7 +45,7 @@ def find_kept_shift(progress: Progress, level: Level) -> RewindableRun | None:
     try:
         choices = RunChoices(entry["offer"], entry["night"], tuple(entry["knobs"].items()), tuple(entry["moves"]))
         run = RewindableRun.of(level, choices, int(entry["until_us"]))
-    except (BadInput, TypeError, KeyError, ValueError, AttributeError):  # the save file may hold anything
+    except BadInput, TypeError, KeyError, ValueError, AttributeError:  # the save file may hold anything
         return None
     return run._replace(moves=tuple((at, replace(move, at=None)) for at, move in run.moves))
 

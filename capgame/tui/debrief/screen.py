@@ -159,7 +159,8 @@ class DebriefScreen(WidgetScreen):
         self._show()
         yield from self._page.compose()
         if self._side_levels and not self.shows_details:
-            hints = map(self.hint_text, SIDE_LEVEL_KEYS, (tr_prose(level.title) for level in self._side_levels))
+            titles = [tr_prose(level.title) for level in self._side_levels]
+            hints = map(self.hint_text, SIDE_LEVEL_KEYS, titles, strict=False)
             yield Text(join_styled("  ", (Span(tr("result.side-levels"), "muted"), *hints)))
 
     @property

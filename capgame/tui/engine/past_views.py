@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 from capgame.game.past import Moment, RewindableRun
 from capgame.game.results.projection import RunProjection, project_run
 from capgame.playback.moments import shift_view_query, visible_event_times_query, wrong_answer_times_query
@@ -13,8 +11,6 @@ from capgame.reruns.snapshots import SessionQuery
 from capgame.tui.engine.scheduler import JobClient
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import ShiftView
-
-T = TypeVar("T")
 
 
 class PastViews:
@@ -70,7 +66,7 @@ class PastViews:
             or ()
         )
 
-    async def _run_query(self, moment: Moment, query: SessionQuery[T]) -> T | None:
+    async def _run_query[T](self, moment: Moment, query: SessionQuery[T]) -> T | None:
         """Run a query on the session as it was at `moment`."""
         request = KeeperRequest(self.past.moves[: moment.move_count], moment.at, query, is_past=True)
         result: T | None = await self._jobs.run(keeper_job(self.past.config, request))

@@ -21,7 +21,7 @@ from dataclasses import dataclass, field
 from enum import Enum, IntEnum, auto
 from functools import partial
 from itertools import count
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from capgame.reruns.jobs import Job, Worker
 from capgame.runtime.pools.base import Pool, WorkerLost
@@ -30,7 +30,6 @@ from capgame.tui.engine.answer_cache import AnswerCache, JobKey
 if TYPE_CHECKING:
     from capgame.game.crashes import RunCrash
 
-T = TypeVar("T")
 
 MAX_PAUSED_JOBS = 1  # a cancelled job keeps its progress, because the next screen may ask for it again
 MAX_RESTARTS = 1  # a job that keeps losing its worker is probably what kills it
@@ -140,7 +139,9 @@ class Scheduler:
         for task in list(self._tasks):
             self._finish(task, None)
 
-    def submit(self, job: Job[T], client: JobClient, on_progress: Callable[[Any], None] | None) -> asyncio.Future[Any]:
+    def submit[T](
+        self, job: Job[T], client: JobClient, on_progress: Callable[[Any], None] | None
+    ) -> asyncio.Future[Any]:
         """See `JobClient.submit`."""
         loop = asyncio.get_running_loop()
         future: asyncio.Future[T | None] = loop.create_future()
@@ -285,7 +286,7 @@ class JobClient:
     def is_keeper_lost(self) -> bool:
         return self._scheduler.is_keeper_lost
 
-    def submit(self, job: Job[T], on_progress: Callable[[Any], None] | None = None) -> asyncio.Future[T | None]:
+    def submit[T](self, job: Job[T], on_progress: Callable[[Any], None] | None = None) -> asyncio.Future[T | None]:
         """Return the future answer, which is None if the job fails. Cancel the future to stop waiting.
 
         `on_progress` is called with each preliminary result that the job yields.
@@ -295,15 +296,15 @@ class JobClient:
         future.add_done_callback(self._futures.remove)
         return future
 
-    def cached(self, job: Job[T]) -> T | None:
+    def cached[T](self, job: Job[T]) -> T | None:
         """Return the job's answer if it is known, without asking for it."""
         entry = self._scheduler.cache.find(JobKey.of(job))
         return None if entry is None else entry[1]
 
-    async def run(self, job: Job[T]) -> T | None:
+    async def run[T](self, job: Job[T]) -> T | None:
         return await self.submit(job)
 
-    async def run_all(self, jobs: Iterable[Job[T]]) -> list[T | None]:
+    async def run_all[T](self, jobs: Iterable[Job[T]]) -> list[T | None]:
         futures = [self.submit(job) for job in jobs]
         try:
             return [await future for future in futures]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from textual import events
 from textual.app import ComposeResult
@@ -62,7 +61,6 @@ from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import format_clock
 from capgame.views.wording.models import model_in_brief
 
-Result = TypeVar("Result")
 RunKey = tuple[Candidate, int | None]  # with the number of faults; None stands for all of them
 
 
@@ -78,7 +76,7 @@ class ComparisonActions:
     play_on: Callable[[StrategySetting, TimedMoves, int], object]  # from a time, after these moves
 
 
-class CandidatesScreen(WidgetScreen, Generic[Result]):
+class CandidatesScreen[Result](WidgetScreen):
     """A table with a row for each candidate, which can be pinned and switched to."""
 
     rows: Table

@@ -246,7 +246,7 @@ class Campaign:
             saved_config, current_config = (
                 configure_run(self.level, offer=self.offer, knobs=identity["knobs"]) for identity in (run, current)
             )
-        except (BadInput, TypeError, KeyError, ValueError, AttributeError):  # the save file may hold anything
+        except BadInput, TypeError, KeyError, ValueError, AttributeError:  # the save file may hold anything
             return False
         return [part.settings for part in saved_config.parts] == [part.settings for part in current_config.parts]
 
@@ -306,7 +306,7 @@ class Campaign:
             )
             knobs = dict(plan["knobs"])
             offer = configure_run(self.level, offer=plan["offer"], knobs=knobs).offer.name
-        except (BadInput, TypeError, KeyError, ValueError, AttributeError):  # the save file may hold anything
+        except BadInput, TypeError, KeyError, ValueError, AttributeError:  # the save file may hold anything
             return None
         return (offer, knobs) if self.progress.unlocked(self.level, offer) else None
 
@@ -637,7 +637,7 @@ def _rival_name(level: Level, best: Mapping[str, Any], night: str) -> str:
         saved_night, won = best["run"]["night"], best["score"] > MAX_LOSING_SCORE
         if canonical_seed(saved_night) == canonical_seed(night):
             return BEST_RUN_NAME if won else LOST_RUN_NAME
-    except (BadInput, TypeError, KeyError, AttributeError):  # the save file may hold anything
+    except BadInput, TypeError, KeyError, AttributeError:  # the save file may hold anything
         return ""
     same_third_star = len(level.third_stars({cause.name for cause in level.causes})) == 1
     return tr("screens.night", night=saved_night) if won and same_third_star else ""

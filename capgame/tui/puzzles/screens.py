@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from textual import events
 from textual.app import ComposeResult
@@ -67,8 +66,6 @@ from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import SECOND_US
 from capgame.views.puzzles.view import AttemptStatus, PuzzleListEntry, puzzle_list_entries, puzzle_view
-
-T = TypeVar("T")
 
 FINE_STEP_US, LENGTH_STEP_US = 2 * TIME_GRID_US, SECOND_US // 2
 # Keys that get a hint only before, or only after, the claim is broken; and only with, or only without, a selection.

@@ -6,7 +6,6 @@ In the C locale Python sets LC_CTYPE to a UTF-8 locale by itself (PEP 538), whic
 from __future__ import annotations
 
 import os
-import sys
 from functools import cache
 from pathlib import Path
 
@@ -33,12 +32,7 @@ def _original_ctype(current: str) -> str:
 
 def _has_coerced_locale() -> bool:
     """Return whether Python has set LC_CTYPE itself."""
-    if sys.version_info >= (3, 14):
-        import ctypes
+    import ctypes  # imported late: only systems without /proc get here
 
-        get_option = ctypes.PYFUNCTYPE(ctypes.py_object, ctypes.c_char_p)(("PyConfig_Get", ctypes.pythonapi))
-        return bool(get_option(b"coerce_c_locale"))  # PEP 741
-    else:  # noqa: RET505 (mypy skips only this form of a check of the version)
-        # The C locale also turns on UTF-8 mode (PEP 540). That is a sign of it unless the user asked for the mode.
-        is_requested = bool(os.environ.get("PYTHONUTF8")) or "utf8" in sys._xoptions
-        return bool(sys.flags.utf8_mode) and not is_requested
+    get_option = ctypes.PYFUNCTYPE(ctypes.py_object, ctypes.c_char_p)(("PyConfig_Get", ctypes.pythonapi))
+    return bool(get_option(b"coerce_c_locale"))  # PEP 741

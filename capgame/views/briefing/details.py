@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import combinations
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from capgame.game.config import RunConfig, build_geography, configure_run
 from capgame.game.operator.rules import offered_moves
@@ -40,7 +40,6 @@ from capgame.views.home import LevelRecord
 from capgame.views.spoilers import is_solved
 from capgame.workloads import WORKLOADS
 
-T = TypeVar("T")
 MAX_NOVELTIES = 3  # a briefing should take 20 s to read
 
 
@@ -173,7 +172,7 @@ def _load_steps(level: Level, group: str) -> tuple[LoadStep, ...]:
     return tuple(load)
 
 
-def _if_declared(section: Callable[[RunConfig], tuple[T, ...]], config: RunConfig) -> tuple[T, ...]:
+def _if_declared[T](section: Callable[[RunConfig], tuple[T, ...]], config: RunConfig) -> tuple[T, ...]:
     """Return the section, or nothing for a third-party strategy that does not implement `asked` or `when_cut`."""
     try:
         return section(config)

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from typing import TypeVar
 
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Basis, Item, Meter
@@ -22,8 +21,6 @@ from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, REMOVE, 
 from capgame.values.units import SECOND_US
 from capgame.views.case.product_run import ProductRun
 from capgame.views.case.sides import ClusterLayout
-
-T = TypeVar("T")
 
 # The first seat or dollar too many is the telling one. Other anomalies are clearest in the middle of a fault.
 LIMIT_KINDS = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT, AnomalyKind.NO_SEAT)
@@ -207,7 +204,7 @@ def _unserved_case(product: ProductRun, op: Operation) -> Case:
     return Case((*earlier, op), op)
 
 
-def _prefer(candidates: list[T], is_better: Callable[[T], bool]) -> list[T]:
+def _prefer[T](candidates: list[T], is_better: Callable[[T], bool]) -> list[T]:
     """Return the better candidates, or all if none is."""
     return [candidate for candidate in candidates if is_better(candidate)] or candidates
 
@@ -216,7 +213,7 @@ def _removes_nothing(op: Operation) -> bool:
     return op.f == REMOVE and not op.value
 
 
-def _from_the_middle(items: Sequence[T], count: int = MAX_CANDIDATES) -> list[T]:
+def _from_the_middle[T](items: Sequence[T], count: int = MAX_CANDIDATES) -> list[T]:
     """Return an evenly spaced sample of at most `count` items, ordered by their distance from the middle."""
     indexed = list(enumerate(items[:: len(items) // count + 1]))
     return [item for _, item in sorted(indexed, key=lambda pair: abs(2 * pair[0] - len(indexed)))]

@@ -130,7 +130,7 @@ class PlayerStore:
     def _read(self, folder: Path) -> Player | None:
         try:
             name = json.loads((folder / PLAYER_FILE).read_bytes())["name"]
-        except (OSError, ValueError, KeyError, TypeError):
+        except OSError, ValueError, KeyError, TypeError:
             return None
         return Player(folder.name, name, folder) if isinstance(name, str) else None
 

@@ -153,7 +153,7 @@ class GameServer:
     async def _join(self, request: web.Request) -> web.Response:
         try:
             form = await request.post()
-        except (ValueError, LookupError):  # a truncated form, or an unknown character set
+        except ValueError, LookupError:  # a truncated form, or an unknown character set
             raise web.HTTPBadRequest(text=tr("web.no-form")) from None
         key, name = str(form.get("key", "")), clean_name(str(form.get("name", "")))
         keys = self._players.keys

@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 from multiprocessing.connection import Connection
 from pathlib import Path
 from socket import socket
-from typing import Any, TypeVar
+from typing import Any
 
 from capgame.errors import sanitize
 from capgame.i18n import tr
@@ -138,9 +138,6 @@ def confine_to_folder(folder: Path) -> None:
     sys.addaudithook(audit)
 
 
-T = TypeVar("T")
-
-
 class ForkedWorker(Pool):
     """A pool that runs tasks one at a time in an already forked process, at the other end of `pipe`."""
 
@@ -150,14 +147,14 @@ class ForkedWorker(Pool):
         self._pipe = pipe
         self._executor = ThreadPoolExecutor(1)  # its thread blocks on each reply
 
-    def submit(self, task: Callable[[], T]) -> Future[T]:
+    def submit[T](self, task: Callable[[], T]) -> Future[T]:
         return self._executor.submit(self._run_remotely, pack_task(task))
 
     def _run_remotely(self, task: bytes) -> Any:
         try:
             self._pipe.send_bytes(task)
             reply = self._pipe.recv_bytes()
-        except (EOFError, OSError):
+        except EOFError, OSError:
             raise WorkerLost from None
         return unpack_result(reply)
 

@@ -15,7 +15,7 @@ import sys
 from collections.abc import AsyncIterator, Collection, Sequence
 from contextlib import asynccontextmanager, suppress
 from multiprocessing.process import BaseProcess
-from typing import Any, TypeAlias
+from typing import Any
 
 from capgame.i18n import tr
 from capgame.web.server.game_process import GameRequest
@@ -144,7 +144,7 @@ TERMINAL_SETUP = b"\x1b[?1049h\x1b[?1000h\x1b[?1003h\x1b[?1006h\x1b[?25l\x1b[?20
 OUTPUT_CHUNK_BYTES = 1 << 16
 TYPICAL_GAME_MB = 100  # about 60 during a shift, 150 after its debrief
 
-GameStreams: TypeAlias = tuple[asyncio.StreamReader, asyncio.StreamWriter]
+type GameStreams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 class ServedGame:

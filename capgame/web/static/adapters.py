@@ -10,14 +10,13 @@ from contextlib import suppress
 from functools import partial
 from itertools import count
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from capgame.levels.editing.open_file import DRAFTS_FOLDER
 from capgame.runtime import files
 from capgame.runtime.pools.base import Pool, WorkerLost, pack_task, unpack_result
 from capgame.runtime.pools.processes import MAX_ATTEMPTS
 
-T = TypeVar("T")
 PostMessage = Callable[..., None]
 
 SAVE_POLL_INTERVAL_S = 0.2
@@ -63,7 +62,7 @@ class WebWorkerPool(Pool):
         self._attempts = 0
         self._closed = False
 
-    def submit(self, task: Callable[[], T]) -> Future[T]:
+    def submit[T](self, task: Callable[[], T]) -> Future[T]:
         if self._closed:
             raise RuntimeError("the pool is closed")
         future: Future[T] = Future()
