@@ -6,6 +6,7 @@ so a method that the simulator calls for each message changes its keywords only 
 
 from __future__ import annotations
 
+from annotationlib import Format
 from collections.abc import Callable, Mapping
 from functools import partial, wraps
 from importlib import import_module
@@ -112,7 +113,7 @@ class _SignatureWithOldKeywords:
 
     @property
     def __signature__(self) -> Signature:
-        current = signature(self.__wrapped__)
+        current = _signature(self.__wrapped__)
         old = [Parameter(name, Parameter.KEYWORD_ONLY, default=...) for name in self._keywords]
         return current.replace(parameters=sorted([*current.parameters.values(), *old], key=lambda each: each.kind))
 
@@ -150,7 +151,7 @@ def _keep_old_fields(keywords: Mapping[str, str], subclass: Any) -> None:
     """Accept the old keywords in the `__init__` that `@dataclass` generates, which happens after this call."""
 
     def create(cls: Any, /, *_: Any, **given: Any) -> Any:
-        if keywords.keys() & given.keys() - signature(cls.__init__).parameters.keys():
+        if keywords.keys() & given.keys() - _signature(cls.__init__).parameters.keys():
             cls.__init__ = _accept_old_keywords(cls.__init__, keywords, old_wins=True)
         return object.__new__(cls)
 
@@ -188,14 +189,19 @@ def _explain_collision(override: Callable[..., Any], message: str) -> Callable[.
     return call
 
 
+def _signature(function: Callable[..., Any]) -> Signature:
+    """Return a signature even if an annotation has a name that only type checkers import."""
+    return signature(function, annotation_format=Format.FORWARDREF)
+
+
 def _positional(function: Callable[..., Any]) -> list[Parameter]:
-    parameters = signature(function).parameters.values()
+    parameters = _signature(function).parameters.values()
     return [each for each in parameters if each.kind <= each.POSITIONAL_OR_KEYWORD and each.default is each.empty]
 
 
 def _accepts(function: Callable[..., Any], /, *args: Any, **given: Any) -> bool:
     try:
-        signature(function).bind(*args, **given)
+        _signature(function).bind(*args, **given)
     except TypeError:
         return False
     return True

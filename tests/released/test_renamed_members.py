@@ -143,6 +143,19 @@ def test_override_under_the_old_name_in_a_mixin_is_called() -> None:
     assert calls == ["k0"]
 
 
+def test_an_override_may_be_annotated_with_a_name_that_only_type_checkers_import() -> None:
+    source = """
+class Annotated(Majority):
+    async def store_at_majority(self, key: str, versioned: NeverImported) -> None:
+        calls.append(key)
+        await super().store_at_majority(key, versioned)
+"""
+    names = {"Majority": Majority, "calls": [], "__name__": __name__}
+    exec(compile(source, "annotated.py", "exec", dont_inherit=True), names)  # without this file's future import
+    write_with(names["Annotated"])
+    assert names["calls"] == ["k0"]
+
+
 def test_overrides_under_the_old_and_the_new_name_can_be_mixed() -> None:
     calls = []
 
