@@ -16,7 +16,7 @@ def call_policy_code[T](name: str, call: Callable[[], T]) -> T:
     except SimulationError:  # a strategy failed while the policy waited
         raise
     except (Exception, SystemExit) as error:
-        lines = [frame.lineno for frame in traceback.extract_tb(error.__traceback__) if frame.filename == name]
+        lines = [line for frame, line in traceback.walk_tb(error.__traceback__) if frame.f_code.co_filename == name]
         what = str(error) if isinstance(error, CapgameError) else f"{type(error).__name__}: {error}"
         where = tr("week.desk.line", line=lines[-1], what=what) if lines else what
         raise BadInput(Problem("--policy", name, tr("week.desk.runs"), where)) from error
