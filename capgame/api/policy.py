@@ -169,7 +169,7 @@ def _reject_returned_moves(returned: object) -> None:
 
 def _execute(file: PolicyFile) -> dict[str, Callback]:
     name = "capgame_policy"
-    loader = SourceFileLoader(name, file.path)  # from Python 3.15 on, a traceback warns of a module without a loader
+    loader = SourceFileLoader(name, file.path)  # a traceback warns of a module without a loader
     module = module_from_spec(ModuleSpec(name, loader))
     module.__file__ = file.path
     sys.modules[name] = module  # `dataclass` looks the module up

@@ -89,7 +89,7 @@ def level_folders(options: argparse.Namespace) -> tuple[Path, ...]:
 def parse_jobs(text: str | None) -> int:
     """Parse `--jobs`. The default is the number of cores available to this process."""
     if text is None:
-        return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+        return os.process_cpu_count() or 1
     number = parse_whole_number(text, 1, MAX_JOBS)
     if number is None:
         expected = tr("errors.a-number-between", least=1, most=MAX_JOBS)

@@ -25,7 +25,7 @@ class Completion(StrEnum):
     INFO = "info"
 
 
-# For hot loops: Python 3.11 looks up a global ten times faster than an enum member.
+# For hot loops: a global is looked up faster than an enum member.
 OK, FAIL, INFO = Completion.OK, Completion.FAIL, Completion.INFO
 
 

@@ -28,7 +28,6 @@ DEFAULT_POSITION = 100  # after the shipped packs
 
 _LIKELY_MEANT = {"name": "title", "levels": "order", "summary": "description"}
 _ID = re.compile("[a-z0-9]+(-[a-z0-9]+)*")
-_ERROR_POSITION = re.compile(r"\(at line (\d+), column (\d+)\)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,12 +187,10 @@ def _read_manifest(path: Path) -> str:
 
 
 def _unreadable_problem(pack: Pack, error: Exception) -> Problem:
-    # Before Python 3.14, tomllib has the position only in its message.
-    match = _ERROR_POSITION.search(error.args[0]) if isinstance(error, tomllib.TOMLDecodeError) else None
     why = describe_os_error(error) if isinstance(error, OSError) else str(error)
-    if match:
-        where = f"{pack.manifest}:{match[1]}"
-        position = f"{where}:{match[2]}"
+    if isinstance(error, tomllib.TOMLDecodeError) and error.pos < len(error.doc):
+        where = f"{pack.manifest}:{error.lineno}"
+        position = f"{where}:{error.colno}"
     else:
         last_line = pack.source.rstrip().count("\n") + 1  # for "at end of document"
         where = f"{pack.manifest}:1"

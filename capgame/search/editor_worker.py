@@ -62,7 +62,7 @@ def main(language: str, move_runs: str, *strategy_files: str) -> None:
             require_editable(level)
             budget = default_runs(level, int(move_runs))
             saved = open_saved_runs()
-            with ProcessPool(max(1, (os.cpu_count() or 2) - 1)) as pool:
+            with ProcessPool(max(1, (os.process_cpu_count() or 2) - 1)) as pool:
                 result = search_frontier(
                     level,
                     pool,

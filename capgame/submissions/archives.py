@@ -112,7 +112,7 @@ def _path(info: zipfile.ZipInfo, decoder: Decoder) -> str | bytes:
 
 
 def _unicode_path(extra: bytes, raw_path: bytes) -> str:
-    """Return the path in Info-ZIP's extra field, or "". Python reads it only from version 3.12 on."""
+    """Return the path in Info-ZIP's extra field, or "". `zipfile` doesn't say whether it found one."""
     start = struct.pack("<BL", 1, zlib.crc32(raw_path))  # the field's version, and the path that it was written for
     fields = io.BytesIO(extra)
     while len(header := fields.read(4)) == 4:

@@ -104,7 +104,7 @@ class BackgroundLinter:
             self.view = replace(self.view, stale=text != self._checked_text)
 
     async def _lint(self, text: str) -> None:
-        jobs = max(1, (os.cpu_count() or 2) // 2)  # leave processors free for editing
+        jobs = max(1, (os.process_cpu_count() or 2) // 2)  # leave processors free for editing
         command = ["lint", "-", "--json", "--jobs", str(jobs), *load_arguments()]
         try:
             output = await run_python(["-c", CLI_SCRIPT, current_language(), *command], text, LINT_TIMEOUT_S)

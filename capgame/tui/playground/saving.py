@@ -199,7 +199,7 @@ class SaveForm:
             return tr("sandbox.bad-id", stem=path.stem, most=SLUG_MAX)
         try:
             with suppress(FileNotFoundError, NotADirectoryError):
-                path.stat()  # from Python 3.14 on, `exists` hides every error
+                path.stat()  # `exists` hides every error
             if path.exists() and not self._may_overwrite(path):
                 return tr("sandbox.exists", path=path)
             return "" if path.absolute().parent.is_dir() else tr("sandbox.no-folder", parent=path.parent)
