@@ -5,6 +5,7 @@
 
 import inspect
 import pkgutil
+from annotationlib import Format
 from enum import Enum
 from pathlib import Path
 
@@ -37,7 +38,7 @@ def parameters_of(module, name):
     """Return the parameters as text, or None if this is neither a function nor a class of capgame's."""
     try:
         target = pkgutil.resolve_name(f"{module}:{name}")
-        parameters = inspect.signature(target).parameters.values()
+        parameters = inspect.signature(target, annotation_format=Format.STRING).parameters.values()
     except ImportError, AttributeError, TypeError, ValueError:
         return None
     if not str(getattr(target, "__module__", "")).startswith("capgame") or isinstance(target, type(Enum)):
