@@ -20,6 +20,7 @@ from capgame.records.allowance import FILE_BYTES_MAX
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
 from capgame.records.share_code import WEEK_CODE_FORMAT, clean_code, code_format, contains_code
 from capgame.records.verification import VerifiedRun, verify
+from capgame.runtime import path_checks
 from capgame.runtime.named_files import read_bytes
 from capgame.submissions.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, is_handed_in, merge_copies, without_suffix
 from capgame.submissions.decoding import Decoder
@@ -197,10 +198,13 @@ def _read_folder(folder: Path, decoder: Decoder) -> Iterator[tuple[str, Submissi
     """Yield the submissions in a folder and its subfolders, each with the suffix of its file."""
     for path in sorted(folder.rglob("*")):
         in_hidden_folder = any(part.startswith(".") for part in path.relative_to(folder).parent.parts)
-        if (path.is_dir() and not path.is_symlink()) or (in_hidden_folder and path.suffix.lower() not in TEXT_SUFFIXES):
+        if in_hidden_folder and path.suffix.lower() not in TEXT_SUFFIXES:
             continue  # nobody wants a list of `.git`
+        is_locked = _is_locked(path)  # reading it gives the reason
+        if path.is_dir() and not path.is_symlink() and not is_locked:
+            continue
         name = str(path)
-        if not path.is_file():
+        if not path.is_file() and not is_locked:
             yield "", failed_submission(name, NothingSubmitted.because(name, tr("records.not-text")))
             continue
         try:
@@ -209,6 +213,14 @@ def _read_folder(folder: Path, decoder: Decoder) -> Iterator[tuple[str, Submissi
             )
         except BadInput as error:
             yield path.suffix, failed_submission(name, Unreadable(*error.problems))
+
+
+def _is_locked(path: Path) -> bool:
+    """Return whether this is a folder that can't be listed, or is in a folder that can't be entered."""
+    try:
+        return path_checks.is_dir(path) and not os.access(path, os.R_OK)
+    except OSError:
+        return True
 
 
 def _sort_out(

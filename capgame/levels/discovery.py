@@ -8,6 +8,7 @@ from pathlib import Path
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
+from capgame.runtime import path_checks
 
 LEVEL_SUFFIX = ".yaml"
 PLAYTEST_SUFFIX = ".playtest.yaml"  # holds plays for another level; not a level itself
@@ -35,7 +36,7 @@ def shipped_ids() -> list[str]:
 def check_folders(folders: Sequence[Path]) -> None:
     """Raise BadInput if one of `folders` is not a directory."""
     for folder in folders:
-        if not folder.is_dir():
+        if not path_checks.is_dir(folder):
             raise BadInput(Problem("--levels", str(folder), tr("errors.a-folder"), tr("loader.folder-advice")))
 
 

@@ -36,7 +36,7 @@ from capgame.records.save_file import (
     parse_save,
     read_save_bytes,
 )
-from capgame.runtime import files
+from capgame.runtime import files, path_checks
 
 ARCHIVE_LEVELS_KEY = "level_files"  # each level's name, title, text and path digest; an empty title hides it
 ARCHIVE_EDITS_KEY = "editor_drafts"  # each draft's name and text, and the path digest of its level
@@ -98,7 +98,7 @@ def export_archive(progress: Progress) -> Export:
     levels = [_TextFile(file.stem, _read(file), path_digest(file), title) for file, title in level_files.items()]
     edits = _read_editor_drafts(progress.folder)
     save_path = progress.folder / SAVE_FILE_NAME
-    if not (save_path.exists() or playgrounds or edits):
+    if not (path_checks.exists(save_path) or playgrounds or edits):
         raise BadInput(Problem("save", str(save_path), "there", tr("building.nothing-played")))
     document = {"capgame": SAVE_FORMAT} | _read_save(save_path)
     extras = {
@@ -204,7 +204,7 @@ def _load_level(file: Path) -> Level | None:
 
 def _editor_draft_files(folder: Path) -> dict[Path, re.Match[str]]:
     """Return the editor's drafts, oldest first, each with the parts of its name."""
-    paths = sorted(filter(Path.is_file, (folder / DRAFTS_FOLDER).glob("*.yaml")), key=os.path.getmtime)
+    paths = sorted(filter(path_checks.is_file, (folder / DRAFTS_FOLDER).glob("*.yaml")), key=os.path.getmtime)
     return {path: match for path in paths if (match := _EDITOR_DRAFT_NAME.fullmatch(path.name))}
 
 
@@ -214,7 +214,7 @@ def _read_editor_drafts(folder: Path) -> list[_TextFile]:
 
 
 def _read_save(path: Path) -> SaveDocument:
-    if not path.exists():
+    if not path_checks.exists(path):
         return {}
     document = parse_save(_read(path))
     if document is None:

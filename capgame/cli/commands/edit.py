@@ -18,6 +18,7 @@ from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.editions import PIN_SEPARATOR
 from capgame.levels.level import Level
 from capgame.levels.template import copied_level_text, level_id_for_path, new_level_text
+from capgame.runtime import path_checks
 from capgame.runtime.saves_folder import saves_folder
 
 EDIT_ARGUMENTS = (
@@ -37,7 +38,7 @@ def run_edit(options: argparse.Namespace) -> int:
     drafts = saves_folder(options.saves) / DRAFTS_FOLDER
     path, original = _resolve_file(options.level)
     text = ""
-    if not path.exists():
+    if not path_checks.exists(path):
         name = level_id_for_path(path)
         text = copied_level_text(name, original) if original else new_level_text(name)
 

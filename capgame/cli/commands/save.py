@@ -17,7 +17,7 @@ from capgame.records.progress import Progress
 from capgame.records.reset import reset_progress
 from capgame.records.save_file import SAVE_BYTES_MAX, SAVE_FILE_NAME
 from capgame.records.tutorial_state import PREFERENCE_SAVE_KEYS
-from capgame.runtime import shell
+from capgame.runtime import path_checks, shell
 from capgame.runtime.file_kinds import EXPORT
 from capgame.runtime.named_files import read_text, write_text
 from capgame.runtime.output_guard import check_output
@@ -72,7 +72,7 @@ def _check_arguments(options: argparse.Namespace) -> None:
 
 def _reset(progress: Progress, *, confirmed: bool) -> int:
     """Return 1 if the player declines."""
-    if not (progress.folder / SAVE_FILE_NAME).exists():
+    if not path_checks.exists(progress.folder / SAVE_FILE_NAME):
         print(sanitize(tr("saves.nothing-to-reset", folder=progress.folder)))
         return 0
     if not confirmed and not _confirm_reset(progress):

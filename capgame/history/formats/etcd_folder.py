@@ -18,6 +18,7 @@ from capgame.history.recorded import RecordedHistory
 from capgame.history.skipped import AffectedVerdicts, SkipLog, SkippedKind
 from capgame.history.source import HistorySource
 from capgame.i18n import tr
+from capgame.runtime import path_checks
 
 CLIENT_FOLDER = re.compile(r"client-[0-9]+")
 RUN_FOLDER = re.compile(r"[0-9]{19}")  # a Unix time in nanoseconds
@@ -83,7 +84,7 @@ def _reports_in(folder: str, depth: int) -> list[EtcdReport]:
     A run without clients, or a folder that cannot be listed, counts too: reading it fails, and no run is left out.
     """
     try:
-        children = sorted(path for path in Path(folder).iterdir() if path.is_dir())
+        children = sorted(path for path in Path(folder).iterdir() if path_checks.is_dir(path))
     except OSError:
         return [EtcdReport(folder)]
     if any(CLIENT_FOLDER.fullmatch(child.name) for child in children):
@@ -109,7 +110,7 @@ def _client_folder(path: Path) -> Path | None:
 def _client_files(report: EtcdReport, names: Sequence[str]) -> list[Path]:
     folders = [path for path in Path(report.folder).iterdir() if CLIENT_FOLDER.fullmatch(path.name)]
     folders.sort(key=lambda path: int(path.name.removeprefix("client-")))
-    present = ([folder / name for name in names if (folder / name).is_file()] for folder in folders)
+    present = ([folder / name for name in names if path_checks.is_file(folder / name)] for folder in folders)
     return [paths[0] for paths in present if paths]
 
 

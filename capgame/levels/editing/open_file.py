@@ -21,6 +21,7 @@ from capgame.i18n import tr
 from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.loader import read_file_bytes
 from capgame.levels.yaml.tree import FILE_BYTES_MAX
+from capgame.runtime import path_checks
 from capgame.runtime.files import resolve_link, unused_path, write_atomically, write_document
 
 DRAFTS_FOLDER = "drafts"  # inside the saves folder
@@ -61,7 +62,7 @@ class OpenFile:
     @property
     def foreign(self) -> bytes | None:
         """The file's current bytes if another program has changed them, otherwise None."""
-        current = _read_whole_file(self.path) if self.path.exists() else None
+        current = _read_whole_file(self.path) if path_checks.exists(self.path) else None
         return None if current == self.known else current
 
     def save(self, text: str) -> Path | None:

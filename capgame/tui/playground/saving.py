@@ -26,7 +26,7 @@ from capgame.playground.drafts import DraftStore
 from capgame.playground.export import add_offers, export_level_text, level_id_from_title, with_targets_of
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
-from capgame.runtime import files
+from capgame.runtime import files, path_checks
 from capgame.runtime.pools.base import Pool
 from capgame.tui.playground.form import FormRow
 
@@ -198,9 +198,7 @@ class SaveForm:
         except BadInput:
             return tr("sandbox.bad-id", stem=path.stem, most=SLUG_MAX)
         try:
-            with suppress(FileNotFoundError, NotADirectoryError):
-                path.stat()  # `exists` hides every error
-            if path.exists() and not self._may_overwrite(path):
+            if path_checks.exists(path) and not self._may_overwrite(path):
                 return tr("sandbox.exists", path=path)
             return "" if path.absolute().parent.is_dir() else tr("sandbox.no-folder", parent=path.parent)
         except OSError as error:  # for example no permission, or a name that is too long
