@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence, Set
 from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
@@ -23,6 +23,7 @@ class FinalState(NamedTuple):
     at: int = 0
     context: phrases.NodeContext = phrases.no_context
     imbalances: Sequence[Anomaly] | None = None  # what is wrong with the sums, if that is known and needs no guess
+    applied_to: Callable[[str], Set[int]] | None = None  # gives the ids of the updates in a sum, if they are known
 
     def operation(self, op_id: int) -> Operation:
         """Return an operation of a simulated run, whose ids count from 1."""

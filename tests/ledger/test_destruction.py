@@ -317,6 +317,38 @@ def test_an_unacknowledged_deposit_still_counts_after_a_second_wipe():
     assert overdrafts_after_deposit("23s", 200, faults) == [300]
 
 
+def overdraft_amounts(faults, withdrawals):
+    """Return what is charged as overdrawn from an account of 900. A withdrawal is its time, its node and its amount."""
+    requests = [request(at, node, "withdraw", amount, "k0") for at, node, amount in withdrawals]
+    workload = "kind: bank, accounts: 1, opening: 900, withdraw: 100%"
+    level = three_regions("crdt: {}", workload, ", ".join(faults), rate=0, allow="freeze", requests=requests)
+    anomalies = [charge.anomaly for charge in run_level(level).service.judge.standing_charges]
+    return {anomaly.operations[0]: anomaly.amount for anomaly in anomalies if anomaly.kind == "overdraft"}
+
+
+def apart_and_unheard(at, nodes):
+    """Return faults under which each node takes withdrawals alone, and the answers of `nodes` are lost."""
+    return [f"{{at: {at}, for: 3s, cut: n1 | n2 | n3}}", f'{{at: {at}, for: 3s, cut: "{nodes} -/> c:a c:b c:c"}}']
+
+
+WIPE_ALL = "{at: 7s, for: 1s, crash: n1 n2 n3, disk: wipe}"
+
+
+@pytest.mark.parametrize("wipes", [[], [WIPE_ALL]], ids=["kept", "wiped"])
+def test_an_overdraft_costs_although_every_withdrawal_timed_out(wipes):
+    """The last withdrawal never arrives, and so is not to blame."""
+    faults = [*apart_and_unheard("500ms", "n1 n2 n3"), '{at: 500ms, for: 6s, cut: "c:a c:b c:c -/> n3"}', *wipes]
+    withdrawals = [("1s", "n1", 900), ("1100ms", "n2", 700), ("1200ms", "n3", 50)]
+    assert overdraft_amounts(faults, withdrawals) == {2: 700}
+
+
+def test_a_small_overdraft_does_not_stand_in_for_a_large_one_that_was_wiped():
+    faults = [*apart_and_unheard("500ms", "n2 n3"), WIPE_ALL, *apart_and_unheard("9s", "n2")]
+    by_1000 = [("1s", "n1", 100), ("1100ms", "n2", 900), ("1200ms", "n3", 900)]
+    by_1 = [("10s", "n1", 100), ("10100ms", "n2", 801)]
+    assert overdraft_amounts(faults, by_1000 + by_1) == {1: 999, 4: 1}
+
+
 def test_an_earlier_deposit_counts_once_without_reports_too(monkeypatch):
     monkeypatch.setattr(ReplicaProbe, "report", lambda *_: None)
     assert overdrafts_after_deposit("15s", 200, []) == [300]

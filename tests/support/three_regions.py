@@ -29,10 +29,10 @@ def three_regions(strategy, workload, faults="", *, rate=5, allow="promote", req
     return load_text(LEVEL.format(**scenario, rate=rate, allow=allow, score=score))
 
 
-def request(at, node, op, value=None):
-    """Return a scripted request on the key `own`, which the background traffic doesn't use."""
+def request(at, node, op, value=None, key="own"):
+    """Return a scripted request on a key. The default is one that the background traffic doesn't use."""
     argument = "" if value is None else f", value: {value}"
-    return f"{{at: {at}, to: {node}, op: {op}, key: own{argument}}}"
+    return f"{{at: {at}, to: {node}, op: {op}, key: {key}{argument}}}"
 
 
 def overlapping_writes(second_write_at="1000100us", score=""):

@@ -110,15 +110,15 @@ def _final_overdrafts(
     """Yield the accounts that end further below zero than was reported, other than through lost money."""
     for key, replicas in final_state.finals.items():
         sums = [value for value in replicas.values() if is_number(value)]
-        account_postings = entries.get(key, ())
         if not sums or max(sums) >= 0:
             continue
+        account_postings = _possibly_applied(entries.get(key, ()), key, final_state)
         amount = -max(*sums, final_bounds(account_postings, opening)[0]) - sum(
             overdraft.amount for overdraft in overdrafts if overdraft.key == key
         )
-        debits = [op for op, posted in account_postings if posted < 0 and took_effect(op) and op.id not in blamed]
+        debits = [op for op, posted in account_postings if posted < 0 and op.id not in blamed]
         if amount > 0 and debits:
-            last = max(debits, key=lambda op: op.returned or 0)
+            last = max(debits, key=lambda op: (took_effect(op), op.returned or op.called))  # an acknowledged one first
             blamed.add(last.id)
             account = phrases.format_key(key, tr("judge.the-account"))
             message = tr(
@@ -129,6 +129,15 @@ def _final_overdrafts(
             )
             with_context = phrases.with_node_context(message, last, final_state.context)
             yield make_anomaly(AnomalyKind.OVERDRAFT, with_context, last, at=final_state.at, amount=amount)
+
+
+def _possibly_applied(account_postings: Sequence[Posting], key: str, final_state: FinalState) -> list[Posting]:
+    """Return an account's acknowledged postings, and those with an unknown outcome that it may have got."""
+    possible = [posting for posting in account_postings if not had_no_effect(posting.op)]
+    if final_state.applied_to is None:
+        return possible
+    applied = final_state.applied_to(key)
+    return [posting for posting in possible if took_effect(posting.op) or posting.op.id in applied]
 
 
 def _torn_transfers(

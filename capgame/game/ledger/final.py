@@ -121,7 +121,8 @@ def _check_values(
     """Return what the workload's checker finds, with the losses that the records show."""
     lost = _lost_by_key(records, sides)
     if records.counted:
-        ending = ending._replace(imbalances=count_imbalances(reader, ending, records, sides.judged, lost))
+        imbalances = count_imbalances(reader, ending, records, sides.judged, lost)
+        ending = ending._replace(imbalances=imbalances, applied_to=records.applied_to)
     # The checker's disagreements are left out, because `divergences` finds them update by update.
     proven = [anomaly for anomaly in check(ending) if not is_disagreement(anomaly)]
     if records.counted:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Iterator, Sequence, Set
 from dataclasses import replace
 
@@ -19,26 +19,49 @@ def hidden_surplus(
 ) -> Iterator[Anomaly]:
     """Yield an anomaly for each `lost` update that had earlier been applied twice, had no seat or overdrew.
 
-    Leave out as many as the `final` anomalies still show. They are matched by number, for each key and kind, because
-    the update that is blamed for such a harm may change.
+    Leave out as much as the `final` anomalies still show. They are matched by number or by amount, for each key and
+    kind, because the update that is blamed for such a harm may change.
     """
-    remaining = Counter((anomaly.key, anomaly.kind) for anomaly in final if anomaly.operations[0] not in lost)
     blamed = {(anomaly.operations[0], anomaly.kind) for anomaly in final}
+    remaining = defaultdict[tuple[str, AnomalyKind], list[Anomaly]](list)
+    for anomaly in final:
+        if anomaly.operations[0] not in lost:
+            remaining[anomaly.key, anomaly.kind].append(anomaly)
     for (key, kind), readings in records.copies.earlier.surplus.items():
         if kind is AnomalyKind.OVERDRAFT:
             amounts = _applied_credits(reader, records, key)
-            still_open = [surplus.after_credits(amounts) for surplus in readings]
+            earlier = max((surplus.after_credits(amounts) for surplus in readings), key=_total_amount)
+            gone = lost | _undone_without_answer(records, key)
+            hidden = [anomaly for anomaly in earlier if anomaly.operations[0] in gone]
+            hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
+            hidden = _up_to_amount(hidden, _total_amount(earlier) - _total_amount(remaining[key, kind]))
         else:
             cancelled = _cancelled_tickets(reader, ending, key, lost)
-            still_open = [surplus.without(cancelled, ending) for surplus in readings]
-        anomalies = max(still_open, key=_size)
-        hidden = [anomaly for anomaly in anomalies if anomaly.operations[0] in lost]
-        hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
-        count = max(0, len(anomalies) - remaining[key, kind])
-        for anomaly in hidden[:count]:
+            earlier = max((surplus.without(cancelled, ending) for surplus in readings), key=_size)
+            hidden = [anomaly for anomaly in earlier if anomaly.operations[0] in lost]
+            hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
+            hidden = hidden[: max(0, len(earlier) - len(remaining[key, kind]))]
+        for anomaly in hidden:
             op = ending.blamed_by(anomaly)
             message = tr(_hidden_message_id(reader, kind), update=reader.describe(op))
             yield replace(make_anomaly(kind, message, op, at=ending.at, amount=anomaly.amount), key=key)
+
+
+def _undone_without_answer(records: ClusterRecords, key: str) -> set[int]:
+    """Return the account's unacknowledged updates that the reports show no replica to have."""
+    if not records.counted:
+        return set()
+    return {op.id for op in records.updates[key] if not took_effect(op)} - records.applied_to(key)
+
+
+def _up_to_amount(overdrafts: Sequence[Anomaly], amount: int) -> list[Anomaly]:
+    """Return the first overdrafts, cut down so that they add up to at most `amount`."""
+    kept = []
+    for overdraft in overdrafts:
+        if amount > 0:
+            kept.append(replace(overdraft, amount=min(overdraft.amount, amount)))
+        amount -= overdraft.amount
+    return kept
 
 
 def _applied_credits(reader: CopyReader, records: ClusterRecords, key: str) -> dict[int, int]:
@@ -49,7 +72,11 @@ def _applied_credits(reader: CopyReader, records: ClusterRecords, key: str) -> d
 
 
 def _size(anomalies: Sequence[Anomaly]) -> tuple[int, int]:
-    return len(anomalies), sum(anomaly.amount for anomaly in anomalies)
+    return len(anomalies), _total_amount(anomalies)
+
+
+def _total_amount(anomalies: Sequence[Anomaly]) -> int:
+    return sum(anomaly.amount for anomaly in anomalies)
 
 
 def _hidden_message_id(reader: CopyReader, kind: AnomalyKind) -> str:
