@@ -58,6 +58,7 @@ def _night_as_json(night: NightResult) -> dict[str, Any]:
         "lost_orders": night.lost_orders,
         "served": night.served,
         "offered": night.offered,
+        "disproved": night.disproved,
         "score": night.score,
         "helped": list(night.helped),
         "called_in": night.called_debt and night.called_debt._asdict(),

@@ -112,6 +112,7 @@ class NightResult(NamedTuple):
     par: tuple[NightPar, ...]
     served: int  # answered correctly and in time
     offered: int
+    disproved: int  # answers that earlier nights counted as served, and that this night proved wrong
     budgets_hold: bool  # neither budget is exhausted after this night
     called_debt: Debt | None
     helped: tuple[str, ...]  # improvements that acted automatically
@@ -130,10 +131,14 @@ class NightResult(NamedTuple):
         return cost.within(self.par, trades=self.trades_uptime)
 
     @property
+    def net_served(self) -> int:
+        return max(0, self.served - self.disproved)
+
+    @property
     def score(self) -> int:
         if self.cost.split:
             return 0
-        return self.served if self.budgets_hold else self.served // 2
+        return self.net_served if self.budgets_hold else self.net_served // 2
 
 
 class Week:
@@ -382,14 +387,9 @@ class Week:
         self._run_to(dawn + DAY_US - MORNING_US)
         gone = self._audit(dawn - NIGHT_US)
         split = [loss for loss in gone if loss.kind is AnomalyKind.DIVERGED_WRITE]
-        served_correctly = [
-            response_status(op) is IN_TIME and not service.judge.meters.is_charged(op)
-            for service in session.services
-            for op in service.judge.history.operations
-        ]
-        # Count over the whole week, since tonight's reads can prove an earlier night's answer wrong.
-        served = sum(served_correctly) - sum(night.served for night in self.results)
-        offered = len(served_correctly) - sum(night.offered for night in self.results)
+        earlier_outcomes = self._served_correctly(range(dawn - NIGHT_US))
+        outcomes = self._served_correctly(range(dawn - NIGHT_US, dawn + DAY_US))
+        disproved = sum(night.net_served for night in self.results) - sum(earlier_outcomes)
         cost = self.cost()._replace(split=len(split))
         result = NightResult(
             day=self.day,
@@ -400,8 +400,9 @@ class Week:
             moves=moves,
             cost=cost,
             par=self._par_for(cost, moves),
-            served=max(0, served),
-            offered=offered,
+            served=sum(outcomes),
+            offered=len(outcomes),
+            disproved=max(0, disproved),
             budgets_hold=session.tally.holds,
             called_debt=tonight.called_debt,
             helped=tuple(dict(tonight.helped)),
@@ -415,6 +416,15 @@ class Week:
         self.is_night = False
         self.results.append(result)
         return result
+
+    def _served_correctly(self, sent_us: range) -> list[bool]:
+        """Return, for each request that was sent in this span, whether it was answered correctly and in time."""
+        return [
+            response_status(op) is IN_TIME and not service.judge.meters.is_charged(op)
+            for service in self.session.services
+            for op in service.judge.history.operations
+            if op.at in sent_us
+        ]
 
     def _day_shift(self) -> None:
         session = self.session

@@ -168,7 +168,7 @@ def _week_row(week: Week) -> JsonObject:
     return {
         "won": week.won,
         "score": week.score,
-        "served": sum(night.served for night in week.results),
+        "served": sum(night.net_served for night in week.results),
         "owned": week.owned,
         "offered": int(week.session.tally.uptime.offered),
         "costs": [night.cost for night in week.results],

@@ -16,8 +16,10 @@ from capgame.game.scoring.refusals import IN_TIME, response_status
 from capgame.i18n import tr, using_language
 from capgame.records import daily
 from capgame.records.progress import Progress
+from capgame.render.flow import Flow
+from capgame.tui.week.dawn import NightFindings, describe_night_details
 from capgame.week import Week, WeekRecord
-from capgame.week.troubles import DAY_US
+from capgame.week.troubles import dusk_us
 from tests.support.quotes import QuotableText, quote
 from tests.week.nights import IMPROVEMENTS, TROUBLES, night, played
 
@@ -69,6 +71,10 @@ def test_released_week_verifies_and_resumes(edition, name, tmp_path):
     assert (found, found.name, week.edition.number, week.day, week.is_night) == (record, name, edition, 1, True)
 
 
+def day_of(at_us):
+    return max(day for day in range(weeks.NIGHTS) if dusk_us(day) <= at_us)
+
+
 @pytest.mark.slow
 def test_an_answer_that_a_later_night_proves_wrong_is_not_counted_as_served():
     code = (RELEASED / "week-1.txt").read_text("utf-8").split()[-1]
@@ -76,10 +82,14 @@ def test_an_answer_that_a_later_night_proves_wrong_is_not_counted_as_served():
     judges = [service.judge for service in week.session.services]
     charged = [(judge, charge.anomaly) for judge in judges for charge in judge.charges]
     blamed = [(judge.history.operations[anomaly.operations[0] - 1], anomaly) for judge, anomaly in charged]
-    assert any(op.f == "read" and op.at // DAY_US < anomaly.at // DAY_US for op, anomaly in blamed)
+    [late] = [anomaly for op, anomaly in blamed if op.f == "read" and day_of(op.at) < day_of(anomaly.at)]
+    assert [night.day for night in week.results for _ in range(night.disproved)] == [day_of(late.at)]
     in_time = [op for judge in judges for op in judge.history.operations if response_status(op) is IN_TIME]
     wrong = {id(op) for op, _ in blamed if response_status(op) is IN_TIME}
-    assert sum(night.served for night in week.results) == len(in_time) - len(wrong)
+    assert sum(night.net_served for night in week.results) == len(in_time) - len(wrong)
+    text = Flow(describe_night_details(week.results[day_of(late.at)], NightFindings(is_par_final=True))).plain
+    assert tr("week.requests", offered=484, served=404, uptime=76, answers=4) in text
+    assert tr("week.disproved", count=1) in text
 
 
 @pytest.mark.slow

@@ -164,6 +164,7 @@ def _explain_cost(night: NightResult) -> str:
     answers = night.offered - night.served - night.cost.uptime
     return join_sentences(
         tr("week.requests", offered=night.offered, served=night.served, uptime=night.cost.uptime, answers=answers),
+        tr("week.disproved", count=night.disproved) if night.disproved else "",
         tr("week.orders-lost", count=night.lost_orders) if night.lost_orders and not night.cost.split else "",
-        tr("week.priced", cost=night.cost.truth) if answers != night.cost.truth else "",
+        tr("week.priced", cost=night.cost.truth) if answers + night.disproved != night.cost.truth else "",
     )
