@@ -13,8 +13,6 @@ from collections.abc import Callable
 from contextlib import redirect_stdout
 from dataclasses import dataclass
 from functools import partial
-from importlib.machinery import ModuleSpec, SourceFileLoader
-from importlib.util import module_from_spec
 from pathlib import Path
 from typing import Protocol
 
@@ -25,7 +23,7 @@ from capgame.api.simulation import Simulation
 from capgame.errors import BadInput, Problem, shorten
 from capgame.i18n import tr
 from capgame.runtime.named_files import require_python_file
-from capgame.runtime.policy_code import call_policy_code
+from capgame.runtime.policy_code import call_policy_code, execute_policy
 from capgame.values.units import SECOND_US
 
 CALLBACKS = ("page", "tick")
@@ -168,13 +166,7 @@ def _reject_returned_moves(returned: object) -> None:
 
 
 def _execute(file: PolicyFile) -> dict[str, Callback]:
-    name = "capgame_policy"
-    loader = SourceFileLoader(name, file.path)  # a traceback warns of a module without a loader
-    module = module_from_spec(ModuleSpec(name, loader))
-    module.__file__ = file.path
-    sys.modules[name] = module  # `dataclass` looks the module up
-    exec(compile(file.source, file.name, "exec", dont_inherit=True), vars(module))
-    return vars(module)
+    return execute_policy(file.source, file.name, file.path, CALLBACKS)
 
 
 def _load_file(file: PolicyFile) -> Policy:

@@ -7,7 +7,6 @@ which returns one of `desk.offers`. Three ship with capgame, in `policies/`.
 from __future__ import annotations
 
 import os
-import runpy
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -16,7 +15,7 @@ from typing import NamedTuple
 from capgame.errors import BadInput, Problem
 from capgame.i18n import ENGLISH, join_names, tr, using_language
 from capgame.runtime import gc
-from capgame.runtime.policy_code import call_policy_code
+from capgame.runtime.policy_code import call_policy_code, execute_policy
 from capgame.values.units import SECOND_US
 from capgame.week.desk import Desk
 from capgame.week.lifecycle import Week
@@ -39,7 +38,8 @@ def load_policy(name: str) -> WeekPolicy:
     if path.suffix != ".py" or not os.path.isfile(path):  # noqa: PTH113 (this one takes any name)
         advice = tr("week.desk.name-a-file", names=join_names(SHIPPED_POLICIES, ""))
         raise BadInput(Problem("--policy", name, tr("week.desk.a-policy"), advice))
-    defined = call_policy_code(name, partial(runpy.run_path, str(path)))
+    source = call_policy_code(name, path.read_bytes)
+    defined = call_policy_code(name, partial(execute_policy, source, name, str(path), ("page", "morning")))
     if not callable(defined.get("page")):
         raise BadInput(Problem("--policy", name, tr("week.desk.a-policy"), tr("week.desk.define-page")))
     return WeekPolicy(name, defined["page"], defined.get("morning"))

@@ -1,6 +1,7 @@
 """Policies, which play a week through a `Desk`."""
 
 import json
+import sys
 from datetime import date
 from types import SimpleNamespace
 
@@ -72,6 +73,14 @@ def test_policy_error_is_explained(source, expected, tmp_path, capsys):
     (tmp_path / "mine.py").write_text(source)
     assert run(["week", "--seed", "A", "--policy", str(tmp_path / "mine.py")]) == 2
     assert expected in QuotableText(capsys.readouterr().err)
+
+
+@pytest.mark.skipif(sys.version_info < (3, 15), reason="Wine has no Python 3.15")
+def test_a_policy_may_import_its_callbacks_lazily(tmp_path, monkeypatch):
+    monkeypatch.syspath_prepend(tmp_path)
+    (tmp_path / "shared_callbacks.py").write_text("def morning(desk):\n    return 'replay'\n")
+    (tmp_path / "mine.py").write_text("lazy from shared_callbacks import morning\ndef page(desk):\n    pass\n")
+    assert load_policy(str(tmp_path / "mine.py")).morning(None) == "replay"
 
 
 def test_policy_api_still_supports_the_first_edition():
