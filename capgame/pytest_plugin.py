@@ -59,6 +59,7 @@ MANIFEST = "pack.toml"  # marks a folder of levels
 STALE = "capgame-stale"  # report property: a claim to rewrite
 NOTICE = "capgame-notice"  # report property: a line for the summary. A warning would fail under `-W error`
 REPORTER = "capgame-plays"  # the plugin name of the `PlayReporter`
+REOPENED_FOLDERS = pytest.StashKey[set[Path]]()  # ignored folders that are entered only on the way to named levels
 BEGINNING = 10_000  # bytes read to recognize a playtest
 LEVEL_BYTES_MAX = 1_000_000  # the loader's limit; a level may have its `capgame` key anywhere
 BYTE_ORDER_MARK = re.compile(rb"\A(\xef\xbb\xbf|\xff\xfe|\xfe\xff)")
@@ -69,6 +70,10 @@ A_LEVEL = re.compile(r"""^["']?capgame["']? *: *["']?\d+["']?\s*(#.*)?$""", re.M
 NESTED_LEVEL_KEYS = tuple(
     re.compile(rf"""(?:^|[{{,]) *["']?{key}["']? *:{value}""", re.MULTILINE)
     for key, value in (("capgame", r""" *["']?\d+["']? *(?:[,}#]|\r?$)"""), ("cluster", ""), ("regions", ""))
+)
+# With a typo in its `capgame` key, a level is known by the other keys that it must have.
+REQUIRED_LEVEL_KEYS = tuple(
+    re.compile(rf"^{key} *:", re.MULTILINE) for key in ("id", "cluster", "(strategies|products)", "(score|products)")
 )
 LEVEL_KEY_PATTERN = re.compile(r"""(?:^|[{,]) *["']?level["']? *:\s*["']?(?P<name>[^\n"'#,}]*)""", re.MULTILINE)
 PLAYS_KEY_PATTERN = re.compile(r"""(?:^|[{,]) *["']?plays?["']? *:""", re.MULTILINE)
@@ -244,12 +249,6 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> Gener
             reopened.add(collection_path)
 
 
-if int(pytest.__version__.partition(".")[0]) < 7:
-    del pytest_collect_file, pytest_ignore_collect  # it would refuse to start, because their arguments are newer
-else:
-    REOPENED_FOLDERS = pytest.StashKey[set[Path]]()  # ignored folders that are entered only on the way to named levels
-
-
 def _holds_plays(path: Path) -> bool:
     """Return whether the path is a level or a playtest, or a folder with one."""
     for file in [path, *path.rglob("*.y*ml")]:
@@ -300,9 +299,9 @@ def _path_arguments(config: pytest.Config) -> Iterator[tuple[Path, str]]:
 
 def _is_level(path: Path) -> bool:
     text = _read_start(path, LEVEL_BYTES_MAX)
-    if "capgame" not in text:
-        return False
-    return A_LEVEL.search(text) is not None or all(key.search(text) for key in NESTED_LEVEL_KEYS)
+    if A_LEVEL.search(text):
+        return True
+    return any(all(key.search(text) for key in keys) for keys in (NESTED_LEVEL_KEYS, REQUIRED_LEVEL_KEYS))
 
 
 def _recognize(path: Path, *, named: bool) -> Confidence:

@@ -93,6 +93,14 @@ def test_named_or_configured_levels_are_collected(project: pytest.Pytester, aske
     assert "compose" not in found.stdout.str()
 
 
+@pytest.mark.parametrize("first_key", ["capgmae: 1", "capgame: one", ""])
+def test_a_level_with_a_typo_in_its_first_key_fails(project: pytest.Pytester, first_key: str) -> None:
+    folder = project.mkdir("gamedays")
+    (folder / "typo.yaml").write_text(short_level().replace("capgame: 1", first_key), encoding="utf-8")
+    (folder / "other.yaml").write_text("id: a\ncluster: {name: b}\nstrategies: [c]\n", encoding="utf-8")
+    project.runpytest_inprocess(*PLUGIN, "gamedays").assert_outcomes(failed=1)
+
+
 def test_top_level_levels_folder_is_collected_by_default(project: pytest.Pytester) -> None:
     levels = project.mkdir("levels")
     (levels / "mine.yaml").write_text(short_level(), encoding="utf-8")
