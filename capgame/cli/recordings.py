@@ -90,6 +90,21 @@ def load_one_recording(word: str | Sequence[str], argument: str) -> Recording:
     return recordings[0]
 
 
+def protect_other_run(path: str, argument: str, recording: Recording, advice: str) -> None:
+    """Raise BadInput if an output has the suffix of the recording's file, and holds another run.
+
+    In `--save *.capreplay`, the output's name was forgotten, and the first file is no earlier output.
+    """
+    if Path(path).suffix != recording.file.suffix or not Path(path).is_file():
+        return
+    try:
+        held = load_recordings([path])
+    except BadInput:
+        return  # it has no run to lose
+    if _identity(recording) not in map(_identity, held):
+        raise BadInput(Problem(argument, path, tr("outputs.not-another-run"), advice))
+
+
 def load_distinct_recordings(words: Sequence[str]) -> list[Recording]:
     """Like `load_recordings`, for a command that needs one run. Copies of that run in a folder don't matter."""
     recordings = narrow_to_one(load_recordings(words))
@@ -286,6 +301,11 @@ def _source(submission: Submission) -> str:
 
 def _claimed_digest(recording: Recording) -> str:
     return recording.found.claims["digest"] if isinstance(recording.found, Replay) else recording.name
+
+
+def _identity(recording: Recording) -> str:
+    """Return the same text for all copies of a run, or of a week."""
+    return _claimed_digest(recording) if isinstance(recording.found, Replay) else clean_code(recording.code)
 
 
 def _read(path: str) -> bytes:

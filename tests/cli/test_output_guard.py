@@ -22,6 +22,7 @@ from capgame.errors import BadInput
 from capgame.records.progress import Progress
 from capgame.runtime.file_kinds import FOLDER
 from tests.support.command import capgame
+from tests.support.platforms import needs_posix
 from tests.support.quotes import is_not, quote
 
 LEVEL = """\
@@ -325,10 +326,25 @@ def test_a_path_that_cannot_be_created_is_refused_before_any_work(name):
     assert (completed.returncode, completed.stdout, Path("store").exists()) == (254, "", False)
 
 
+@needs_posix
 def test_a_recording_must_be_a_file_because_it_is_read_back():
     completed = run_writer("test", "--out", os.devnull)
     assert (completed.returncode, completed.stdout) == (254, "")
     assert is_not(os.devnull, "errors.a-file") in completed.stderr
+
+
+@pytest.mark.parametrize(
+    ("command", "option", "suffix"), [("replay", "--save", ".capreplay"), ("report", "--out", ".md")]
+)
+def test_a_forgotten_name_before_a_glob_does_not_replace_one_run_by_another(command, option, suffix):
+    for player in ("ada", "bob"):
+        capgame("run", "tiny.yaml", "--seed", player, "--save", f"{player}.capreplay")
+        capgame("report", f"{player}.capreplay", "--out", f"{player}.md")
+    before = folder_contents()
+    completed = capgame(command, option, f"ada{suffix}", f"bob{suffix}")
+    assert (completed.returncode, folder_contents()) == (2, before)
+    assert is_not(f"ada{suffix}", "outputs.not-another-run") in completed.stderr
+    assert [capgame(command, f"bob{suffix}", option, f"copy{suffix}").returncode for _ in range(2)] == [0, 0]
 
 
 def test_replace_overwrites_a_file_of_another_kind():
@@ -343,7 +359,7 @@ def test_replace_overwrites_a_file_of_another_kind():
         ("report in.capreplay --format md", "tiny-KIWI.md"),
         ("break tiny.yaml --claim stale-read --runs 5", "tiny-broken.yaml"),
         ("run two-products.yaml --history out.edn", "out.carts.edn"),
-        (f"{NODE_TEST} --logs .", "n0.log"),
+        pytest.param(f"{NODE_TEST} --logs .", "n0.log", marks=needs_posix),
     ],
 )
 def test_a_file_that_the_command_names_itself_is_guarded_too(line, name):

@@ -16,7 +16,7 @@ from capgame.cli.hidden_answers import ANSWER_FLAGS, check_answer_flags, level_t
 from capgame.cli.output import print_error
 from capgame.cli.outputs import check_command_output
 from capgame.cli.progress import DelayedProgressBar
-from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, verify_with_progress
+from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, protect_other_run, verify_with_progress
 from capgame.cli.week_codes import open_week_code
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.history.formats.etcd_folder import group_reports
@@ -74,6 +74,9 @@ def run_report(options: argparse.Namespace) -> int:
         check_answer_flags(options, shares_level=False, advice=tr("cli.leave-out"))
         return _report_history(options)
     recording = load_one_recording(options.run, "report")
+    if not options.replace:
+        for path in options.out:
+            protect_other_run(path, "--out", recording, tr("cli.other-file-there"))
     is_week = weeks.is_week_code(recording.code)
     check_answer_flags(options, shares_level=not is_week, advice=tr("cli.leave-out"))
     if is_week:
