@@ -299,6 +299,27 @@ def test_an_overdraft_shown_only_by_the_final_state_is_charged_with_its_amount()
     )
 
 
+def test_a_deposit_that_timed_out_and_was_applied_covers_a_withdrawal():
+    """The account is below zero only because the second deposit was lost."""
+    shift = Recording(key="a4")
+    shift.info(shift.begin("deposit", 500))
+    shift.did("deposit", 500)
+    shift.info(shift.begin("withdraw", 800))
+    applied = {shift.operations[0].id, shift.operations[2].id}
+    ending = FinalState(shift.operations, {"a4": {"n1": -300}}, imbalances=[], applied_to=lambda _: applied)
+    assert bank_final_state.bank_final_anomalies(ending) == []
+
+
+def test_without_reports_a_debit_that_timed_out_is_blamed_only_if_nothing_else_is():
+    shift = Recording(key="a4")
+    shift.info(shift.begin("withdraw", 150))
+    ending = FinalState(shift.operations, {"a4": {"n1": -50}})
+    assert kinds(bank_final_state.bank_final_anomalies(ending, opening=100)) == ["overdraft"]
+    shift.did("withdraw", 90, attempts=3)
+    ending = FinalState(shift.operations, {"a4": {"n1": -170}})
+    assert kinds(bank_final_state.bank_final_anomalies(ending, opening=100)) == ["double-charge"]
+
+
 def test_a_double_charge_is_not_also_an_overdraft():
     shift = Recording(key="a4")
     shift.did("withdraw", 80, attempts=2)

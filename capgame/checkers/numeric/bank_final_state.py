@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence, Set
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
@@ -112,13 +112,13 @@ def _final_overdrafts(
         sums = [value for value in replicas.values() if is_number(value)]
         if not sums or max(sums) >= 0:
             continue
-        account_postings = _possibly_applied(entries.get(key, ()), key, final_state)
-        amount = -max(*sums, final_bounds(account_postings, opening)[0]) - sum(
-            overdraft.amount for overdraft in overdrafts if overdraft.key == key
-        )
-        debits = [op for op, posted in account_postings if posted < 0 and op.id not in blamed]
-        if amount > 0 and debits:
-            last = max(debits, key=lambda op: (took_effect(op), op.returned or op.called))  # an acknowledged one first
+        account_postings = entries.get(key, ())
+        applied = None if final_state.applied_to is None else final_state.applied_to(key)
+        lowest_due = _lowest_due_balance(account_postings, opening, applied)
+        reported = sum(overdraft.amount for overdraft in overdrafts if overdraft.key == key)
+        amount = -max(*sums, lowest_due) - reported
+        last = _debit_to_blame(account_postings, applied, blamed)
+        if amount > 0 and last:
             blamed.add(last.id)
             account = phrases.format_key(key, tr("judge.the-account"))
             message = tr(
@@ -131,13 +131,29 @@ def _final_overdrafts(
             yield make_anomaly(AnomalyKind.OVERDRAFT, with_context, last, at=final_state.at, amount=amount)
 
 
-def _possibly_applied(account_postings: Sequence[Posting], key: str, final_state: FinalState) -> list[Posting]:
-    """Return an account's acknowledged postings, and those with an unknown outcome that it may have got."""
-    possible = [posting for posting in account_postings if not had_no_effect(posting.op)]
-    if final_state.applied_to is None:
-        return possible
-    applied = final_state.applied_to(key)
-    return [posting for posting in possible if took_effect(posting.op) or posting.op.id in applied]
+def _lowest_due_balance(account_postings: Sequence[Posting], opening: Any, applied: Set[int] | None) -> Any:
+    """Return the lowest balance that an account can have if no update was lost or repeated.
+
+    `applied` has the ids of the updates that the account got, or is None if they are unknown.
+    """
+    if applied is None:
+        return final_bounds(account_postings, opening)[0]
+    due = [amount for op, amount in account_postings if took_effect(op) or (op.id in applied and not had_no_effect(op))]
+    return opening + sum(due)
+
+
+def _debit_to_blame(
+    account_postings: Sequence[Posting], applied: Set[int] | None, blamed: Set[int]
+) -> Operation | None:
+    """Return the last acknowledged debit that is not yet blamed, or else the last that timed out and was applied."""
+    debits = [op for op, amount in account_postings if amount < 0 and op.id not in blamed and not had_no_effect(op)]
+    if acknowledged := [op for op in debits if took_effect(op)]:
+        return max(acknowledged, key=lambda op: op.returned or 0)
+    if applied is not None:
+        debits = [op for op in debits if op.id in applied]
+    elif any(op.id in blamed for op, _ in account_postings):
+        return None  # that update may explain the balance, and no debit need have been applied
+    return max(debits, key=lambda op: op.called, default=None)
 
 
 def _torn_transfers(

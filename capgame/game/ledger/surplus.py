@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence, Set
 from dataclasses import replace
 
@@ -22,32 +21,30 @@ def hidden_surplus(
     Leave out as much as the `final` anomalies still show. They are matched by number or by amount, for each key and
     kind, because the update that is blamed for such a harm may change.
     """
-    blamed = {(anomaly.operations[0], anomaly.kind) for anomaly in final}
-    remaining = defaultdict[tuple[str, AnomalyKind], list[Anomaly]](list)
-    for anomaly in final:
-        if anomaly.operations[0] not in lost:
-            remaining[anomaly.key, anomaly.kind].append(anomaly)
     for (key, kind), readings in records.copies.earlier.surplus.items():
+        blamed = {anomaly.operations[0] for anomaly in final if anomaly.kind is kind}
+        shown = [anomaly for anomaly in final if (anomaly.key, anomaly.kind) == (key, kind)]
+        remaining = [anomaly for anomaly in shown if anomaly.operations[0] not in lost]
         if kind is AnomalyKind.OVERDRAFT:
             amounts = _applied_credits(reader, records, key)
             earlier = max((surplus.after_credits(amounts) for surplus in readings), key=_total_amount)
-            gone = lost | _undone_without_answer(records, key)
-            hidden = [anomaly for anomaly in earlier if anomaly.operations[0] in gone]
-            hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
-            hidden = _up_to_amount(hidden, _total_amount(earlier) - _total_amount(remaining[key, kind]))
+            gone = lost | _absent_unacknowledged(records, key)
+            hidden = _up_to_amount(_blaming(earlier, gone - blamed), _total_amount(earlier) - _total_amount(remaining))
         else:
             cancelled = _cancelled_tickets(reader, ending, key, lost)
             earlier = max((surplus.without(cancelled, ending) for surplus in readings), key=_size)
-            hidden = [anomaly for anomaly in earlier if anomaly.operations[0] in lost]
-            hidden = [anomaly for anomaly in hidden if (anomaly.operations[0], kind) not in blamed]
-            hidden = hidden[: max(0, len(earlier) - len(remaining[key, kind]))]
+            hidden = _blaming(earlier, lost - blamed)[: max(0, len(earlier) - len(remaining))]
         for anomaly in hidden:
             op = ending.blamed_by(anomaly)
             message = tr(_hidden_message_id(reader, kind), update=reader.describe(op))
             yield replace(make_anomaly(kind, message, op, at=ending.at, amount=anomaly.amount), key=key)
 
 
-def _undone_without_answer(records: ClusterRecords, key: str) -> set[int]:
+def _blaming(anomalies: Sequence[Anomaly], op_ids: Set[int]) -> list[Anomaly]:
+    return [anomaly for anomaly in anomalies if anomaly.operations[0] in op_ids]
+
+
+def _absent_unacknowledged(records: ClusterRecords, key: str) -> set[int]:
     """Return the account's unacknowledged updates that the reports show no replica to have."""
     if not records.counted:
         return set()
