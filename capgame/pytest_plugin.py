@@ -4,14 +4,14 @@ A play is a script of moves with claims about its result, such as `stars is 3`.
 
 What is collected:
 1. `*.playtest.yaml` and `.yml`, everywhere, if it is recognizably capgame's: other tools use the same suffix.
-2. The plays inside a level (a `.yaml` with the key `capgame: 1`), if the file or a folder above it is named on the
+2. The plays inside a level (a `.yaml` with a level's keys), if the file or a folder above it is named on the
    command line or in `testpaths`. Also if it is in the working directory (where `capgame new` writes it), in a pack, or
    in a folder listed in the ini option `capgame_levels` (by default `levels`, relative to the root directory). A level
    that is named `.yml` fails if it was asked for. Other YAML files are not opened.
 
-A collection error would abort the whole run, so there is none. A file that cannot be read or is another tool's is
-skipped in silence. A level that cannot be loaded becomes a failing test, and so does a playtest that is probably ours;
-if that is less likely, it becomes a skipped one.
+A collection error would abort the whole run, so there is none. Another tool's file is skipped in silence, and so is an
+unreadable one that was not asked for. A level that cannot be loaded becomes a failing test, and so does a playtest that
+is probably ours; if that is less likely, it becomes a skipped one.
 
 With `--capgame-update`, a claim that fails only because of its number passes, and the number is rewritten. That happens
 at the end, in the reporting process, because xdist runs several. Claims about the outcome, the stars or the leader are
@@ -225,7 +225,10 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
             if confidence is Confidence.NO
             else PlaytestFile.from_parent(parent, path=file_path, confidence=confidence)
         )
-    if _is_in_collection_scope(file_path, parent) and _is_level(file_path):
+    if not _is_in_collection_scope(file_path, parent):
+        return None
+    may_be_level = _is_requested(file_path, parent.session) and not os.access(file_path, os.R_OK)
+    if may_be_level or _is_level(file_path):
         return LevelFile.from_parent(parent, path=file_path)
     return None
 

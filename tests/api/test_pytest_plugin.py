@@ -218,7 +218,9 @@ def test_plugin_ignores_foreign_yaml_files(other_project: pytest.Pytester) -> No
     found.stdout.no_fnmatch_line("*= capgame =*")
 
 
-def test_plugin_ignores_unreadable_files(other_project: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unreadable_file_fails_only_if_it_was_asked_for(
+    other_project: pytest.Pytester, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """Opening is patched, because root may read a file whatever its mode."""
     other_project.makefile(".yaml", private="capgame: 1")
     other_project.makefile(".playtest.yaml", private=PLAYTEST)
@@ -230,7 +232,9 @@ def test_plugin_ignores_unreadable_files(other_project: pytest.Pytester, monkeyp
         return real_open(path, *args, **kwargs)
 
     monkeypatch.setattr(Path, "open", guarded_open)
+    monkeypatch.setattr(os, "access", lambda path, *_, **__: not Path(path).name.startswith("private."))
     other_project.runpytest_inprocess(*PLUGIN).assert_outcomes(passed=1)
+    other_project.runpytest_inprocess(*PLUGIN, ".").assert_outcomes(passed=1, failed=1)
 
 
 @pytest.mark.sampled
