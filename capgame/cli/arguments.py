@@ -142,6 +142,7 @@ def parse_arguments(program: str, declared: Sequence[CliArgument], argv: Sequenc
         known = [argument.name for argument in (*declared, *GLOBAL_ARGUMENTS)]
         raise BadInput(Problem(program, rest[0], tr("cli.an-argument"), suggest_name(rest[0], known)))
     _reject_empty_values(declared, options)
+    options.argv = tuple(argv)
     return options
 
 

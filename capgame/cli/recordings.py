@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 from pathlib import Path
 
 from capgame.analyses.account.items import Account
@@ -90,12 +91,13 @@ def load_one_recording(word: str | Sequence[str], argument: str) -> Recording:
     return recordings[0]
 
 
-def protect_other_run(path: str, argument: str, recording: Recording, advice: str) -> None:
-    """Raise BadInput if an output has the suffix of the recording's file, and holds another run.
+def protect_other_run(path: str, argument: str, recording: Recording, argv: Sequence[str], advice: str) -> None:
+    """Raise BadInput if the output and the recording's file look like one glob's matches, but hold different runs.
 
-    In `--save *.capreplay`, the output's name was forgotten, and the first file is no earlier output.
+    In `--save *.capreplay` the output's name was forgotten, and the first match is no earlier output.
     """
-    if Path(path).suffix != recording.file.suffix or not Path(path).is_file():
+    is_followed_by_input = any(word == path and Path(after) == recording.file for word, after in pairwise(argv))
+    if not is_followed_by_input or Path(path).suffix != recording.file.suffix or not Path(path).is_file():
         return
     try:
         held = load_recordings([path])

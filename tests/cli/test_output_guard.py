@@ -344,7 +344,8 @@ def test_a_forgotten_name_before_a_glob_does_not_replace_one_run_by_another(comm
     completed = capgame(command, option, f"ada{suffix}", f"bob{suffix}")
     assert (completed.returncode, folder_contents()) == (2, before)
     assert is_not(f"ada{suffix}", "outputs.not-another-run") in completed.stderr
-    assert [capgame(command, f"bob{suffix}", option, f"copy{suffix}").returncode for _ in range(2)] == [0, 0]
+    assert [capgame(command, option, f"copy{suffix}", f"bob{suffix}").returncode for _ in range(2)] == [0, 0]
+    assert capgame(command, f"ada{suffix}", option, f"copy{suffix}").returncode == 0  # the input comes first
 
 
 def test_replace_overwrites_a_file_of_another_kind():

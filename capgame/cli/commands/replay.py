@@ -67,7 +67,7 @@ def run_replay(options: argparse.Namespace) -> int:
         raise BadInput(Problem("--save", options.save, tr("saving.one-run"), tr("cli.leave-out")))
     if options.save:  # the run may have been found in a folder
         check_output(options.save, "--save", file_kinds.REPLAY, [recording.file for recording in recordings])
-        protect_other_run(options.save, "--save", recordings[0], tr("cli.another-name"))
+        protect_other_run(options.save, "--save", recordings[0], options.argv, tr("cli.another-name"))
     prints_code = len(recordings) == 1 and not (options.json or options.look or week_codes.has_week_codes(recordings))
     check_answer_flags(options, shares_level=bool(options.save) or prints_code, advice=tr("answers.add-save"))
     if week_codes.has_week_codes(recordings):

@@ -76,7 +76,7 @@ def run_report(options: argparse.Namespace) -> int:
     recording = load_one_recording(options.run, "report")
     if not options.replace:
         for path in options.out:
-            protect_other_run(path, "--out", recording, tr("cli.other-file-there"))
+            protect_other_run(path, "--out", recording, options.argv, tr("cli.other-file-there"))
     is_week = weeks.is_week_code(recording.code)
     check_answer_flags(options, shares_level=not is_week, advice=tr("cli.leave-out"))
     if is_week:
