@@ -26,7 +26,7 @@ class Gap(Enum):
     RULE = auto()
 
 
-type StyledText = str | Span | Gap | Sequence["StyledText"]
+type StyledText = str | Span | Gap | Sequence[StyledText]
 
 COLUMN, SPACER, RULE = Gap.COLUMN, Gap.SPACER, Gap.RULE
 NEXT_LINE: StyledText = ("\n", COLUMN)  # continues beside the label above
