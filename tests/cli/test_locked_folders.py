@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from capgame.tui.playground.saving import TITLE_ROW, SaveForm
 from tests.support.command import capgame
 from tests.support.platforms import needs_posix
 
@@ -51,6 +52,14 @@ def test_a_locked_save_is_not_said_to_be_missing(tmp_path, monkeypatch, lock, ac
     lock(saves)
     outcome = capgame("save", *action, "--saves", str(saves))
     assert (outcome.returncode, DENIED in outcome.stderr.splitlines()[-1]) == (2, True)
+
+
+def test_the_playground_does_not_take_a_level_in_a_locked_folder_for_a_free_name(tmp_path, lock):
+    form = SaveForm(lambda _: False, "", "", folders=True)
+    answers = {TITLE_ROW: "Mine", "file": str(tmp_path / "mine.yaml")}
+    assert form.validate(answers) == ""
+    lock(tmp_path)
+    assert DENIED.lower() in form.validate(answers).lower()
 
 
 @pytest.fixture

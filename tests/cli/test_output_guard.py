@@ -348,6 +348,12 @@ def test_a_forgotten_name_before_a_glob_does_not_replace_one_run_by_another(comm
     assert capgame(command, f"ada{suffix}", option, f"copy{suffix}").returncode == 0  # the input comes first
 
 
+def test_an_input_with_another_suffix_is_no_match_of_the_same_glob():
+    for seed in ("ada", "bob"):
+        capgame("run", "tiny.yaml", "--seed", seed, "--save", "mine.capreplay")
+        assert capgame("report", "--out", "mine.md", "mine.capreplay").returncode == 0
+
+
 def test_replace_overwrites_a_file_of_another_kind():
     Path("out.csv").write_text(USERS_FILES[".csv"], encoding="utf-8")
     assert "--replace" in run_writer("rank", "--csv", "out.csv").stderr

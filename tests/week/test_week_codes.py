@@ -90,6 +90,10 @@ def test_an_answer_that_a_later_night_proves_wrong_is_not_counted_as_served():
     text = Flow(describe_night_details(week.results[day_of(late.at)], NightFindings(is_par_final=True))).plain
     assert tr("week.requests", offered=484, served=404, uptime=76, answers=4) in text
     assert tr("week.disproved", count=1) in text
+    result = week.results[day_of(late.at)]
+    at_face_value = result._replace(cost=result.cost._replace(truth=4 + 1))
+    text = Flow(describe_night_details(at_face_value, NightFindings(is_par_final=True))).plain
+    assert tr("week.priced", cost=5) not in text
 
 
 @pytest.mark.slow
