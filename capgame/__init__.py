@@ -5,7 +5,7 @@ The names in `__all__` are the Python API (docs/api.md). They are imported on fi
 docs/architecture.md has the map of the code, and the files to read first.
 """
 
-from capgame.compat import hooks, lazy
+from capgame.runtime.lazy_exports import lazy_exports
 
 __version__ = "0.11.0"
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from capgame.api.strategies import load_strategies, register
     from capgame.errors import BadInput, CapgameError, NotVerified, SimulationError, Undecided
 else:
-    __getattr__, __dir__ = lazy.lazy_exports(
+    __getattr__, __dir__ = lazy_exports(
         __name__,
         {
             "capgame.api.account": "AccountItem Cause",
@@ -74,5 +74,3 @@ __all__ = [
     "start",
     "verify",
 ]
-
-hooks.install()

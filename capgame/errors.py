@@ -13,13 +13,11 @@ import unicodedata
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from capgame.compat.members import aliased
 from capgame.i18n import join_names, tr
 
 MARKDOWN_FENCE = re.compile(r"^ {0,3}(?:```|~~~)", re.MULTILINE)  # around a file that was copied from a chat
 
 
-@aliased
 class CapgameError(Exception):
     """The base class of capgame's errors.
 

@@ -12,7 +12,6 @@ from typing import Any
 
 from capgame.checkers.messages.phrases import AnomalyMessage
 from capgame.checkers.messages.timed_text import disambiguate_times
-from capgame.compat.members import aliased
 from capgame.history.operation import Operation
 
 
@@ -149,7 +148,6 @@ def gather_anomalies(*anomalies: Anomaly | None) -> Anomaly | None:
     return replace(first, others=tuple(others)) if others else first
 
 
-@aliased
 def make_anomaly(
     kind: AnomalyKind | IsolationAnomalyKind | LogAnomalyKind | ResponseAnomalyKind,
     message: str | AnomalyMessage,

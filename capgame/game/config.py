@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.game.placement import Design, resolve_design
 from capgame.i18n import tr
@@ -32,7 +31,6 @@ from capgame.workloads import WORKLOADS
 from capgame.workloads.base import Workload, WorkloadConfig
 
 
-@aliased
 @dataclass(frozen=True, slots=True)
 class RunConfig:
     """Everything needed to start a session.

@@ -7,10 +7,8 @@ from __future__ import annotations
 
 from bisect import insort
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from capgame.checkers.anomaly import Anomaly
-from capgame.compat.members import moved
 from capgame.moves import Move
 from capgame.nemesis.runner import ActiveFault
 
@@ -142,12 +140,3 @@ class EventLog:
     def say_once(self, key: str, at: int, kind: str, text: str, anomaly: Anomaly | None = None, why: str = "") -> None:
         if self.is_first(key):
             self.emit(Notice(at, kind, text, anomaly, why))
-
-    def add(self, line: Any) -> None:
-        """Add a `PagerLine`. Released for scripts."""
-        self.emit(Notice(line.at, line.kind, line.text, line.anomaly, line.why, product=line.product))
-
-    @property
-    def lines(self) -> list[Any]:
-        """The events as `PagerLine`s, including those that the screen hides. Released for scripts."""
-        return [*map(moved("views.shift.pager", "describe_event"), self.events)]

@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Self, TypedDict, Unpack
 
-from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.operator.rules import check_move
@@ -27,7 +26,6 @@ from capgame.values.page_instants import resolve_page_instant
 from capgame.values.units import format_duration
 
 
-@aliased
 @dataclass(frozen=True, slots=True)
 class HeadlessRun:
     """A finished or stopped run, with its result.
@@ -110,7 +108,6 @@ class RunOptions(SessionOptions, total=False):
     until_us: int | None
 
 
-@aliased
 @dataclass(frozen=True, slots=True)
 class RunChoices:
     """Everything that determines a run of a level. Empty strings mean the level's defaults."""
@@ -179,7 +176,6 @@ async def finish_run(session: Session) -> RunResult:
     return build_result(session)
 
 
-@aliased
 def build_move_script(config: RunConfig, moves: Sequence[str]) -> list[tuple[int, Move]]:
     """Parse script lines into (time, move) pairs, earliest first.
 

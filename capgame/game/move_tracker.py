@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple
 
-from capgame.compat.members import aliased
 from capgame.i18n import tr
 from capgame.moves import Move, MoveKind
 from capgame.values.units import SECOND_US
@@ -29,7 +28,6 @@ class _TrackedMove(NamedTuple):
     boots: int = 0  # repair only: the node's boot count; a reboot ends the tracking
 
 
-@aliased
 class MoveTracker:
     """Reports the progress and completion of repairs and membership changes, which outlast their moves."""
 

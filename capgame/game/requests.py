@@ -18,7 +18,6 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly
-from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
 from capgame.game.request_path import RequestHop, RequestPath
@@ -90,7 +89,6 @@ class SentRequest(NamedTuple):
 MessageListener = Callable[[SentMessage, Sequence[RequestPath]], None]  # with the paths that the message advances
 
 
-@aliased
 class RequestSender:
     """Sends the manual requests of one product, and reports on them by their index in the level."""
 
@@ -279,7 +277,6 @@ class RequestSender:
         return sequential.step(read, None, *states)[1].value
 
 
-@aliased
 def with_requests(config: RunConfig, requests: Sequence[ManualRequest]) -> RunConfig:
     """Return the setting with more requests, also in its level's source and hash. Raises BadInput."""
     from capgame.levels.editing.rewrite import replace_keys

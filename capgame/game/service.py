@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.split_brain import SplitBrainChecker
-from capgame.compat.members import aliased
 from capgame.game.config import RunConfig, build_client_config, build_geography, build_workload
 from capgame.game.events import EventLog
 from capgame.game.final_check import check_final_state
@@ -66,7 +65,6 @@ TOLERABLE_TRUTH_SHARE = 0.5  # share of the truth budget; see `Service.tolerates
 ExplainAnomaly = Callable[["Service", str, int], str]
 
 
-@aliased
 class Service:
     """A running product. `host` is the service whose machines it shares, or None if it owns them."""
 

@@ -35,7 +35,6 @@ from dataclasses import replace
 from itertools import zip_longest
 from typing import ClassVar
 
-from capgame.compat.members import aliased, follow_patches, moved
 from capgame.errors import BadInput, Problem
 from capgame.game import events
 from capgame.game.attribution import describe_circumstances, is_link_affected
@@ -69,7 +68,6 @@ from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US, format_duration
 
 
-@aliased
 class Session:
     """One run of a level, with its services, nemesis, operator and log of events.
 
@@ -196,7 +194,6 @@ class Session:
 
     async def advance(self, until: int) -> None:
         """Run to virtual time `until`, at most to the end of the shift, and log what happened on the way."""
-        follow_patches()
         counts_before = [(len(service.cluster.takeovers), len(service.cluster.news)) for service in self.services]
         await self.timeline.advance(min(until, self.duration))
         if self.level.cluster.fog:
@@ -351,10 +348,6 @@ class Session:
     def pages_between(self, since: int, until: int) -> tuple[PageCall, ...]:
         """Return the pages that ring in (`since`, `until`]."""
         return tuple(page for page in self.pages if since < page.at <= until)
-
-    def read(self, page: PageCall) -> tuple[str, ...]:
-        """Return a page's translated lines. Released for scripts; the screens use `views.shift.pager.read_page`."""
-        return tuple(moved("views.shift.pager", "read_page")(self, page, for_script=True))
 
     def page_events(self, page: PageCall) -> tuple[events.Event, ...]:
         """Return an event for each line of a page."""

@@ -10,7 +10,6 @@ from functools import cache, lru_cache, reduce
 from string import Formatter
 from typing import Any
 
-from capgame.compat.members import aliased
 from capgame.i18n.catalogues import (
     ENGLISH,
     PROSE,
@@ -311,7 +310,6 @@ def join_names(names: Sequence[str], last: str = "and") -> str:
     return tr("words.and", others=others, last=names[-1]) if last else f"{others}{tr('words.comma')}{names[-1]}"
 
 
-@aliased
 def join_clauses(clauses: Sequence[str]) -> str:
     """Join clauses into one sentence. Some languages join clauses differently from names."""
     if len(clauses) < 2:

@@ -13,7 +13,6 @@ from dataclasses import dataclass, field
 from itertools import product
 from string import digits
 
-from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import join_names, tr
 from capgame.moves.parser import parse_move
@@ -53,7 +52,6 @@ class LegalMoves:
         return tuple(verb for verb in VERBS.values() if verb.name in self.allow or verb.undoes in self.allow)
 
 
-@aliased
 def validate_move(move: Move, legal_moves: LegalMoves, thing: str = "move") -> None:
     """Raise BadInput if the level does not allow the verb or one of its arguments."""
     allowed = [verb.name for verb in legal_moves.verbs]
@@ -92,7 +90,6 @@ def _check_free_form(argument: MoveArgument, word: str, subject: str) -> None:
         raise BadInput(Problem(subject, word, tr("moves.whole-number", low=low, high=high), advice))
 
 
-@aliased
 def parse_legal_move(text: str, legal_moves: LegalMoves) -> Move | None:
     """Return the move that `text` describes, or None if it is incomplete or illegal."""
     try:
@@ -103,7 +100,6 @@ def parse_legal_move(text: str, legal_moves: LegalMoves) -> Move | None:
     return move
 
 
-@aliased
 def complete_command(text: str, legal_moves: LegalMoves) -> list[str]:
     """Return the legal completions of a partial command, each as the full line up to the end of its next word.
 
@@ -114,20 +110,17 @@ def complete_command(text: str, legal_moves: LegalMoves) -> list[str]:
     return [" ".join((*words, name)) for name in _next_words(words, legal_moves) if name.startswith(typed)]
 
 
-@aliased
 def suggest_arguments(verb: Verb, args: tuple[str, ...], legal_moves: LegalMoves) -> tuple[str, ...]:
     """Return the choices for the argument that follows `args`, or examples if it is free-form."""
     return _argument_choices(verb, legal_moves, args) or legal_moves.examples.get(args[-1] if args else "", ())
 
 
-@aliased
 def is_free_form(verb: Verb, args: tuple[str, ...], legal_moves: LegalMoves) -> bool:
     """Return whether the argument that follows `args` accepts values other than the suggested ones."""
     argument = verb.argument(len(args))
     return argument in FREE_FORM_ARGUMENTS or (argument is MoveArgument.VALUE and not legal_moves.knobs.get(args[-1]))
 
 
-@aliased
 def enumerate_moves(legal_moves: LegalMoves) -> list[Move]:
     return [Move(verb.name, args) for verb in legal_moves.verbs for args in _enumerate_arguments(verb, legal_moves)]
 

@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from math import ceil
 from typing import TYPE_CHECKING, NamedTuple
 
-from capgame.compat.members import aliased
 from capgame.i18n import join_names, tr
 from capgame.nemesis.descriptions import list_endpoints
 from capgame.nemesis.partitions.resolution import DirectedLink
@@ -21,7 +20,6 @@ if TYPE_CHECKING:
 CUT_KINDS_BY_SEVERITY = ("cut-off", "unheard", "deaf", "flapping")
 
 
-@aliased
 class DegradedLinks(NamedTuple):
     """A group of one machine's links that are degraded in the same way."""
 

@@ -20,7 +20,6 @@ from enum import Enum
 from math import prod
 from typing import TYPE_CHECKING, Protocol
 
-from capgame.compat.members import aliased
 from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.sim.clock import MIN_DRIFT_PPM
 from capgame.values.keyword import Keyword
@@ -112,7 +111,6 @@ class FaultOption:
     range: tuple[int, int, int] | None = None  # (low, high, step): random scripts draw low..high and multiply by step
 
 
-@aliased
 @dataclass(frozen=True, slots=True)
 class FaultSpec:
     """One row of `FAULTS`: how a kind of fault is written, displayed and applied."""

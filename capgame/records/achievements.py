@@ -11,7 +11,6 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
-from capgame.compat.members import aliased
 from capgame.game.results.schema import ProductResult, RunResult, product_results
 from capgame.i18n import catalogue, tr
 from capgame.levels.level import Level
@@ -107,7 +106,6 @@ STREAK_NIGHTS = 3
 MANY_VERBS_MIN = 3  # verbs that the level allows
 
 
-@aliased
 @dataclass(frozen=True, slots=True)
 class Achievement:
     """An achievement and its condition, `done`. Its texts are in the `deeds` catalogue under its id."""

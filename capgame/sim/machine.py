@@ -16,7 +16,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from capgame.compat.members import aliased
 from capgame.sim.capacity import UNLIMITED_CAPACITY, Capacity, ServiceQueue
 from capgame.sim.clock import MachineClock
 from capgame.sim.disk import Disk
@@ -27,7 +26,6 @@ from capgame.sim.timeline import Timeline
 DISK_SYNC_US = 1_000  # one fsync on an SSD
 
 
-@aliased
 class Machine:
     """One computer in the cluster. `make(machine, boot)` creates the node for each boot."""
 

@@ -37,7 +37,6 @@ from collections.abc import Awaitable, Callable, Coroutine
 from heapq import heappop, heappush
 from typing import Any, Protocol
 
-from capgame.compat.members import follow_patches
 from capgame.errors import SimulationError
 from capgame.runtime.user_errors import locate_user_error
 from capgame.sim.rng import RandomStreams
@@ -134,7 +133,6 @@ class Timeline(ABC):
     """Virtual time and its event queue. `now` is in microseconds; `events` counts the events run so far."""
 
     def __init__(self, seed: str, trace: Trace | None = None) -> None:
-        follow_patches()  # honour patches that a script has made under the old names of members
         self.seed = seed
         self.seed_as_typed = seed  # for error messages: KIWI, where the canonical `seed` is K1W1
         self.now = 0

@@ -17,7 +17,7 @@ The names in `__all__` are all that a strategy usually needs. They are imported 
 
 from typing import TYPE_CHECKING
 
-from capgame.compat.lazy import lazy_exports
+from capgame.runtime.lazy_exports import lazy_exports
 from capgame.strategies.registry import STRATEGIES
 
 if TYPE_CHECKING:

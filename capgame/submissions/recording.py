@@ -9,7 +9,6 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import PurePath
 
-from capgame.compat.members import aliased
 from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.i18n import tr
 from capgame.records.replay_file import Replay
@@ -27,7 +26,6 @@ class NothingSubmitted(BadInput):
         return cls(Problem(name, "", reason, missing=True))
 
 
-@aliased
 @dataclass(frozen=True, slots=True)
 class Recording:
     """A recording found in a text. `found` is the parsed replay, or the error that parsing raised."""

@@ -20,7 +20,7 @@ suitable seeds under `fit`.
 
 from typing import TYPE_CHECKING
 
-from capgame.compat import lazy
+from capgame.runtime.lazy_exports import lazy_exports
 
 if TYPE_CHECKING:
     from capgame.week.codes import (
@@ -84,7 +84,7 @@ if TYPE_CHECKING:
     from capgame.week.session import WeekSession
     from capgame.week.troubles import NIGHTS, ORDERS, PROFILES, SUNDAY, NodeRoles
 else:  # the home screen needs only the saved weeks
-    __getattr__, __dir__ = lazy.lazy_exports(
+    __getattr__, __dir__ = lazy_exports(
         __name__,
         {
             "capgame.week.codes": (

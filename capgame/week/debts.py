@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Collection
 from typing import NamedTuple
 
-from capgame.compat.members import aliased
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.strategies.quorum import Quorum
@@ -17,7 +16,6 @@ HINTS_DEBT = "hints"
 BEHIND_DEBT = "behind"
 
 
-@aliased
 class Debt(NamedTuple):
     """A problem at one node. `amount` is its clock error in milliseconds, the hints held for it, or its stale keys."""
 

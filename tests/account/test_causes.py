@@ -22,6 +22,7 @@ from tests.support.announced_cut import NIGHT
 from tests.support.level_files import case
 from tests.support.own_units import HOTEL
 from tests.support.quotes import QuotableText, quote
+from tests.support.shift_moments import logged_lines
 
 S = 1_000_000
 RUSH = """
@@ -153,7 +154,7 @@ def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     run = run_level(level, moves=("1s promote n2", "1s route a n2", "9s promote n3"))
     assert [reign.node for reign in run.service.cluster.reigns] == ["n1", "n2", "n1", "n3"]
     assert quote("mechanisms.lossy-failover", node="n3", acknowledger="n2") in QuotableText(views_of(run)[0].why)
-    lines = [line.text for line in run.session.log.lines if quote("console.leads") in QuotableText(line.text)]
+    lines = [line.text for line in logged_lines(run.session) if quote("console.leads") in QuotableText(line.text)]
     assert [text.split()[0] for text in lines] == ["n2", "n3"]
 
 

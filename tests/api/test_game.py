@@ -325,7 +325,7 @@ def test_every_lazy_export_exists(package):
 def test_importing_the_package_loads_nothing_else():
     program = "import sys, capgame; print(*sorted(name for name in sys.modules if name.startswith('capgame')))"
     loaded = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout
-    assert loaded.split() == ["capgame", "capgame.compat", "capgame.compat.hooks", "capgame.compat.lazy"]
+    assert loaded.split() == ["capgame", "capgame.runtime", "capgame.runtime.lazy_exports"]
 
 
 def test_heal_rejects_a_fault_from_another_game():

@@ -188,8 +188,7 @@ def test_plugin_imports_nothing_heavy_in_unrelated_projects(tmp_path: Path) -> N
     assert found.returncode == 0, found.stdout + found.stderr
     loaded = next(line for line in found.stdout.splitlines() if "[" in line and "capgame" in line)
     modules = ast.literal_eval(loaded[loaded.index("[") :])
-    assert sorted(name for name in modules if ".compat" not in name) == ["capgame", "capgame.pytest_plugin"]
-    assert "capgame.compat.table" not in modules
+    assert sorted(modules) == ["capgame", "capgame.pytest_plugin", "capgame.runtime", "capgame.runtime.lazy_exports"]
 
 
 @pytest.fixture

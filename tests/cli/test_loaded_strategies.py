@@ -18,7 +18,6 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies
 from tests.support.command import capgame
 
-MINE = str(Path(__file__).parents[1] / "released" / "3483796" / "read_one_write_all.py")
 CASES = Path(__file__).parents[1] / "api" / "cases"
 NIGHT, LAZY_ABD = str(CASES / "abd-night.yaml"), str(CASES / "lazy_abd.py")
 SUBCLASS = """
@@ -35,10 +34,14 @@ def python(*words: str) -> str:
 
 
 @pytest.mark.slow
-def test_loaded_strategy_is_the_first_offer_of_a_renamed_shipped_level() -> None:
-    completed = python("-m", "capgame", "sweep", "first-cut", "--load", MINE, "--seeds", "1", "--jobs", "1", "--json")
+def test_loaded_strategy_is_the_first_offer_of_a_renamed_shipped_level(tmp_path: Path) -> None:
+    path = tmp_path / "mine.py"
+    path.write_text(SUBCLASS.format(name="Mine", id="mine", title="Mine"), encoding="utf-8")
+    completed = python(
+        "-m", "capgame", "sweep", "first-cut", "--load", str(path), "--seeds", "1", "--jobs", "1", "--json"
+    )
     first, *others = json.loads(completed)["runs"]
-    assert (first["level"], first["strategy"]) == ("my-first-cut", "read-one-write-all")
+    assert (first["level"], first["strategy"]) == ("my-first-cut", "mine")
     assert others
 
 

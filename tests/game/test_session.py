@@ -17,6 +17,7 @@ from capgame.levels.loader import call_with_level, load_text
 from tests.support.every_verb import level
 from tests.support.every_verb import play as played
 from tests.support.quotes import QuotableText, quote
+from tests.support.shift_moments import logged_lines
 
 S = 1_000_000
 FIRST_CUT = find_level("first-cut")
@@ -215,11 +216,11 @@ def test_unfinished_move_is_pending_in_a_stopped_run() -> None:
 def test_page_resolves_leader_to_a_node_name() -> None:
     run = played(level("raft", faults=("at: 5s, for: 5s, cut: leader | *",)), until_s=8)
     cut = tr("faults.out-of-reach", side="n3", other=tr("faults.all-others"))
-    assert tr("faults.cut-say", target=cut) + "." in [line.text for line in run.session.log.lines]
+    assert tr("faults.cut-say", target=cut) + "." in [line.text for line in logged_lines(run.session)]
 
 
 def test_pager_reports_an_abandoned_leader_transfer() -> None:
     run = played(level("raft", faults=("at: 5s, cut: n1 | *",)), "6s transfer n1", until_s=12)
     assert "n3 " + tr("strategies.raft-gave-up-transfer", to="n1") + "." in [
-        line.text for line in run.session.log.lines
+        line.text for line in logged_lines(run.session)
     ]

@@ -14,6 +14,7 @@ from capgame.moves import MoveStatus, parse_move
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import edition, level, move_status, play, run_until
 from tests.support.quotes import QuotableText, quote
+from tests.support.shift_moments import logged_lines
 
 S = 1_000_000
 CUT = ("at: 5s, for: 20s, cut: us | eu",)
@@ -114,7 +115,7 @@ def test_pager_reports_why_a_move_failed() -> None:
     run = play(level("raft", faults=("at: 5s, cut: us | eu",)), "4.8s freeze n4", until_s=6)
     assert any(
         tr("console.move-failed", text="freeze n4", why=tr("console.cannot-reach", far="n4")) in line.text
-        for line in run.session.log.lines
+        for line in logged_lines(run.session)
     )
 
 
@@ -215,7 +216,9 @@ def test_simultaneous_effects_apply_in_the_order_given() -> None:
     """A fence takes a second, and a freeze half a second."""
     run = play(level("raft"), "4s fence n2", "4.5s freeze n2", until_s=5)
     texts = [
-        entry.text for entry in run.session.log.lines if QuotableText(entry.text).endswith(quote("console.move-done"))
+        entry.text
+        for entry in logged_lines(run.session)
+        if QuotableText(entry.text).endswith(quote("console.move-done"))
     ]
     assert texts == [tr("console.move-done", text=move) for move in ("fence n2", "freeze n2")]
 

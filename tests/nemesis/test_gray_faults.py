@@ -22,6 +22,7 @@ from capgame.sim.stepped import run_headless
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import level, run_until
 from tests.support.quotes import QuotableText, Quote, is_not, quote
+from tests.support.shift_moments import logged_lines
 
 S = 1_000_000
 PATH = Path(__file__).parents[1] / "levels" / "brown-night.yaml"
@@ -65,7 +66,7 @@ def test_digest_is_the_same_on_both_kernels_and_for_any_step_size(offer: str) ->
 @pytest.mark.slow
 def test_fault_ends_are_logged_and_faults_without_effect_are_not() -> None:
     session, _ = played("majority", "stepped", 1)
-    lines = [line.text for line in session.log.lines]
+    lines = [line.text for line in logged_lines(session)]
     assert tr("faults.slow-over", target="n3 and n5", count=2) in lines
     assert tr("faults.crash-over", target="n4 and n5", count=2) in lines
     assert quote("console.fault-failed") not in lines

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 import capgame
-from capgame.compat.lazy import lazy_exports
+from capgame.runtime.lazy_exports import lazy_exports
 
 ROOT = Path(__file__).parents[2]
 SIMULATED = ("errors", "values", "history", "sim", "checkers", "strategies", "nemesis", "moves", "workloads", "levels")

@@ -10,6 +10,7 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.pager import PagerLine, describe_event
 from capgame.views.shift.view import ShiftView
 from tests.support.every_verb import run_until
 
@@ -29,8 +30,13 @@ def screen(seen, look=None):
     return draw_shift((80, 24), seen, look or RenderState(reduced_motion=True)).text()
 
 
+def logged_lines(session: Session) -> list[PagerLine]:
+    """Return a line for every event, including those that the screen hides."""
+    return [describe_event(event) for event in session.log.events]
+
+
 def pager_texts(session: Session) -> list[str]:
-    return [line.text for line in session.log.lines]
+    return [line.text for line in logged_lines(session)]
 
 
 def session_at(level, second, *moves, **choices):

@@ -18,6 +18,7 @@ from capgame.views.wording.anomalies import describe_anomaly
 from tests.support.every_verb import level, run_until
 from tests.support.previews import instant_preview
 from tests.support.quotes import quote
+from tests.support.shift_moments import logged_lines
 
 S = 1_000_000
 BUSY = """
@@ -92,7 +93,7 @@ def test_one_letter_zone_name_is_not_mistaken_for_an_article():
 def test_leader_transfer_that_the_player_did_not_order_is_labelled():
     shift = level("raft", faults=("at: 3s, transfer: n4, unseen: 1m",))
     mine, theirs = (
-        line.text for line in run_until(shift, 4 * S, moves=["1s transfer n5"]).log.lines if line.kind == "info"
+        line.text for line in logged_lines(run_until(shift, 4 * S, moves=["1s transfer n5"])) if line.kind == "info"
     )
     assert tr("console.handed-over") not in mine
     assert tr("console.handed-over") in theirs

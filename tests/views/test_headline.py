@@ -36,7 +36,7 @@ from capgame.week import Week, week_seed
 from capgame.week.troubles import ORDERS, PROFILES
 from tests.support.every_verb import edition, level, run_until
 from tests.support.quotes import QuotableText, quote
-from tests.support.shift_moments import shipped_view_at, views_at
+from tests.support.shift_moments import logged_lines, shipped_view_at, views_at
 
 S = 1_000_000
 LEVELS = Path(__file__).parent.parent / "levels"
@@ -437,12 +437,12 @@ def test_degraded_link_that_is_also_cut_is_not_reported_as_normal() -> None:
         ("", "faults.link-over"),
     ):
         session = plain("{at: 2s, for: 3s, link: n1 <-> *, loss: 20%}" + cut, 6)
-        assert any(quote(id_) in QuotableText(line.text) for line in session.log.lines)
+        assert any(quote(id_) in QuotableText(line.text) for line in logged_lines(session))
 
 
 def test_a_partition_has_not_healed_while_another_cut_keeps_a_part_of_it() -> None:
     session = plain("{at: 2s, for: 3s, cut: us | eu}, {at: 3s, cut: n1 | *}", 6)
-    assert any(quote("faults.cut-over-still-cut") in QuotableText(line.text) for line in session.log.lines)
+    assert any(quote("faults.cut-over-still-cut") in QuotableText(line.text) for line in logged_lines(session))
 
 
 def test_no_contract_is_at_risk_just_because_a_paused_primary_is_being_replaced() -> None:

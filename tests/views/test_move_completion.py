@@ -12,7 +12,7 @@ from capgame.levels.nights import force_cause
 from capgame.views.shift.builder import build_shift_view
 from tests.support.every_verb import level, run_until
 from tests.support.quotes import QuotableText, Quote, quote
-from tests.support.shift_moments import pager_texts
+from tests.support.shift_moments import logged_lines, pager_texts
 from tests.support.small_shifts import ONE, small
 
 S = 1_000_000
@@ -147,7 +147,7 @@ def test_a_node_that_is_left_out_or_has_joined_is_not_catching_up(second):
 
 def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
     session = run_until(small("{at: 1s, disk-full: n2}"), 12 * S, moves=["2s repair n2", "7s repair n3"])
-    lines = [line.text for line in session.log.lines if line.kind == "you"]
+    lines = [line.text for line in logged_lines(session) if line.kind == "you"]
     begun, ended = (
         tr("console.repair-begun", text="repair n3"),
         tr("console.repair-caught-up", text="repair n3", node="n3") + ".",
@@ -167,5 +167,5 @@ def test_repair_reports_the_peers_that_it_is_known_not_to_reach(fault: str, expe
     shift = small(
         f"{{at: 2500ms, {fault}}}", ONE % ("crdt: {}", "kind: counter, add: 70%, read: 30%, keys: 2", "no-lost-writes")
     )
-    line = next(line for line in run_until(shift, 4 * S, moves=["2s repair n1"]).log.lines if line.kind == "you")
+    line = next(line for line in logged_lines(run_until(shift, 4 * S, moves=["2s repair n1"])) if line.kind == "you")
     assert quote(expected) in QuotableText(line.text)

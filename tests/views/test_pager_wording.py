@@ -13,7 +13,7 @@ from capgame.views.shift.pager import read_page
 from capgame.views.wording.anomalies import as_shown
 from tests.support.account_levels import WRONG_TERMINAL
 from tests.support.every_verb import level, run_until
-from tests.support.shift_moments import pager_texts
+from tests.support.shift_moments import logged_lines, pager_texts
 from tests.support.small_shifts import small
 
 LEVEL = """
@@ -43,7 +43,7 @@ def shown_log(session):
 
 
 def pager(faults: str, seconds: int) -> list[str]:
-    return [line.text for line in run_until(small(faults), seconds * S).log.lines if line.kind == "info"]
+    return [line.text for line in logged_lines(run_until(small(faults), seconds * S)) if line.kind == "info"]
 
 
 @pytest.mark.sampled
@@ -76,7 +76,7 @@ def test_page_stays_in_the_present_if_the_node_is_down_again():
 def test_scripts_get_the_released_words_of_a_late_page():
     session = play("at: 2s, for: 1s, crash: n3")
     seen = observe(session)
-    assert session.read(session.pages[0]) == (seen.pages[0].text,) == ("n3 is down.",)
+    assert read_page(session, session.pages[0], for_script=True) == (seen.pages[0].text,) == ("n3 is down.",)
     assert "n3 is down." in seen.log
 
 
@@ -105,7 +105,7 @@ def test_fault_end_is_not_reported_for_a_crashed_node(crash_s, is_told):
 def test_fault_end_is_still_reported_for_running_nodes():
     faults = ("at: 2s, for: 3s, slow: n2 n3, factor: 5", "at: 5s, for: 9s, crash: n2")
     session = run_until(level("raft", faults=faults), 7 * S)
-    assert [line.text for line in session.log.lines if line.at == 5 * S] == [
+    assert [line.text for line in logged_lines(session) if line.at == 5 * S] == [
         tr("faults.slow-over", target="n3", count=1)
     ]
 
@@ -113,7 +113,7 @@ def test_fault_end_is_still_reported_for_running_nodes():
 def test_a_link_is_not_back_to_normal_if_it_is_cut_in_the_same_instant():
     link = "at: 2s, for: 3s, link: n1 <-> n2, delay: 50ms"
     lines = [
-        [line.text for line in run_until(level("raft", faults=(link, cut)), 7 * S).log.lines if line.at == 5 * S]
+        [line.text for line in logged_lines(run_until(level("raft", faults=(link, cut)), 7 * S)) if line.at == 5 * S]
         for cut in ("at: 4s, for: 9s, cut: n1 | n2 n3", "at: 5s, for: 9s, cut: n1 | n2 n3")
     ]
     assert lines[0][0] in lines[1]

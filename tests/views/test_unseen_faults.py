@@ -25,6 +25,7 @@ from capgame.views.shift.quiet import is_quiet
 from tests.support.every_verb import run_until
 from tests.support.previews import instant_preview
 from tests.support.quotes import QuotableText, quote
+from tests.support.shift_moments import logged_lines
 from tests.support.small_shifts import WRITES, small
 
 S = 1_000_000
@@ -170,18 +171,18 @@ def test_finding_superseded_by_a_visible_fault_does_not_pause(then, stops):
     session = at(8, f"cut: n1 | n2}}\n  - {{at: 5s, cut: {then}")
     assert session.service.has_failing_clients
     assert (AutoPause(default_options()).check_page(session) is not None) is stops
-    assert any(line.text == quote("console.found") for line in session.log.lines)
+    assert any(line.text == quote("console.found") for line in logged_lines(session))
 
 
 def test_finding_does_not_pause_while_everybody_is_served():
     session = at(8, "slow: n1, factor: 2")
     assert AutoPause(default_options()).check_page(session) is None
-    assert session.log.lines[-1].text == quote("console.found")
+    assert logged_lines(session)[-1].text == quote("console.found")
 
 
 @pytest.mark.parametrize(("lasts", "expected"), [("3s", False), ("7s", True)])
 def test_fault_end_is_reported_only_if_the_fault_was_found(lasts, expected):
-    lines = [line.text for line in at(10, f"slow: n1, factor: 2, for: {lasts}").log.lines]
+    lines = [line.text for line in logged_lines(at(10, f"slow: n1, factor: 2, for: {lasts}"))]
     assert (tr("faults.slow-over", target="n1", count=1) in lines) is expected
 
 
@@ -191,7 +192,7 @@ def test_pager_describes_the_fault_without_target_syntax(fault):
     key, _, rest = fault.partition(": ")
     target, comma, options = rest.partition(",")
     text = LEVEL % f'{key}: "{target.strip(chr(34))}"{comma}{options}, for: 7s'
-    lines = [line for line in watched(text, 9).log.lines if line.kind in ("fault", "info")]
+    lines = [line for line in logged_lines(watched(text, 9)) if line.kind in ("fault", "info")]
     assert lines[-1].at == 9 * S
     assert not [line.text for line in lines if re.search(r"->|-/|\*|\[|c:a", line.text)]
 

@@ -10,6 +10,7 @@ from capgame.week import Desk, Week, lifecycle
 from capgame.week.editions import nights_of
 from capgame.week.troubles import READ_NEAREST, SLOPPY_QUORUM
 from tests.support.quotes import QuotableText, quote
+from tests.support.shift_moments import logged_lines
 from tests.week.nights import SECOND, TROUBLES, night, only, plainly, played
 
 WEEKDAYS = [name for name in TROUBLES if name not in ("spread", "creep", "near-door", "far-door")]
@@ -43,8 +44,8 @@ def test_restart_is_logged_as_a_boot_and_does_not_fix_a_power_cut(monkeypatch):
     only(monkeypatch, "crash", "blackout")
     week = Week("A", watched=True)
     primary = played(week).aim.primary
-    assert tr("week.booted", node=primary) in [line.text for line in week.session.log.lines]
-    assert not [line for line in week.session.log.lines if "pause" in line.text]
+    assert tr("week.booted", node=primary) in [line.text for line in logged_lines(week.session)]
+    assert not [line for line in logged_lines(week.session) if "pause" in line.text]
     assert [span.label for span in weeks.last_night_view(week).faults] == [
         tr(f"faults.{word}-label", target=primary) for word in ("crash", "restart")
     ]

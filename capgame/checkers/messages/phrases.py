@@ -26,7 +26,6 @@ from capgame.checkers.messages.timed_text import (
     punctuate,
     tr,
 )
-from capgame.compat.members import aliased
 from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ, READ_OPERATIONS
@@ -119,7 +118,6 @@ def then_refused(op: Operation, what: str) -> str:
     return tr("judge.then-refused", who=session_name(op), what=what, when=by_node(op))
 
 
-@aliased
 def with_node_context(text: str, answered: Operation, context: NodeContext) -> AnomalyMessage:
     """Finish a sentence, appending what `context` knows about the node that answered."""
     clause = context(answered.node, answered.ended) if answered.node and answered.ended is not None else ""

@@ -13,7 +13,6 @@ from functools import partial
 from typing import Any
 
 from capgame import i18n
-from capgame.compat.members import aliased
 
 MAX_DECIMALS = 6  # timestamps are in microseconds
 TENTH_SECOND_US = 100_000
@@ -84,7 +83,6 @@ def compose_text(text: str, parts: Collection[object], render: Callable[[Any], s
     return text
 
 
-@aliased
 def with_undated_form(text: str, without: Callable[[], str]) -> str:
     """Attach the wording to use when the time is shown separately."""
     return optionally_dated(text, without) if isinstance(text, _TimedText) else text
@@ -96,7 +94,6 @@ def optionally_dated(dated: str, undated: Callable[[], str]) -> str:
     return either
 
 
-@aliased
 def without_timestamps(text: Any) -> Any:
     """Return the text without its response times, and with other timestamps in tenths of a second."""
     if isinstance(text, _CompositeText):
@@ -104,7 +101,6 @@ def without_timestamps(text: Any) -> Any:
     return text.undated() if isinstance(text, _OptionallyDatedText) else text
 
 
-@aliased
 def disambiguate_times(text: str, beside: str = "") -> str:
     """Finish a sentence by adding decimals to timestamps that would look equal: `at 1.92 s` and `at 1.93 s`.
 

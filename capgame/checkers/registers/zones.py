@@ -27,7 +27,6 @@ from typing import TYPE_CHECKING, Any
 
 from capgame.checkers.events import NEVER
 from capgame.checkers.verdict import Verdict
-from capgame.compat.members import aliased
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.values.sequential import CAS, INITIAL_VALUE, READ, WRITE
 
@@ -109,7 +108,6 @@ class KeyZones:
         zone.last_call = -1
 
 
-@aliased
 class OfflineZones:
     """The zones of one key in a recorded history: each value's first return and last call.
 

@@ -12,7 +12,6 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from capgame.checkers.value_types import is_number
-from capgame.compat.members import aliased
 from capgame.history.formats.kafka import is_pair
 from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
@@ -20,7 +19,6 @@ from capgame.i18n import tr_lazy
 from capgame.values.sequential import READ_OPERATIONS
 
 
-@aliased
 class ValueSpec(NamedTuple):
     """The type of an update's argument or a read's response. If `fits` is None, any value fits."""
 

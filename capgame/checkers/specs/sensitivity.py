@@ -18,7 +18,6 @@ from capgame.checkers.specs.guesses import describe_other_initial_value, with_ot
 from capgame.checkers.specs.model import MODELS, Model
 from capgame.checkers.specs.object_types import find_type_mismatch
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.compat.members import aliased
 from capgame.history.operation import Completion
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
@@ -29,7 +28,6 @@ RECHECK_STEPS = 500_000
 REGISTER_MODEL_IDS = ("register", "cas-register", "sequential")
 
 
-@aliased
 def sensitivity_notes(
     model: Model, recorded: RecordedHistory, judged: CheckResult, given_options: frozenset[str]
 ) -> Iterator[str]:

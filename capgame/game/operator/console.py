@@ -12,7 +12,6 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass, field
 
-from capgame.compat.members import aliased
 from capgame.errors import BadInput
 from capgame.game.config import RunConfig
 from capgame.game.operator.effects import MoveEffects
@@ -76,7 +75,6 @@ class MoveRecord:
         return self.fate is MoveStatus.DONE
 
 
-@aliased
 @dataclass(slots=True)
 class Operator:
     """Accepts the moves of one run.

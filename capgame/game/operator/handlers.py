@@ -11,7 +11,6 @@ from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from capgame.compat.members import aliased
 from capgame.game.config import RunConfig
 from capgame.game.refunds import refundable_tickets, refunding_node, send_refunds
 from capgame.game.service import Service
@@ -52,7 +51,6 @@ class MoveContext:
         return [service for service in self.services if move.row.fits_workload(service.workload.id)]
 
 
-@aliased
 class MoveHandler(ABC):
     """The behaviour of a kind of move. Only `apply` may change anything."""
 
@@ -138,7 +136,6 @@ class ShedHandler(MoveHandler):
             clients.shed_ppm = int(percent) * PERCENT_PPM
 
 
-@aliased
 class TuneHandler(MoveHandler):
     def validate(self, config: RunConfig, move: Move) -> None:
         name, text = move.args

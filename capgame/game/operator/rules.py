@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from capgame.compat.members import aliased
 from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.game.operator.handlers import HANDLERS
 from capgame.game.service import Service
@@ -20,7 +19,6 @@ from capgame.moves.verbs import MoveArgument, NodeDuty
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch
 
 
-@aliased
 def allowed_moves(config: RunConfig) -> LegalMoves:
     """Return all verbs and arguments that the level permits."""
     knobs: dict[str, tuple[str, ...]] = {}
@@ -33,7 +31,6 @@ def allowed_moves(config: RunConfig) -> LegalMoves:
     return LegalMoves(config.level.moves.allow, topology.groups, topology.nodes, knobs, tuple(topology.regions))
 
 
-@aliased
 def offered_moves(config: RunConfig) -> LegalMoves:
     """Return `allowed_moves` without those that can never have an effect, and with example values."""
     allowed = allowed_moves(config)
@@ -59,7 +56,6 @@ def offered_moves(config: RunConfig) -> LegalMoves:
     )
 
 
-@aliased
 def why_inapplicable(config: RunConfig, verb: str, name: str) -> str:
     """Return why `verb` can never affect the node `name` (a witness or lock resource), or an empty string."""
     cluster, spec = config.level.cluster, VERBS[verb]
@@ -70,7 +66,6 @@ def why_inapplicable(config: RunConfig, verb: str, name: str) -> str:
     return tr("console.witness-holds", name=name) if name in cluster.witnesses and spec.duty is NodeDuty.KEEPS else ""
 
 
-@aliased
 def supports_verb(config: RunConfig, verb: str) -> bool:
     """Return whether some product's strategy and workload support `verb`. Verbs that act on machines always are."""
     row = VERBS[verb]
@@ -78,7 +73,6 @@ def supports_verb(config: RunConfig, verb: str) -> bool:
     return any(not row.protocol or verb in part.strategy.verbs for part in fitting)
 
 
-@aliased
 def is_verb_useful(config: RunConfig, verb: str) -> bool:
     """Return False for a verb that only reveals information (`probe`) in a level that hides nothing.
 
@@ -106,13 +100,11 @@ def describe_unsupported_verb(parts: Iterable[RunConfig], verb: str) -> str:
     )
 
 
-@aliased
 def has_fog(config: RunConfig) -> bool:
     """Return whether the player sees the nodes only through a monitor."""
     return config.level.cluster.fog
 
 
-@aliased
 def check_move(config: RunConfig, move: Move, names: LegalMoves | None = None) -> None:
     """Raise BadInput unless the level permits the move. Pass `allowed_moves(setting)` as `names` to reuse it."""
     validate_move(move, names or allowed_moves(config))

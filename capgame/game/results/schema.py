@@ -13,7 +13,6 @@ from dataclasses import dataclass, field, replace
 from itertools import accumulate
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.compat.members import aliased
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.scoring.budgets import RunOutcome, Tally
 from capgame.game.scoring.refusals import RefusalCause
@@ -40,7 +39,6 @@ class LevelIdentity:
     title: str
 
 
-@aliased
 @wire("MoveMade", "at_us text result why")
 @dataclass(frozen=True, slots=True)
 class MoveResult:

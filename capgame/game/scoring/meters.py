@@ -15,7 +15,6 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from operator import attrgetter
 
-from capgame.compat.members import aliased
 from capgame.game.scoring.budgets import Tally, lookup_amount
 from capgame.game.scoring.refusals import IN_TIME, LATE, REFUSED, ResponseStatus, response_status
 from capgame.game.scoring.windows import SERVED, BurnRate, GroupWindow, SlidingWindow, WindowEntry
@@ -60,7 +59,6 @@ class OperationCounts:
             self.refused += 1
 
 
-@aliased
 class Meters:
     """Counts outcomes per second and per client group, and drains the budgets in `tally`."""
 

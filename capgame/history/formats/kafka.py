@@ -15,7 +15,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from capgame.compat.members import aliased
 from capgame.history.edn import to_edn
 from capgame.history.operation import TRUE, EdnLiteral, Operation
 
@@ -89,7 +88,6 @@ def merge_log_fields(value: Any, seek: Any, rebalances: Any) -> Any:
     return (*value, (REBALANCED, *keys)) if keys else value
 
 
-@aliased
 def merge_partial_result(asked: Any, reported: Any) -> Any:
     """Return a `fail` or `info` operation's steps: the prefix it reported (`reported`), then the rest of `asked`."""
     if not is_log_operation(asked):

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from capgame.compat.members import aliased
 from capgame.errors import Problem, shorten
 from capgame.history.edn import MICRO_OPERATION_KEYWORDS, to_edn
 from capgame.history.formats.kafka import answers_prefix, is_same_log_step, without_rebalance
@@ -29,7 +28,6 @@ def is_transaction(value: Any) -> bool:
     return type(step) is tuple and len(step) == 3 and getattr(step[0], "keyword", step[0]) in MICRO_OPERATIONS
 
 
-@aliased
 class TransactionResults:
     """Validates and applies the results of one file's transactions."""
 
@@ -72,7 +70,6 @@ class TransactionResults:
         return [tr("formats.silent", count=self._without_reads)]
 
 
-@aliased
 def result_matches_request(asked: Any, reported: Any) -> bool:
     """Return whether the completed steps (`reported`) can be the result of the invoked ones (`asked`)."""
     if asked == reported or type(asked) is not tuple or (asked and not is_transaction(asked)):
@@ -86,7 +83,6 @@ def result_matches_request(asked: Any, reported: Any) -> bool:
     return True
 
 
-@aliased
 def is_same_step(asked: Any, reported: Any) -> bool:
     """Return whether both steps do the same to the same key, ignoring the result of a read or an `inc`."""
     if type(asked) is not tuple or type(reported) is not tuple or asked[1:2] != reported[1:2]:

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.causal.knobs import CLOCK_BOUND
 from capgame.strategies.causal.messages import TimeReply, TimeRequest
@@ -19,7 +18,6 @@ from capgame.strategies.strategy import Strategy
 CLOCK_POLL_US = 500_000
 
 
-@aliased
 class ClockSkewGuard(NodeComponent):
     """Estimates the peers' clocks, and detects timestamps that are too far ahead."""
 

@@ -9,7 +9,6 @@ limited.
 
 from __future__ import annotations
 
-from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.chain.messages import CatchUpRequest, StateTransfer
 from capgame.strategies.chain.propagation import UpdatePropagation
@@ -17,7 +16,6 @@ from capgame.strategies.chain.propagation import UpdatePropagation
 MAX_TRANSFERS_IN_FLIGHT = 2
 
 
-@aliased
 class ChainExtension(NodeComponent):
     """Serves catch-up requests, and installs the state that this replica requested."""
 

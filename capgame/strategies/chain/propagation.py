@@ -9,7 +9,6 @@ majorities share a voter, and that voter stopped granting old leases when it acc
 
 from __future__ import annotations
 
-from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.requests import Write
 from capgame.strategies.chain.configuration import ChainConfiguration
@@ -21,7 +20,6 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.log import LogEntry
 
 
-@aliased
 class UpdatePropagation(NodeComponent):
     """Exchanges updates and acknowledgements with this replica's neighbours in the chain."""
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.compat.members import aliased
 from capgame.i18n import tr, tr_lazy
 from capgame.sim.alarm import Alarm
 from capgame.sim.handlers import NodeComponent, on
@@ -56,7 +55,6 @@ def actor_boot(actor: str) -> int:
     return int(actor.rpartition(".")[2] or 0)
 
 
-@aliased
 class Gossiper(NodeComponent):
     """Runs the gossip protocol for one replica, with a round every `interval`."""
 

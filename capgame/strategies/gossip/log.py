@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.compat.members import aliased
 from capgame.sim.disk import Disk
 from capgame.sim.node import Node
 from capgame.strategies.gossip.messages import Delta
@@ -32,7 +31,6 @@ def stored_actor(disk: Disk) -> str | None:
     return actor
 
 
-@aliased
 class DeltaLog:
     """The deltas to send to peers, kept on disk together with the states that they were merged into."""
 

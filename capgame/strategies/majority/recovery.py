@@ -5,7 +5,6 @@ After Michael, Ports, Sharma & Szekeres 2017 (Recovering Shared Objects Without 
 
 from __future__ import annotations
 
-from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.majority.messages import RecoveryRequest, RecoveryResponse, VersionedValue
 from capgame.strategies.strategy import Strategy
@@ -18,7 +17,6 @@ WIPE_VECTOR_KEY = ("wiped",)  # absent only on a wiped disk; a tuple, so it cann
 RECOVERY_RETRY_US = SECOND_US
 
 
-@aliased
 class RegisterStore:
     """The versioned value of each key, on disk."""
 
@@ -41,7 +39,6 @@ class RegisterStore:
         return tuple((name, self.stored(name)) for name in self.disk if type(name) is str)
 
 
-@aliased
 class WipeRecovery(NodeComponent):
     """Restores a wiped node from its peers, and tracks which nodes have been wiped.
 

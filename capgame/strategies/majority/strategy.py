@@ -20,7 +20,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
-from capgame.compat.members import aliased
 from capgame.history.operation import OK, Operation
 from capgame.i18n import Reason, ReasonCode, tr, tr_lazy
 from capgame.sim.call import NoQuorum
@@ -173,7 +172,6 @@ class MajorityInspector(ReplicaInspector):
         return SettledCopy(node.state_or_initial(copy), applied)
 
 
-@aliased
 class Majority(Strategy):
     """A replica that coordinates each request in two round trips to a majority.
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from capgame.compat.members import aliased
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.handlers import Role, on
 from capgame.sim.requests import Read, Refused, Reply, Request, Write
@@ -11,7 +10,6 @@ from capgame.strategies.primary_backup.messages import FORWARD_TIMEOUT_US
 from capgame.strategies.primary_backup.replica import ReplicaState
 
 
-@aliased
 class Backup(Role):
     word = "backup"
 

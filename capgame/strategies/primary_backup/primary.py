@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from capgame.compat.members import aliased
 from capgame.i18n import Reason, ReasonCode, join_names, tr
 from capgame.sim.handlers import Role, on
 from capgame.sim.requests import Read, Refused, Reply, Unsure, Write
@@ -29,7 +28,6 @@ from capgame.values.log import LogEntry
 HEARTBEAT_US = 100_000
 
 
-@aliased
 class Primary(Role):
     """Appends writes to the log, ships them to the backups, and replies to clients."""
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.requests import Write
 from capgame.strategies.primary_backup.knobs import FAILSAFE, FENCING, LEASE_LENGTH, OLD_PRIMARY, PRIMARY
@@ -32,7 +31,6 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.log import LogEntry
 
 
-@aliased
 class ReplicaState(NodeComponent):
     """A replica's epoch and log, and the handlers that change them.
 

@@ -17,7 +17,6 @@ from bisect import bisect_right
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from capgame.compat.members import aliased
 from capgame.strategies.primary_backup.knobs import RESYNC_SLOTS, required_acks
 from capgame.strategies.primary_backup.messages import ShipEntries
 from capgame.strategies.primary_backup.replica import ReplicaState
@@ -30,7 +29,6 @@ MAX_SILENCE_US = 2_500_000  # for `min-replicas`; about when Redis gives up with
 REREAD_COST = 2  # the primary's cost of one paced message, in operations
 
 
-@aliased
 class LogShipping:
     """The primary's view of its backups. `goes_on()` returns whether the node is still primary."""
 

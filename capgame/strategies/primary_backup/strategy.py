@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, ClassVar
 
-from capgame.compat.members import aliased
 from capgame.i18n import tr, tr_lazy
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
@@ -70,7 +69,6 @@ from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import SequentialSpec, State
 
 
-@aliased
 class PrimaryBackup(Strategy):
     """One replica, in the role of primary or backup. It can also act as a monitor site."""
 

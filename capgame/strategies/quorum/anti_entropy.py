@@ -6,7 +6,6 @@ exchange the buckets that differ. A lost message ends the comparison, and the ne
 
 from __future__ import annotations
 
-from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.quorum.messages import BucketExchange, MerkleDigests
 from capgame.strategies.quorum.placement import RingPlacement
@@ -16,7 +15,6 @@ from capgame.values.merkle import LEAF_LEVEL, MerkleTree
 from capgame.values.siblings import VersionSet
 
 
-@aliased
 class AntiEntropy(NodeComponent):
     def __init__(self, node: Strategy, placement: RingPlacement, store: VersionStore) -> None:
         self.node, self.placement, self.store = node, placement, store

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.waiting import WaitQueue
 from capgame.strategies.knob import Count
@@ -36,7 +35,6 @@ class ReplicaPoll:
         self.room = WaitQueue()  # the coordinator's wait queue
 
 
-@aliased
 class PollTracker(NodeComponent):
     """Starts polls, collects their replies, and contacts stand-ins when the failure detector changes."""
 

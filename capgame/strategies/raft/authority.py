@@ -12,7 +12,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from operator import attrgetter
 
-from capgame.compat.members import aliased
 from capgame.sim.waiting import Watermark
 from capgame.strategies.raft.messages import ConfirmLeadership
 from capgame.strategies.raft.replication import LogReplication, PeerProgress
@@ -24,7 +23,6 @@ LAST_REPLY_TIME: Callable[[PeerProgress], int] = attrgetter("replied_at")
 LAST_ACKED_SEND_TIME: Callable[[PeerProgress], int] = attrgetter("acknowledged")
 
 
-@aliased
 class LeaderAuthority:
     """Tracks the latest time at which a majority is known to have followed this leader."""
 

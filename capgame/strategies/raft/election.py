@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from capgame.compat.members import aliased
 from capgame.sim.call import NoQuorum
 from capgame.sim.handlers import on
 from capgame.strategies.raft.knobs import PRE_VOTE
@@ -24,7 +23,6 @@ class Follower(RaftRole):
         server.campaign()
 
 
-@aliased
 class Candidate(RaftRole):
     """Runs pre-votes and elections until it wins or finds a leader or a newer term.
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from capgame.compat.members import aliased
 from capgame.i18n import Reason, ReasonCode, tr
 from capgame.sim.alarm import Alarm
 from capgame.sim.handlers import on
@@ -35,7 +34,6 @@ class PendingRejoin:
         self.boot, self.proof = boot, 0
 
 
-@aliased
 class Leader(RaftRole):
     """Appends client requests to the log, replicates them, and replies."""
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from capgame.compat.members import aliased
 from capgame.i18n import tr
 from capgame.strategies.raft.messages import TimeoutNow
 from capgame.strategies.raft.replication import MAX_BATCH_ENTRIES, LogReplication
@@ -12,7 +11,6 @@ from capgame.strategies.raft.replication import MAX_BATCH_ENTRIES, LogReplicatio
 CATCH_UP_TIMEOUT_US = 10_000_000
 
 
-@aliased
 class Reconfiguration:
     """Drives a membership change on the leader. `leave(reason)` makes the leader step down."""
 

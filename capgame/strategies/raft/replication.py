@@ -6,14 +6,12 @@ from collections.abc import Callable, Sequence
 from operator import attrgetter
 from typing import Any
 
-from capgame.compat.members import aliased
 from capgame.strategies.raft.messages import AppendEntries, InstallSnapshot
 from capgame.strategies.raft.server import RaftServer
 from capgame.values.log import LogEntry
 from capgame.values.quorum import Membership
 
 
-@aliased
 class PeerProgress:
     """The leader's view of one peer. Times are in microseconds on the leader's clock."""
 
@@ -48,7 +46,6 @@ MAX_PROMPT_BACKLOG = 8  # with at most this many uncommitted entries, replies co
 MATCH_INDEX: Callable[[PeerProgress], int] = attrgetter("match")
 
 
-@aliased
 class LogReplication:
     """Tracks each peer's progress, sends entries, and advances the commit index.
 

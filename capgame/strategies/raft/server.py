@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from capgame.compat.members import aliased
 from capgame.sim.alarm import Alarm
 from capgame.sim.handlers import NodeComponent, Role, on
 from capgame.strategies.raft.knobs import CHECK_QUORUM, ELECTION_TIMEOUT, LEADER, READS
@@ -51,7 +50,6 @@ class RoleFactories:
     leader: type[RaftRole]
 
 
-@aliased
 class RaftServer(NodeComponent):
     """A server's persistent state, election timer, and handlers for requests from leaders and candidates."""
 

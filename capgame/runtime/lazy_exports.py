@@ -10,10 +10,7 @@ if TYPE_CHECKING:
 
 
 def lazy_exports(package: str, exports: dict[str, str]) -> tuple[Callable[[str], object], Callable[[], list[str]]]:
-    """Return a package's `__getattr__` and `__dir__`. `exports` has each module's names, separated by spaces.
-
-    Old names are looked up after these.
-    """
+    """Return a package's `__getattr__` and `__dir__`. `exports` has each module's names, separated by spaces."""
     modules = {name: module for module, names in exports.items() for name in names.split()}
 
     def get(name: str) -> object:
