@@ -38,6 +38,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 if TYPE_CHECKING:
+    from capgame.analyses.reruns.trials import PlayOutcome
     from capgame.api.fixture_types import RunFixture, StartFixture
     from capgame.api.game import Game
     from capgame.api.pytest_support import GameRecorder
@@ -46,7 +47,6 @@ if TYPE_CHECKING:
     from capgame.levels.level import Level
     from capgame.levels.playtest import Playtest
     from capgame.levels.sections.plays import Play
-    from capgame.reruns.trials import PlayOutcome
 
 PLAYTEST = (".playtest.yaml", ".playtest.yml")  # the suffixes of playtest files
 SUFFIX = ".yaml"  # the suffix of level files
@@ -208,7 +208,7 @@ def _capgame_recorder(pytestconfig: pytest.Config, tmp_path_factory: pytest.Temp
         return tmp_path_factory.getbasetemp() / "capgame-replays"
 
     def explain(games: Sequence[Game | Result], message: str) -> list[str]:
-        from capgame.report.failed_test import explain_failure  # a passing test doesn't need it
+        from capgame.render.report.failed_test import explain_failure  # a passing test doesn't need it
 
         return explain_failure(games, message)
 
@@ -501,7 +501,7 @@ class PlaytestFile(PlayFile):
 
 
 def _all_pass(playtest: Playtest) -> bool:
-    from capgame.reruns.trials import run_play
+    from capgame.analyses.reruns.trials import run_play
 
     return not any(run_play(playtest.level, play).failed for play in playtest.plays)
 
@@ -545,8 +545,8 @@ class PlayItem(pytest.Item):
         return file
 
     def runtest(self) -> None:
+        from capgame.analyses.reruns.trials import run_play
         from capgame.levels.validation.claims import claim_warnings
-        from capgame.reruns.trials import run_play
 
         notices = [f"{self.play.where}: {warning}" for warning in claim_warnings(self.level, self.play.expect)]
         notices += [f"{self.path}: {self._file.notice}"] if self._file.notice else []
@@ -571,7 +571,7 @@ class PlayItem(pytest.Item):
         return self.path, int(line[0]) - 1 if line else None, f"{self.level.id}: {self.play.name}"
 
     def _report(self, outcome: PlayOutcome) -> str:
-        from capgame.report.failed_test import explain_run
+        from capgame.render.report.failed_test import explain_run
 
         result = outcome.run.result
         ended = f"it was {result.outcome} with {result.score} points and {result.stars} of 3 stars"

@@ -18,8 +18,8 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import HealthCheck, settings
 
+from capgame.analyses.reruns import forking
 from capgame.i18n import ENGLISH, NO_WORDS, set_language, set_level_words
-from capgame.reruns import forking
 from capgame.runtime.saves_folder import SAVES_VARIABLE
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 from capgame.strategies.registry import STRATEGIES
@@ -47,7 +47,7 @@ run_guard.install()
 _saves_numbers = itertools.count()
 
 # `capgame test` and real servers need POSIX processes and signals.
-collect_ignore = ["maelstrom", "real/test_servers.py"] if sys.platform == "win32" else []
+collect_ignore = ["tools/maelstrom", "game/real/test_servers.py"] if sys.platform == "win32" else []
 
 
 @pytest.fixture(autouse=True, scope="module")
@@ -119,8 +119,8 @@ def _own_saves(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.Mon
 @pytest.fixture(autouse=True)
 def _no_saved_search(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keep a search from reusing the runs of another test."""
-    monkeypatch.setattr("capgame.search.saved_runs.user_folder", lambda _: None)
-    monkeypatch.setattr("capgame.search.saved_runs.default_cache_folder", lambda: None)
+    monkeypatch.setattr("capgame.authoring.search.saved_runs.user_folder", lambda _: None)
+    monkeypatch.setattr("capgame.authoring.search.saved_runs.default_cache_folder", lambda: None)
 
 
 @pytest.fixture(autouse=True)

@@ -17,14 +17,14 @@ from itertools import groupby
 from pathlib import Path
 
 from capgame.analyses.measuring import measure_play
+from capgame.analyses.reruns.steps import finish
 from capgame.analyses.what_if import WhatIf
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME
-from capgame.report.svg import canvas_to_svg
-from capgame.reruns.steps import finish
+from capgame.render.report.svg import canvas_to_svg
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.playground.screen import PlaygroundScreen

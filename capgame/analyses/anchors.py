@@ -10,8 +10,8 @@ from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
 from capgame.levels.paging import page_times
-from capgame.moves.parser import parse_timed_move
-from capgame.nemesis.faults import Fault
+from capgame.sim.moves.parser import parse_timed_move
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.units import SECOND_US
 
 HEAL_MARGIN_US = SECOND_US // 2  # for the replicas to hear from each other again

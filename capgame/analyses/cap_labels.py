@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.game.results.schema import ProductResult, RunResult
-from capgame.moves import Move, MoveKind
-from capgame.moves.verbs import MoveTrait
-from capgame.nemesis.kinds import WIPE
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.verbs import MoveTrait
+from capgame.sim.nemesis.kinds import WIPE
 from capgame.strategies.cap import CapLabel, cap_label
 
 STRICT_MODELS = ("linearizable", "invariant")  # under these a stale read is a wrong answer

@@ -20,8 +20,8 @@ from capgame.levels.forecast import forecast_at
 from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
 from capgame.levels.paging import fault_page_time, page_times
-from capgame.moves import Move
-from capgame.nemesis.faults import Fault
+from capgame.sim.moves import Move
+from capgame.sim.nemesis.faults import Fault
 
 EVENT_BUDGET = 450_000  # simulator events; about three seconds of computing
 MIN_RUNS, MAX_RUNS = 12, 24

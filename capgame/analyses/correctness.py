@@ -19,7 +19,7 @@ from capgame.game.scoring.budgets import ONE, ZERO, parse_amounts
 from capgame.game.scoring.judge import OVERDRAFT_UNIT
 from capgame.game.scoring.prices import price_of
 from capgame.levels.level import Level
-from capgame.workloads import WORKLOADS
+from capgame.sim.workloads import WORKLOADS
 
 ANY_KIND = "wrong-answer"  # the unit of a level with several kinds of harm at one price
 # Variants of other kinds, and one that no shipped strategy produces.

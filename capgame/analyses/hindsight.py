@@ -14,6 +14,10 @@ from dataclasses import replace
 from capgame.analyses.changes import changed_moves, is_known_at
 from capgame.analyses.measuring import play_to_end
 from capgame.analyses.plays import CLOSE_POINTS
+from capgame.analyses.reruns.crashes import RerunCrashed
+from capgame.analyses.reruns.outcome import TrialOutcome
+from capgame.analyses.reruns.rerun import Rerun
+from capgame.analyses.reruns.steps import Steps
 from capgame.game.clues import possible_causes
 from capgame.game.headless import RunChoices
 from capgame.levels.known_night import with_known_crowds
@@ -21,10 +25,6 @@ from capgame.levels.layouts import night_before_placement
 from capgame.levels.level import Level
 from capgame.levels.nights import force_cause, freeze_night
 from capgame.levels.sections.cluster import RateStep
-from capgame.reruns.crashes import RerunCrashed
-from capgame.reruns.outcome import TrialOutcome
-from capgame.reruns.rerun import Rerun
-from capgame.reruns.steps import Steps
 
 MAX_NIGHTS = 3  # each takes two runs
 

@@ -7,6 +7,8 @@ from contextlib import suppress
 from dataclasses import replace
 
 from capgame.analyses.measuring import play_to_end
+from capgame.analyses.reruns.crashes import RerunCrashed
+from capgame.analyses.reruns.steps import Steps
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
@@ -15,9 +17,7 @@ from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, seeds
 from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play, winning_plays
 from capgame.levels.sections.plays import Play, moves_for_cause
-from capgame.moves.parser import parse_timed_move
-from capgame.reruns.crashes import RerunCrashed
-from capgame.reruns.steps import Steps
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.values.page_instants import format_page_instant, resolve_page_instant
 
 MAX_NIGHTS = 5

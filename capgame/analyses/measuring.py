@@ -7,6 +7,11 @@ from dataclasses import replace
 from functools import partial
 
 from capgame.analyses.plays import Measurements, PlayPoint, play_point
+from capgame.analyses.reruns.crashes import reporting_crash
+from capgame.analyses.reruns.jobs import Job, JobRunner, Worker, job
+from capgame.analyses.reruns.keeper import KeeperRequest, keeper_job
+from capgame.analyses.reruns.rerun import Rerun
+from capgame.analyses.reruns.steps import Steps, finish
 from capgame.game.config import RunConfig
 from capgame.game.headless import RunChoices, build_move_script, finish_run
 from capgame.game.past import Moment, RewindableRun
@@ -14,11 +19,6 @@ from capgame.game.results.schema import RunResult
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.level import Level
-from capgame.reruns.crashes import reporting_crash
-from capgame.reruns.jobs import Job, JobRunner, Worker, job
-from capgame.reruns.keeper import KeeperRequest, keeper_job
-from capgame.reruns.rerun import Rerun
-from capgame.reruns.steps import Steps, finish
 from capgame.values.units import SECOND_US
 
 MAX_BRANCH_US = 10 * SECOND_US  # a branch plays the rest of the night in one step, which a rewind may have to wait for

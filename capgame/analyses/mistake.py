@@ -8,7 +8,7 @@ from capgame.analyses.changes import Change, Mistake, clean_ups, find_mistake, l
 from capgame.analyses.hindsight import needs_hindsight
 from capgame.analyses.measuring import PlayTable
 from capgame.analyses.plays import PlayPoint
-from capgame.reruns.jobs import job
+from capgame.analyses.reruns.jobs import job
 
 MAX_HINDSIGHT_CHECKS = 3
 

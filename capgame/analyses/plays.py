@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 
 from capgame.analyses.cap_labels import offer_label, run_label
 from capgame.analyses.correctness import CorrectnessUsage, result_correctness
+from capgame.analyses.reruns.outcome import TrialOutcome, summarize
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.placement import Design
@@ -17,9 +18,8 @@ from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.levels.level import Level
 from capgame.levels.placement import Placement
-from capgame.moves import Move
-from capgame.moves.parser import parse_timed_move
-from capgame.reruns.outcome import TrialOutcome, summarize
+from capgame.sim.moves import Move
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.strategies.cap import CapLabel
 from capgame.values.pareto import pareto_frontier
 from capgame.values.units import WHOLE_PPM

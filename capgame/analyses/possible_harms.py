@@ -9,9 +9,9 @@ from capgame.game.ledger.seats import allows_overbooking
 from capgame.game.scoring.budgets import parse_amounts
 from capgame.levels.level import Hazards, Level, checks_split_brain
 from capgame.levels.validation.unused_keys import possible_anomalies
+from capgame.sim.workloads.base import OUTDATED_READ_KINDS
+from capgame.sim.workloads.lock import WORK
 from capgame.values import sequential as spec
-from capgame.workloads.base import OUTDATED_READ_KINDS
-from capgame.workloads.lock import WORK
 
 # For each kind of harm that is done to an update, the operations that can suffer or cause it.
 UPDATES_BY_HARM = {

@@ -18,11 +18,11 @@ from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
 from capgame.levels.placement import PLACE, Placement, format_placement, number_nodes, role_knob_names
-from capgame.moves import Move, MoveKind
-from capgame.moves.attention import Attention
-from capgame.moves.undo import undoing_move
-from capgame.moves.validation import enumerate_moves
-from capgame.moves.verbs import HOME, STRONG_READS
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.attention import Attention
+from capgame.sim.moves.undo import undoing_move
+from capgame.sim.moves.validation import enumerate_moves
+from capgame.sim.moves.verbs import HOME, STRONG_READS
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US
 

@@ -23,8 +23,8 @@ from capgame.levels.level import Level
 from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.placement import PLACE, Placement, format_counts
 from capgame.levels.reference_plays import offer_of_play
-from capgame.moves import Move
-from capgame.moves.plan import unmatched_moves
+from capgame.sim.moves import Move
+from capgame.sim.moves.plan import unmatched_moves
 from capgame.values.units import SECOND_US, format_clock
 
 TIME_STOPS = 11  # with "none", they fill 80 columns

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from capgame.levels.forecast import AnnouncedFault, FaultSchedule, pages_rung, standing_forecast
 from capgame.levels.level import Level
 from capgame.levels.sections.forecast import CrowdStep
-from capgame.nemesis.variation import TimeRange
 from capgame.runtime.identity_cache import cached_by_identity
+from capgame.sim.nemesis.variation import TimeRange
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US
 
 

@@ -23,9 +23,9 @@ from capgame.levels.level import Level
 from capgame.levels.nights import draw_night, with_all_causes
 from capgame.levels.sections.requests import ManualRequest, RequestValue
 from capgame.levels.validation.requests import EXAMPLE_VALUES, workload_for
-from capgame.moves.parser import parse_immediate_move
+from capgame.sim.moves.parser import parse_immediate_move
+from capgame.sim.workloads.base import ArgumentKind
 from capgame.values.units import MILLISECOND_US, SECOND_US, format_duration
-from capgame.workloads.base import ArgumentKind
 
 DEFAULT_INTERVAL = "100ms"  # between the tests of `advance_until`
 _EXAMPLE_PAIRS = {ArgumentKind.SWAP: "(12, 15)", ArgumentKind.TRANSFER: '("k1", 5)'}

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Unpack
 from capgame.game.headless import HeadlessRun, RunChoices, SessionOptions
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.nemesis.runner import NOBODY
 from capgame.runtime.user_errors import print_notice
+from capgame.sim.nemesis.runner import NOBODY
 
 if TYPE_CHECKING:
     from capgame.api.policy import PolicySource

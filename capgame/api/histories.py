@@ -11,6 +11,9 @@ from typing import Any
 from capgame.api.argument_types import require_type
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history import read as history_reader
+from capgame.checkers.history.formats.etcd_folder import EtcdReport, group_reports
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODEL_ID_BY_WORKLOAD, MODELS
 from capgame.checkers.source_models import unchecked_fields, without_compactions
 from capgame.checkers.specs.declines import errors_as_declines
@@ -19,9 +22,6 @@ from capgame.checkers.specs.nil_reads import flag_nil_reads, nil_reads_as_empty_
 from capgame.checkers.specs.skipped_input import ignore_fields
 from capgame.checkers.verdict import Verdict
 from capgame.errors import BadInput, Problem, suggest_name
-from capgame.history import read as history_reader
-from capgame.history.formats.etcd_folder import EtcdReport, group_reports
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
 from capgame.runtime import gc
 

@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from capgame.checkers.history.events import History
+from capgame.checkers.history.recorded import HistoryMetadata
+from capgame.checkers.history.write import edn_lines, json_lines
 from capgame.errors import BadInput, Problem
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.events import History
-from capgame.history.recorded import HistoryMetadata
-from capgame.history.write import edn_lines, json_lines
 from capgame.i18n import join_names, tr
 from capgame.runtime.file_kinds import HISTORY
 from capgame.runtime.named_files import write_text

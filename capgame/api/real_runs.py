@@ -11,11 +11,11 @@ from typing import Any, NoReturn
 from capgame.api.result import Result
 from capgame.errors import BadInput, Problem, Undecided
 from capgame.game.headless import RunChoices, no_hook
+from capgame.game.real import find_backend
+from capgame.game.real.headless import RealRun, run_real
 from capgame.game.script import SessionHook
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.real import find_backend
-from capgame.real.headless import RealRun, run_real
 
 
 @dataclass(frozen=True, slots=True, repr=False)

@@ -6,7 +6,7 @@ import reprlib
 from dataclasses import astuple, fields
 from typing import Self
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 

@@ -12,13 +12,13 @@ from capgame.api.argument_types import require_type
 from capgame.api.history_export import ProductHistory, product_histories, write_histories
 from capgame.api.observation import product_index
 from capgame.checkers.anomaly import IsolationAnomalyKind
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.history.write import json_lines
 from capgame.errors import BadInput, Problem, Undecided, suggest_name
 from capgame.game.results.schema import RunResult, TruthResult
 from capgame.game.results.serialization import as_json
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.session import Session
-from capgame.history.recorded import RecordedHistory
-from capgame.history.write import json_lines
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.schema.suggestions import suggest_word
@@ -132,7 +132,7 @@ class Result(RunResult):
 
     def history(self, product: str | None = None) -> RecordedHistory:
         """Return what the clients of a product saw, by default of the first, for `check_history`."""
-        from capgame.history.read import read_history
+        from capgame.checkers.history.read import read_history
 
         entry = self._histories[product_index([entry.product for entry in self._histories], product)]
         text = "\n".join(json_lines(entry.history, entry.metadata))

@@ -20,10 +20,10 @@ from capgame.api.simulation import Simulation
 from capgame.errors import Notice
 from capgame.game.config import capped_knobs
 from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.real import SIMULATOR, choose_offer
 from capgame.levels.edition_fallback import RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.levels.nights import resolve_play
-from capgame.real import SIMULATOR, choose_offer
 from capgame.runtime.gc import gc_paused
 from capgame.runtime.named_files import read_text
 from capgame.runtime.user_errors import print_notice
@@ -94,7 +94,7 @@ def verify(replay: str | PathLike[str]) -> Result:
     """
     from capgame.records import verification
     from capgame.records.replay_file import BYTES_MAX
-    from capgame.submissions.extraction import find_recordings, read_first_recording
+    from capgame.records.submissions.extraction import find_recordings, read_first_recording
 
     require_type(replay, str | PathLike, "replay", '"run.capreplay"')
     if isinstance(replay, str) and find_recordings(replay, "replay"):

@@ -18,9 +18,9 @@ from capgame.game.operator.rules import offered_moves
 from capgame.game.script import ScriptRunner, SessionHook
 from capgame.game.session import Session
 from capgame.levels.level import Level
-from capgame.moves import Move
-from capgame.nemesis.faults import Fault
 from capgame.runtime import gc
+from capgame.sim.moves import Move
+from capgame.sim.nemesis.faults import Fault
 from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US
 

@@ -10,9 +10,9 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages.phrases import AnomalyMessage
 from capgame.checkers.messages.timed_text import disambiguate_times
-from capgame.history.operation import Operation
 
 
 class AnomalyKind(StrEnum):

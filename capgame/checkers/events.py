@@ -6,7 +6,7 @@ import sys
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from capgame.history.operation import FAIL, OK, Operation
+from capgame.checkers.history.operation import FAIL, OK, Operation
 from capgame.values.applied_attempts import AppliedAttempts
 
 

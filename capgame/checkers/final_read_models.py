@@ -21,6 +21,9 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState, FinalValues
+from capgame.checkers.history.formats.kafka import is_pair
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.numeric import bank, bank_final_state, counter
 from capgame.checkers.numeric.decimals import with_decimal_arithmetic
@@ -33,9 +36,6 @@ from capgame.checkers.specs.model import Model
 from capgame.checkers.specs.object_types import CAS_REGISTER_TYPE
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import Undecided
-from capgame.history.formats.kafka import is_pair
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.values.sequential import READ_OPERATIONS
 

@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping, Sequence, Set
 from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
-from capgame.history.operation import Operation
 
 FinalValues = Mapping[str, Mapping[str, Any]]  # key -> node -> the replica's final value
 Promotions = Sequence[tuple[int, str]]  # (time in microseconds, promoted node), in order

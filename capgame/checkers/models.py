@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from capgame.checkers import final_read_models
 from capgame.checkers import transactions as isolation
+from capgame.checkers.history.formats.kafka import is_pair
 from capgame.checkers.numeric import bank, counter, pn_counter
 from capgame.checkers.numeric.final_reads import with_guessed_final_reads
 from capgame.checkers.objects import append_kv, kafka, queues, unique_ids
@@ -24,7 +25,6 @@ from capgame.checkers.specs.guesses import register_doubt
 from capgame.checkers.specs.model import MODELS, InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ANY_TYPE, CAS_REGISTER_TYPE, REGISTER_TYPE, ObjectType, ValueSpec
 from capgame.checkers.transactions import long_fork, multi_register
-from capgame.history.formats.kafka import is_pair
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import CAS, READ
 

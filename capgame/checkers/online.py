@@ -19,10 +19,10 @@ from typing import Protocol
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.events import iter_events
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import Undecided
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 
 
 class OnlineChecker(Protocol):

@@ -12,13 +12,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.details import COMPACT, ETCD, VERSIONED
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.history.skipped import AffectedVerdicts, SkippedInput, SkippedKind
 from capgame.checkers.specs.coverage import ALL_REQUESTS
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.verdict import CheckFunction, CheckResult, Verdict
 from capgame.errors import BadInput, Problem
-from capgame.history.details import COMPACT, ETCD, VERSIONED
-from capgame.history.recorded import RecordedHistory
-from capgame.history.skipped import AffectedVerdicts, SkippedInput, SkippedKind
 from capgame.i18n import tr, tr_lazy
 from capgame.values.sequential import READ, WRITE
 

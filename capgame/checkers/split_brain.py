@@ -15,8 +15,8 @@ from typing import Protocol
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.events import took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases, timed_text
-from capgame.history.operation import Operation
 from capgame.values.sequential import READ_OPERATIONS
 
 

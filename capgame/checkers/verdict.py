@@ -12,7 +12,7 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.budget import CheckBudget
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.recorded import RecordedHistory
 
 
 class Verdict(Enum):

@@ -21,9 +21,9 @@ from typing import Any, Protocol
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
 from capgame.checkers.events import had_no_effect, precedes, took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import OnlineChecker
-from capgame.history.operation import Operation
 from capgame.values.sequential import READ_OPERATIONS
 
 # returns the (key, signed amount) pairs of an update

@@ -9,12 +9,12 @@ from typing import Any, NamedTuple
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.errors import sanitize
 from capgame.i18n import tr
-from capgame.report.html import escape_html, html_document, html_table
-from capgame.report.spreadsheet import csv_line, join_lines
+from capgame.records.submissions.recording import Recording
+from capgame.records.submissions.roster import ClassRuns, NotedRun
+from capgame.render.report.html import escape_html, html_document, html_table
+from capgame.render.report.spreadsheet import csv_line, join_lines
 from capgame.runtime.file_kinds import RANKING_GENERATOR
 from capgame.runtime.named_files import write_text
-from capgame.submissions.recording import Recording
-from capgame.submissions.roster import ClassRuns, NotedRun
 
 CLASS_COLUMNS = ("address", "runs")  # follow those of the layout
 

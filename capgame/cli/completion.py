@@ -102,7 +102,7 @@ def _strategy_names(options: argparse.Namespace) -> Iterable[str]:
 
 
 def _backend_names(_: argparse.Namespace) -> Iterable[str]:
-    from capgame.real import BACKENDS, SIMULATOR
+    from capgame.game.real import BACKENDS, SIMULATOR
 
     return SIMULATOR, *BACKENDS
 
@@ -114,13 +114,13 @@ def _model_names(_: argparse.Namespace) -> Iterable[str]:
 
 
 def _fault_names(_: argparse.Namespace) -> Iterable[str]:
-    from capgame.nemesis.kinds import FAULTS
+    from capgame.sim.nemesis.kinds import FAULTS
 
     return FAULTS
 
 
 def _move_names(_: argparse.Namespace) -> Iterable[str]:
-    from capgame.moves import VERBS
+    from capgame.sim.moves import VERBS
 
     return VERBS
 

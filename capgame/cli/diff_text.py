@@ -11,10 +11,10 @@ from capgame.errors import sanitize, shorten
 from capgame.game.results.schema import RunResult
 from capgame.i18n import about_another_player, punctuate, tr, using_level_words
 from capgame.levels.level import Level
-from capgame.moves.parser import parse_timed_move
 from capgame.records.share_text import format_outcome
+from capgame.render.report.result_text import PAGE_WIDTH, contract_name, contract_state, join_paragraphs, wrap_text
 from capgame.render.text import hanging_indent, pad, wrap_document
-from capgame.report.result_text import PAGE_WIDTH, contract_name, contract_state, join_paragraphs, wrap_text
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.values.units import SECOND_US, format_clock, format_tenths
 from capgame.views.account.items import describe_omitted, leading_items
 from capgame.views.debrief.diff import DiffSide, RunDiff, diff_results

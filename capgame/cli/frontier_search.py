@@ -8,6 +8,26 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
+from capgame.analyses.reruns.outcome import TrialOutcome
+from capgame.authoring.search.advice import Advice, advise
+from capgame.authoring.search.by_cause import keys_by_cause
+from capgame.authoring.search.diagnosis import diagnose_faultless_losses
+from capgame.authoring.search.frontier import (
+    DEFAULT_SEEDS,
+    RUNS_MAX,
+    FoundPlay,
+    SearchedPlay,
+    SearchResult,
+    best_play_keys,
+    default_runs,
+    expected_runs,
+    proposed_keys,
+    search_frontier,
+)
+from capgame.authoring.search.messages import describe_best
+from capgame.authoring.search.saved_runs import open_saved_runs
+from capgame.authoring.search.targets import SearchObstacle, Targets
+from capgame.authoring.search.writing import require_editable, with_play
 from capgame.cli import arguments
 from capgame.cli.frontier_text import (
     format_faultless_losses,
@@ -26,32 +46,12 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import STDIN
 from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.level import Level
-from capgame.report.frontier_chart import searched_frontier_svg
-from capgame.reruns.outcome import TrialOutcome
+from capgame.render.report.frontier_chart import searched_frontier_svg
 from capgame.runtime import shell
 from capgame.runtime.files import unused_path, write_document
 from capgame.runtime.named_files import write_text
 from capgame.runtime.pools.base import Pool
 from capgame.runtime.user_files import load_arguments
-from capgame.search.advice import Advice, advise
-from capgame.search.by_cause import keys_by_cause
-from capgame.search.diagnosis import diagnose_faultless_losses
-from capgame.search.frontier import (
-    DEFAULT_SEEDS,
-    RUNS_MAX,
-    FoundPlay,
-    SearchedPlay,
-    SearchResult,
-    best_play_keys,
-    default_runs,
-    expected_runs,
-    proposed_keys,
-    search_frontier,
-)
-from capgame.search.messages import describe_best
-from capgame.search.saved_runs import open_saved_runs
-from capgame.search.targets import SearchObstacle, Targets
-from capgame.search.writing import require_editable, with_play
 
 FORMAT = "capgame-frontier-search-1"
 SEEDS_MAX = 100

@@ -6,16 +6,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from statistics import median_low
 from typing import Any
 
-from capgame.cli.output import TABLE_WIDTH, column_headings, print_table
-from capgame.i18n import in_level_words, join_names, join_sentences, tr
-from capgame.levels.level import Level
-from capgame.levels.yaml.writer import format_block, format_flow
-from capgame.lint.promises import Promises
-from capgame.render.text import hanging_indent, text_width, to_printable, wrap_document
-from capgame.search.advice import Advice
-from capgame.search.diagnosis import Diagnosis
-from capgame.search.frontier import FoundPlay, SearchResult
-from capgame.search.messages import (
+from capgame.authoring.lint.promises import Promises
+from capgame.authoring.search.advice import Advice
+from capgame.authoring.search.diagnosis import Diagnosis
+from capgame.authoring.search.frontier import FoundPlay, SearchResult
+from capgame.authoring.search.messages import (
     describe_cheap_stars,
     describe_findings,
     describe_play,
@@ -23,8 +18,13 @@ from capgame.search.messages import (
     describe_verdict,
     describe_weak_promises,
 )
-from capgame.search.standings import Standing, best_standings, idle_standing
-from capgame.search.targets import Targets
+from capgame.authoring.search.standings import Standing, best_standings, idle_standing
+from capgame.authoring.search.targets import Targets
+from capgame.cli.output import TABLE_WIDTH, column_headings, print_table
+from capgame.i18n import in_level_words, join_names, join_sentences, tr
+from capgame.levels.level import Level
+from capgame.levels.yaml.writer import format_block, format_flow
+from capgame.render.text import hanging_indent, text_width, to_printable, wrap_document
 from capgame.values.units import format_fraction
 from capgame.views.wording.anomalies import anomaly_name
 

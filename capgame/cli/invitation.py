@@ -8,10 +8,10 @@ from collections.abc import Sequence
 from capgame.cli.recordings import STDIN
 from capgame.i18n import tr
 from capgame.records.share_code import clean_code
+from capgame.records.submissions.recording import Recording
 from capgame.render.text import pad, text_width, to_printable
 from capgame.runtime import shell
 from capgame.runtime.user_files import load_arguments
-from capgame.submissions.recording import Recording
 from capgame.views.rival import describe_target
 
 

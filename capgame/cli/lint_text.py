@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from capgame.authoring.lint.findings import SCHEMA_RULE, LintFinding
+from capgame.authoring.lint.positions import locate_finding
+from capgame.authoring.lint.report import LintReport, PackReport, build_pack_report
 from capgame.cli.wrapping import CONTINUATION, PAGE_WIDTH, wrap_message
 from capgame.errors import sanitize, with_advice
 from capgame.i18n import punctuate, tr
-from capgame.lint.findings import SCHEMA_RULE, LintFinding
-from capgame.lint.positions import locate_finding
-from capgame.lint.report import LintReport, PackReport, build_pack_report
 from capgame.render.text import hanging_indent, pad, to_printable
 from capgame.runtime import shell
 from capgame.runtime.user_files import load_arguments

@@ -15,15 +15,15 @@ from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.cli.run_options import check_history_option, resolve_run_request
 from capgame.errors import Undecided, sanitize
 from capgame.game.headless import HeadlessRun
+from capgame.game.real.headless import RealRun
 from capgame.game.rerun import rerun_command
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr
 from capgame.levels.validation.claims import claim_warnings
-from capgame.real.headless import RealRun
+from capgame.render.report.result_text import PAGE_WIDTH
+from capgame.render.report.summary import DebriefSummary
+from capgame.render.report.text import report_without_command
 from capgame.render.text import wrap_document
-from capgame.report.result_text import PAGE_WIDTH
-from capgame.report.summary import DebriefSummary
-from capgame.report.text import report_without_command
 
 SIMULATOR_OPTIONS = ("policy", "until", "save", "trace")
 

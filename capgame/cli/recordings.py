@@ -13,19 +13,22 @@ from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.errors import BadInput, CapgameError, Problem, shorten
 from capgame.game.headless import no_hook
+from capgame.game.puzzles.defence import original_puzzle
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
-from capgame.puzzles.defence import original_puzzle
 from capgame.records.allowance import FILE_BYTES_MAX
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
 from capgame.records.share_code import WEEK_CODE_FORMAT, clean_code, code_format, contains_code
-from capgame.records.verification import VerifiedRun, verify
-from capgame.runtime import path_checks
-from capgame.runtime.named_files import read_bytes
-from capgame.submissions.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, is_handed_in, merge_copies, without_suffix
-from capgame.submissions.decoding import Decoder
-from capgame.submissions.extraction import (
+from capgame.records.submissions.copies import (
+    SUBMISSION_SUFFIXES,
+    TEXT_SUFFIXES,
+    is_handed_in,
+    merge_copies,
+    without_suffix,
+)
+from capgame.records.submissions.decoding import Decoder
+from capgame.records.submissions.extraction import (
     FALLBACK_ENCODING,
     Submission,
     Unreadable,
@@ -33,7 +36,10 @@ from capgame.submissions.extraction import (
     failed_submission,
     read_submissions,
 )
-from capgame.submissions.recording import NothingSubmitted, Recording
+from capgame.records.submissions.recording import NothingSubmitted, Recording
+from capgame.records.verification import VerifiedRun, verify
+from capgame.runtime import path_checks
+from capgame.runtime.named_files import read_bytes
 
 CODE_SHOWN = 30  # characters; the end of a code is its checksum, which tells it from others
 STDIN = "-"

@@ -22,6 +22,7 @@ from capgame.errors import BadInput, Problem
 from capgame.game.config import capped_knobs
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.real import SIMULATOR, choose_offer
 from capgame.game.rerun import arguments_with_faults
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import STDIN, find_level
@@ -32,9 +33,8 @@ from capgame.levels.paging import page_times
 from capgame.levels.sections.plays import Play
 from capgame.levels.validation.claims import check_claims
 from capgame.levels.validation.unused_keys import names_leader
-from capgame.moves.parser import parse_move_script, parse_timed_move, split_script, split_time
-from capgame.real import SIMULATOR, choose_offer
 from capgame.runtime.named_files import read_text
+from capgame.sim.moves.parser import parse_move_script, parse_timed_move, split_script, split_time
 from capgame.values.page_instants import resolve_page_instant, starts_with_page_instant
 from capgame.values.seed import seed_from_name
 
@@ -200,7 +200,7 @@ def make_pool(
     `default_jobs` applies without `--jobs` (None means one per core), and `max_jobs` is how many can be kept busy. A
     single job runs in this process unless `isolated` is set. `scripts` is user code that the tasks carry.
     """
-    from capgame.reruns.forking import can_fork
+    from capgame.analyses.reruns.forking import can_fork
     from capgame.runtime.pools.base import InlinePool
     from capgame.runtime.pools.processes import ProcessPool
 

@@ -19,12 +19,12 @@ from capgame.cli.run_options import allow_partial_results, make_pool
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, sanitize
 from capgame.i18n import punctuate, tr
 from capgame.records.replay_file import Replay
+from capgame.records.submissions.recording import Recording, assign_unique_names
+from capgame.records.submissions.roster import NotedRun, Roster
+from capgame.render.report.spreadsheet import csv_line
 from capgame.render.text import hanging_indent
-from capgame.report.spreadsheet import csv_line
 from capgame.runtime.named_files import write_text
 from capgame.runtime.pools.base import submit_in_order
-from capgame.submissions.recording import Recording, assign_unique_names
-from capgame.submissions.roster import NotedRun, Roster
 from capgame.week import ReplayedWeek, WeekRecord, day_name
 
 RANKING_COLUMNS = ("rank", "who", "score", "outcome", "week", "nights", "note", "source")

@@ -12,9 +12,9 @@ from typing import NamedTuple
 from capgame.checkers.messages import timed_text
 from capgame.game.service import Service
 from capgame.i18n import current_language
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.partitions.resolution import DirectedLink
-from capgame.nemesis.runner import ActiveFault, Nemesis
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.partitions.resolution import DirectedLink
+from capgame.sim.nemesis.runner import ActiveFault, Nemesis
 
 
 class Attribution(NamedTuple):

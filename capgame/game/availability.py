@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.bounds import AvailabilityBounds, OfferedOperation, compute_bounds
 from capgame.game.scoring.reachability import NetworkSegment
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 
 
 def availability_bounds(

@@ -12,11 +12,11 @@ from functools import lru_cache
 
 from capgame.game.session import Session
 from capgame.levels.forecast import forecast_at
-from capgame.nemesis.descriptions import fault_label, fault_labels
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.partitions.parser import NAME_PATTERN
-from capgame.nemesis.partitions.topology import RESERVED_NAMES
-from capgame.nemesis.runner import ActiveFault
+from capgame.sim.nemesis.descriptions import fault_label, fault_labels
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.partitions.parser import NAME_PATTERN
+from capgame.sim.nemesis.partitions.topology import RESERVED_NAMES
+from capgame.sim.nemesis.runner import ActiveFault
 
 SAME_START_TOLERANCE_US = 5_000_000  # faults that begin closer together than this look alike on the timeline
 

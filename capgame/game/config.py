@@ -17,18 +17,18 @@ from capgame.levels.level import Level, Product
 from capgame.levels.nights import draw_night
 from capgame.levels.placement import HEAD, PLACE, Placement, declared_knobs
 from capgame.levels.sections.offers import Offer
-from capgame.nemesis.partitions.topology import Topology
 from capgame.sim.capacity import Capacity, service_time_us
 from capgame.sim.clients import ClientBehavior
 from capgame.sim.geography import Geography
+from capgame.sim.nemesis.partitions.topology import Topology
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.base import Workload, WorkloadConfig
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob, KnobValue, find_capped_counts, parse_knob
 from capgame.strategies.strategy import Strategy
 from capgame.values.seed import canonical_seed
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import WHOLE_PPM
-from capgame.workloads import WORKLOADS
-from capgame.workloads.base import Workload, WorkloadConfig
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,8 +9,8 @@ from bisect import insort
 from dataclasses import dataclass, field, replace
 
 from capgame.checkers.anomaly import Anomaly
-from capgame.moves import Move
-from capgame.nemesis.runner import ActiveFault
+from capgame.sim.moves import Move
+from capgame.sim.nemesis.runner import ActiveFault
 
 MAX_EVENTS = 200
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.levels.expectations import ClaimFailed, ClaimVerdict, Expectation
 from capgame.values.units import WHOLE_PPM

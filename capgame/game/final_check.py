@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.checkers.final_state import FinalValues
+from capgame.checkers.history.operation import Operation
 from capgame.errors import SimulationError
 from capgame.game.ledger.discards import find_unreplaced
 from capgame.game.ledger.earlier import EarlierHarms
 from capgame.game.ledger.records import Copies, build_records
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.stored_answers import StoredAnswers
-from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
 from capgame.values.sequential import State

@@ -16,8 +16,8 @@ from dataclasses import dataclass, field, replace
 from capgame.game.operator.console import Operator
 from capgame.game.scoring.budgets import Tally
 from capgame.game.service import Service
-from capgame.moves import MoveKind
-from capgame.nemesis.runner import ActiveFault, Nemesis
+from capgame.sim.moves import MoveKind
+from capgame.sim.nemesis.runner import ActiveFault, Nemesis
 
 TALLY_DELAY_US = 5_000_000
 PROBE_VISIBILITY_US = 5_000_000  # how long a probed node stays visible

@@ -23,11 +23,11 @@ from collections.abc import Collection, Mapping, Set
 from typing import TYPE_CHECKING
 
 from capgame.game.replica_reports import ReplicaProbe
-from capgame.nemesis.kinds import WIPE
+from capgame.sim.nemesis.kinds import WIPE
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
-    from capgame.workloads.copies.reader import UpdatesByKey
+    from capgame.sim.workloads.copies.reader import UpdatesByKey
 
 HeldUpdates = Mapping[str, Set[int] | None]  # operation ids by node; None if unknown, for lack of a report
 

@@ -15,6 +15,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import NO_SPLIT_BRAIN
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import Operation
 from capgame.game.ledger.counted_sums import note_misbookings
 from capgame.game.ledger.discards import find_half_discarded
 from capgame.game.ledger.earlier import EarlierHarms, Surplus
@@ -26,8 +27,7 @@ from capgame.game.ledger.sides import find_sides
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.replica_snapshots import ReplicaSnapshots
 from capgame.game.scoring.prices import price_of
-from capgame.history.operation import Operation
-from capgame.nemesis.kinds import WIPE
+from capgame.sim.nemesis.kinds import WIPE
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import TRANSFER
 

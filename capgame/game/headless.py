@@ -18,9 +18,9 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
 from capgame.levels.sections.plays import Play
-from capgame.moves import Move
-from capgame.moves.parser import parse_timed_move
 from capgame.runtime import gc
+from capgame.sim.moves import Move
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.sim.stepped import run_headless
 from capgame.values.page_instants import resolve_page_instant
 from capgame.values.units import format_duration

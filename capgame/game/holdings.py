@@ -14,12 +14,12 @@ from operator import and_
 from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.checkers.events import took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.game.replica_reports import ReplicaProbe
-from capgame.history.operation import Operation
 from capgame.sim.evidence import Evidence
+from capgame.sim.workloads.copies.index import UpdateIndex, create_index
+from capgame.sim.workloads.copies.reader import NO_GAPS, Gaps
 from capgame.values.sequential import State
-from capgame.workloads.copies.index import UpdateIndex, create_index
-from capgame.workloads.copies.reader import NO_GAPS, Gaps
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState

@@ -12,11 +12,11 @@ from functools import partial
 
 from capgame.game.message_selection import MessageSelector
 from capgame.game.service import Service
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.message_target import parse_message_target
-from capgame.nemesis.runner import ActiveFault, Nemesis
 from capgame.sim.causality import MessageTracer, SentMessage, trace_messages
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.message_target import parse_message_target
+from capgame.sim.nemesis.runner import ActiveFault, Nemesis
 from capgame.sim.network import Endpoint, Envelope, Link, MessageSink
 
 

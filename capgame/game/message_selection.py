@@ -16,8 +16,8 @@ from capgame.game.inspection import message_kind
 from capgame.game.request_path import RequestPath
 from capgame.game.service import Service
 from capgame.levels.level import Level
-from capgame.nemesis.message_target import CLIENT, MessageTarget
 from capgame.sim.causality import SentMessage
+from capgame.sim.nemesis.message_target import CLIENT, MessageTarget
 from capgame.sim.requests import CLIENT_PREFIX, Ping
 from capgame.sim.stream import StreamAck
 from capgame.strategies.progress import ELECTION_KINDS, MessageKind

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.i18n import tr
-from capgame.moves import Move, MoveKind
+from capgame.sim.moves import Move, MoveKind
 from capgame.values.units import SECOND_US
 
 if TYPE_CHECKING:

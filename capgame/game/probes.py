@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from capgame.i18n import capitalize, tr, tr_term
 from capgame.levels.nights import may_have_fault
-from capgame.nemesis.diagnostics import clients_can_reach, describe_clock_error, diagnose_links
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.runner import ActiveFault
 from capgame.sim.machine import Machine
+from capgame.sim.nemesis.diagnostics import clients_can_reach, describe_clock_error, diagnose_links
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.strategies.resource import ProtectedResource
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.sequential import LockState

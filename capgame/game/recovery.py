@@ -11,8 +11,8 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.scoring.budgets import lookup_amount
 from capgame.game.scoring.judge import Charge, Judge
 from capgame.game.session import Session
-from capgame.moves import MoveKind
-from capgame.moves.verbs import VERBS
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.verbs import VERBS
 from capgame.values.sequential import RESERVE
 
 REPLAY_POLICY = "replay"

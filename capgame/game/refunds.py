@@ -15,12 +15,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.game.service import Service
-from capgame.history.operation import Operation
 from capgame.sim.clients import RequestClients
+from capgame.sim.workloads.copies.reader import Limit
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import CANCEL
-from capgame.workloads.copies.reader import Limit
 
 
 class RefundableSale(NamedTuple):

@@ -14,9 +14,9 @@ from capgame.game.ledger.records import ClusterRecords, Copies, Reports, build_r
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
 from capgame.sim.auditor import as_final_value
+from capgame.sim.workloads.copies import UpdateReport
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import State
-from capgame.workloads.copies import UpdateReport
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState

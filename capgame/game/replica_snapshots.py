@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.game.ledger.records import ClusterRecords, Copies, build_records
 from capgame.game.replica_reports import ReplicaProbe
+from capgame.sim.workloads.copies import UpdateReport
 from capgame.values.sequential import State
-from capgame.workloads.copies import UpdateReport
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState

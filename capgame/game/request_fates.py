@@ -6,12 +6,12 @@ minority, a hint, a stopped disk, or a strategy that doesn't show all of its dat
 
 from __future__ import annotations
 
+from capgame.checkers.history.operation import INFO
 from capgame.game.replica_reports import ReplicaProbe, may_hold_more
 from capgame.game.requests import Fate, SentRequest
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.game.update_holders import Holding, find_holdings
-from capgame.history.operation import INFO
 from capgame.values.units import SECOND_US
 
 DRAIN_US = 2 * SECOND_US  # without a fault, for what was held up or is retransmitted to arrive

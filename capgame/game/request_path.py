@@ -15,14 +15,15 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from capgame.checkers.history.operation import FAIL, OK, Operation
 from capgame.checkers.registers.durability import stored_value
 from capgame.game.inspection import message_kind
-from capgame.history.operation import FAIL, OK, Operation
 from capgame.sim.auditor import AUDITOR_ENDPOINT
 from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.requests import CLIENT_PREFIX, Ok, Read, Write
 from capgame.sim.stream import StreamAck
+from capgame.sim.workloads.copies import reader_for
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import MessageKind
 from capgame.strategies.strategy import Strategy
@@ -30,7 +31,6 @@ from capgame.values.rejection import Rejection
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 from capgame.values.wire import wire_name
-from capgame.workloads.copies import reader_for
 
 REPAIR_WINDOW_US = 5 * SECOND_US  # a read's repair follows its last reply, or the timeout of a lost one
 REPAIR_KINDS = MessageKind.REPAIR, MessageKind.READ_REPAIR

@@ -18,21 +18,21 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.history.operation import Operation
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
 from capgame.game.request_path import RequestHop, RequestPath
 from capgame.game.scoring.budgets import lookup_amount, parse_amounts
 from capgame.game.scoring.judge import Judge
-from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.sections.requests import ManualRequest
-from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.nemesis.faults import Fault
 from capgame.sim.causality import MessageTracer, SentMessage, trace_messages
 from capgame.sim.clients import ManualClient, RequestClients
 from capgame.sim.cluster import Cluster
 from capgame.sim.group import ClientGroup
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
+from capgame.sim.nemesis.faults import Fault
 from capgame.sim.timeline import RANK_ARRIVAL
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import CAS

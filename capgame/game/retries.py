@@ -17,11 +17,11 @@ from typing import Protocol
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import had_no_effect
+from capgame.checkers.history.operation import FAIL, INFO, OK, Operation
 from capgame.checkers.online import replay_anomalies
 from capgame.checkers.registers.cas import CasRegisterChecker
 from capgame.checkers.verdict import Verdict
 from capgame.game.service import Service
-from capgame.history.operation import FAIL, INFO, OK, Operation
 from capgame.values.sequential import READ, READ_OPERATIONS, TRANSFER, WITHDRAW, WRITE
 
 

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from capgame.game.session import Session
-from capgame.moves import Move
+from capgame.sim.moves import Move
 
 SessionHook = Callable[[Session], None]
 TimedMoves = tuple[tuple[int, Move], ...]  # (submission time, move), including refused moves

@@ -34,16 +34,18 @@ from capgame.game.scoring.meters import GROUP_WINDOW_US, Meters
 from capgame.i18n import punctuate
 from capgame.levels.level import checks_split_brain
 from capgame.levels.sections.cluster import RateStep
-from capgame.nemesis.runner import ActiveFault
 from capgame.sim.auditor import FinalValues
 from capgame.sim.clients import RequestClients
 from capgame.sim.cluster import Cluster, client_endpoint
 from capgame.sim.group import Arrival, IdCounters
 from capgame.sim.machine import Machine
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.sim.network import MessageInFlight
 from capgame.sim.node import Node
 from capgame.sim.timeline import Timeline
 from capgame.sim.workers import LockWorkers
+from capgame.sim.workloads.arrivals import draw_arrivals
+from capgame.sim.workloads.lock import LockWorkload
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.locks import TTL
 from capgame.strategies.resource import ProtectedResource
@@ -51,8 +53,6 @@ from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import CAS
 from capgame.values.units import WHOLE_PPM
-from capgame.workloads.arrivals import draw_arrivals
-from capgame.workloads.lock import LockWorkload
 
 if TYPE_CHECKING:
     from capgame.game.holdings import HoldingsTracker

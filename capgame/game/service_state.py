@@ -11,9 +11,9 @@ from capgame.sim.auditor import FinalValues
 from capgame.sim.cluster import Cluster
 from capgame.sim.timeline import Timeline
 from capgame.sim.workers import LockWorkers
+from capgame.sim.workloads.base import Workload
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.strategy import NodeStatus
-from capgame.workloads.base import Workload
 
 
 class ServiceState(Protocol):

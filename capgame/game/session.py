@@ -52,14 +52,14 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.paging import PageCall, page_calls
 from capgame.levels.sections.requests import ManualRequest, RequestValue
-from capgame.moves import LegalMoves, Move, MoveKind
-from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.moves.parser import parse_immediate_move
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.partitions.topology import HOLDER
-from capgame.nemesis.runner import ActiveFault, FaultTransition, Nemesis
 from capgame.sim.clients import RequestClients
 from capgame.sim.cluster import Cluster
+from capgame.sim.moves import LegalMoves, Move, MoveKind
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
+from capgame.sim.moves.parser import parse_immediate_move
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.partitions.topology import HOLDER
+from capgame.sim.nemesis.runner import ActiveFault, FaultTransition, Nemesis
 from capgame.sim.stepped import SteppedTimeline
 from capgame.sim.timeline import Timeline
 from capgame.sim.trace import Trace

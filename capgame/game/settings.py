@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from capgame.game.config import RunConfig, build_geography, build_workload
-from capgame.moves import MoveKind
-from capgame.moves.verbs import MoveArgument
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.verbs import MoveArgument
 from capgame.strategies.knob import Count, Knob, Shares
 
 STEP_COUNT = 20  # into how many steps a stock or a percentage is divided

@@ -34,10 +34,10 @@ from dataclasses import dataclass
 from capgame.game.known_answers import KnownAnswers, can_skip_reads
 from capgame.game.serial_reads import SerialReader
 from capgame.game.service import Service
-from capgame.moves import Move, MoveKind
-from capgame.nemesis.runner import Nemesis
 from capgame.sim.auditor import Auditor
 from capgame.sim.machine import Machine
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.nemesis.runner import Nemesis
 from capgame.sim.timeline import Timeline
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import SECOND_US

@@ -10,11 +10,11 @@ from enum import Enum, auto
 from typing import TYPE_CHECKING
 
 from capgame.checkers.events import NEVER, had_no_effect
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.replica_reports import ReplicaProbe
-from capgame.history.operation import OK, Operation
+from capgame.sim.workloads.copies.index import UpdateIndex
+from capgame.sim.workloads.copies.reader import NO_GAPS
 from capgame.values.sequential import State
-from capgame.workloads.copies.index import UpdateIndex
-from capgame.workloads.copies.reader import NO_GAPS
 
 if TYPE_CHECKING:
     from capgame.game.service import Service

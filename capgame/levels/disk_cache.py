@@ -29,7 +29,7 @@ from capgame.levels.level import Level
 from capgame.runtime import cache as cache_files
 
 _PACKAGE_ROOT = Path(__file__).parents[1]
-PARSER_PACKAGES = ("checkers", "levels", "moves", "nemesis", "sim", "strategies", "values", "workloads")
+PARSER_PACKAGES = ("checkers", "levels", "sim", "strategies", "values")
 
 
 def read_cached_level(data: bytes, name: str) -> Level | None:

@@ -30,7 +30,7 @@ from typing import Protocol
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
 from capgame.levels.schema.vocabulary import ANOMALY_NAMES, CONTRACT_NAMES
-from capgame.nemesis.partitions.parser import LETTER_PATTERN
+from capgame.sim.nemesis.partitions.parser import LETTER_PATTERN
 from capgame.values.page_instants import resolve_page_instant
 from capgame.values.seed import canonical_seed
 from capgame.values.units import WHOLE_PPM, parse_duration, parse_instant, parse_share

@@ -16,9 +16,9 @@ from capgame.levels.campaign import levels_leading_to
 from capgame.levels.level import Level
 from capgame.levels.placement import declared_knobs
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves import VERBS
+from capgame.sim.moves import VERBS
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
-from capgame.workloads import WORKLOADS
 
 BASIC_WORKLOADS = "register", "config"  # plain key-value workloads need no introduction
 

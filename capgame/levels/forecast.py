@@ -17,10 +17,10 @@ from capgame.levels.nights import as_written, draw_night, with_all_causes
 from capgame.levels.paging import page_times
 from capgame.levels.sections.cluster import RateStep
 from capgame.levels.sections.forecast import Announcement, CrowdStep, Precision
-from capgame.nemesis.faults import Fault, start_ranges
-from capgame.nemesis.targets import hits_nothing
-from capgame.nemesis.variation import FaultVariation, TimeRange
 from capgame.runtime.identity_cache import cached_by_identity
+from capgame.sim.nemesis.faults import Fault, start_ranges
+from capgame.sim.nemesis.targets import hits_nothing
+from capgame.sim.nemesis.variation import FaultVariation, TimeRange
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US
 
 BEFORE_SHIFT = -1  # the time of the choice page

@@ -11,14 +11,14 @@ from collections.abc import Iterator
 from capgame.levels.level import Hazards, Level
 from capgame.levels.nights import with_all_causes
 from capgame.levels.sections.offers import Offer
-from capgame.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.base import WorkloadConfig
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.user_strategies import is_users_class
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import SequentialSpec
-from capgame.workloads import WORKLOADS
-from capgame.workloads.base import WorkloadConfig
 
 LOSSY_CLAIMS = ("", "convergent", "no-lost-adds")  # the values of `Strategy.claim` that allow an update to be lost
 # These may void a claim, but lose nothing. Each setting that `tune` can reach is examined by itself.

@@ -19,9 +19,9 @@ from capgame.levels.nights import freeze_night
 from capgame.levels.sections.cluster import RateStep
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.levels.told import player_knowledge
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.targets import hits_nothing
-from capgame.nemesis.variation import TimeRange
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.targets import hits_nothing
+from capgame.sim.nemesis.variation import TimeRange
 
 
 @dataclass(frozen=True, slots=True)

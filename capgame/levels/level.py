@@ -52,8 +52,8 @@ from capgame.levels.sections.rules import (
 from capgame.levels.sections.unit import UNIT_SCHEMA, UnitSpec, expand_units
 from capgame.levels.sections.workload import WORKLOAD_EXAMPLE, WorkloadSpec, read_workload, workload_schema
 from capgame.levels.words import build_level_words
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.targets import hits_nothing
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.targets import hits_nothing
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US, format_duration
 from capgame.values.wire import UNSTORED, wire

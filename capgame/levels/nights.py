@@ -12,8 +12,8 @@ from capgame.levels.level import AllCausesScript, Level
 from capgame.levels.sections.causes import RootCause
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.levels.sections.rules import ScriptedPage
-from capgame.nemesis.faults import draw_faults, draw_start_time, reset_variation
-from capgame.nemesis.variation import StartTime
+from capgame.sim.nemesis.faults import draw_faults, draw_start_time, reset_variation
+from capgame.sim.nemesis.variation import StartTime
 from capgame.sim.rng import RandomStreams, random_below
 from capgame.values.seed import canonical_seed
 

@@ -14,8 +14,8 @@ from dataclasses import dataclass, field
 
 from capgame.levels.level import Level
 from capgame.levels.nights import with_all_causes
-from capgame.nemesis.descriptions import fault_pager_text
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.descriptions import fault_pager_text
+from capgame.sim.nemesis.faults import Fault
 
 PAGE_DELAY_US = 2_000_000
 

@@ -47,7 +47,7 @@ from capgame.levels.yaml.tree import (
     make_sequence,
     scalar_items,
 )
-from capgame.nemesis.kinds import FAULTS, TargetKind
+from capgame.sim.nemesis.kinds import FAULTS, TargetKind
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob, Shares
 

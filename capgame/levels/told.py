@@ -21,9 +21,9 @@ from capgame.levels.forecast import (
 )
 from capgame.levels.level import Level
 from capgame.levels.paging import fault_page_time, page_times
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.variation import FaultVariation, TimeRange
 from capgame.runtime.identity_cache import cached_by_identity
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.variation import FaultVariation, TimeRange
 from capgame.values.units import format_clock
 
 _CLOCK_TIME = re.compile(r"(?<![\d:])\d+:\d\d(?!:?\d)")

@@ -9,8 +9,8 @@ from capgame.i18n import LevelWords, Unit
 from capgame.i18n.nouns import OwnTerm
 from capgame.levels.inflection import article_of, is_name, plural_of, without_determiner
 from capgame.levels.sections.nouns import Nouns
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.sequential import ADD, CANCEL, READ_OPERATIONS, REMOVE, VIEW
-from capgame.workloads import WORKLOADS
 
 # Some messages serve every workload that has one of these operations: counters and carts, or carts and tickets.
 _SHARED_MESSAGES = {ADD: {ADD}, REMOVE: {REMOVE, CANCEL}}

@@ -2,6 +2,14 @@
 
 from __future__ import annotations
 
+from capgame.analyses.reruns.runner import Runner
+from capgame.analyses.reruns.trials import trial_of_play
+from capgame.authoring.lint.promises import PROMISE_NAMES, Promises
+from capgame.authoring.lint.variations import reference_play
+from capgame.authoring.search.by_cause import written_choices
+from capgame.authoring.search.ownership import TargetOwners
+from capgame.authoring.search.targets import SearchObstacle
+from capgame.authoring.search.tuning import Tuner, score_keys
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.rerun import quoted_file_arguments
 from capgame.game.sweep import sweep_seeds
@@ -12,17 +20,9 @@ from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.yaml.writer import InlineMapping
-from capgame.lint.promises import PROMISE_NAMES, Promises
-from capgame.lint.variations import reference_play
-from capgame.moves.parser import parse_timed_move
 from capgame.playground.export import IDLE_PLAY, replace_generated_plays
-from capgame.reruns.runner import Runner
-from capgame.reruns.trials import trial_of_play
 from capgame.runtime.pools.base import InlinePool
-from capgame.search.by_cause import written_choices
-from capgame.search.ownership import TargetOwners
-from capgame.search.targets import SearchObstacle
-from capgame.search.tuning import Tuner, score_keys
+from capgame.sim.moves.parser import parse_timed_move
 
 CALIBRATION_SEEDS = 2
 

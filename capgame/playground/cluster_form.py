@@ -28,13 +28,13 @@ from capgame.levels.validation.cross_checks import sequential_model_of
 from capgame.levels.yaml.reader import read_yaml
 from capgame.levels.yaml.writer import InlineMapping, format_block
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, drop_invalid_plays_and_requests
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.lock import LockWorkload
+from capgame.sim.workloads.tickets import TicketsWorkload
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import NodeName
 from capgame.values.sequential import READ_OPERATIONS, SequentialSpec
 from capgame.values.units import format_duration, format_rate
-from capgame.workloads import WORKLOADS
-from capgame.workloads.lock import LockWorkload
-from capgame.workloads.tickets import TicketsWorkload
 
 REGION_NAMES = ("us", "eu", "asia", "africa", "oceania")
 FORM_DEFAULTS = {

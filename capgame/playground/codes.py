@@ -15,7 +15,6 @@ from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import tr
 from capgame.levels.answers import without_answers
 from capgame.levels.level import Level
-from capgame.moves.parser import parse_immediate_move
 from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.playground.settings import StrategySetting, make_setting
 from capgame.playground.state import PlaygroundState
@@ -29,6 +28,7 @@ from capgame.records.share_code import (
     encode_frame,
 )
 from capgame.records.verification import load_embedded_level
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.strategies import STRATEGIES
 from capgame.values.units import TENTH_US
 

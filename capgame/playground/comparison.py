@@ -15,23 +15,23 @@ from capgame.analyses.cap_labels import run_label
 from capgame.analyses.correctness import CorrectnessUsage
 from capgame.analyses.plays import canonical_choices
 from capgame.analyses.what_if import WhatIf
+from capgame.checkers.history.operation import OK
 from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, run_level
 from capgame.game.results.schema import standing_counts
-from capgame.history.operation import OK
 from capgame.i18n import tr
 from capgame.levels.level import Level, Offer, has_traffic
-from capgame.nemesis.faults import Fault
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.cluster_form import supported_workloads
 from capgame.playground.settings import StrategySetting, make_setting, setting_fields, with_setting
 from capgame.playground.state import PlaygroundState, with_unlimited_moves
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.ending import correctness_usage
-from capgame.workloads import WORKLOADS
 
 # Further rows for a playground without traffic: the usual ways to trade fresh reads for quick ones.
 VARIANTS = (

@@ -17,12 +17,12 @@ from typing import Any
 
 from capgame.errors import BadInput
 from capgame.levels.loader import load_text
-from capgame.moves.parser import parse_immediate_move
 from capgame.playground.cluster_form import STARTING_KNOBS
 from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
 from capgame.records.save_file import SAVE_FILE_NAME
 from capgame.runtime import files
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.strategies import STRATEGIES
 
 DRAFTS_FILE = "playground.json"

@@ -8,6 +8,8 @@ from contextlib import suppress
 from itertools import chain, count
 from typing import Any
 
+from capgame.analyses.reruns.trials import trial_of_play
+from capgame.authoring.lint.promises import PROMISE_NAMES, Promises
 from capgame.errors import BadInput
 from capgame.levels.editing.found_targets import with_targets_marked
 from capgame.levels.editing.rewrite import replace_keys
@@ -19,14 +21,12 @@ from capgame.levels.schema.value_types import SLUG_MAX
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.reader import read_yaml
 from capgame.levels.yaml.writer import InlineMapping
-from capgame.lint.promises import PROMISE_NAMES, Promises
-from capgame.moves import VERBS, Move
-from capgame.moves.parser import parse_timed_move
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
 from capgame.playground.cluster_form import PLACEHOLDER_PROMISES
 from capgame.playground.settings import StrategySetting, make_setting, with_setting
 from capgame.playground.state import PlaygroundState
-from capgame.reruns.trials import trial_of_play
+from capgame.sim.moves import VERBS, Move
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.strategies import STRATEGIES
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US, TENTH_US

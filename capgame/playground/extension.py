@@ -15,9 +15,9 @@ from capgame.levels.editing.draft import LevelDraft
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.nights import varies_by_night
 from capgame.levels.sections.requests import ManualRequest
-from capgame.nemesis.faults import Fault
 from capgame.playground.quick_faults import EndFaults, StartFault
 from capgame.playground.step_edits import NewStep, duration_for
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.units import format_duration
 from capgame.views.experiment.steps import list_steps
 

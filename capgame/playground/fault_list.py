@@ -12,8 +12,8 @@ from capgame.levels.sections.plays import Play
 from capgame.levels.sections.rules import ScriptedPage
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.writer import InlineMapping
-from capgame.nemesis.faults import Fault
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, drop_invalid_plays_and_requests
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.units import format_duration
 
 RawKeys = Mapping[str, Any]  # a mapping as written in the file: {"at": "12s", "for": "10s", "crash": "n1"}

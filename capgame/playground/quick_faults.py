@@ -6,13 +6,13 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass
 
 from capgame.i18n import join_names, tr
-from capgame.nemesis.descriptions import fault_label
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.partitions.topology import Topology
-from capgame.nemesis.runner import ActiveFault
 from capgame.playground.fault_list import add_fault, raw_faults, replace_fault
 from capgame.playground.state import PlaygroundState
+from capgame.sim.nemesis.descriptions import fault_label
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.partitions.topology import Topology
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.units import format_duration
 
 

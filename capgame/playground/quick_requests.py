@@ -8,9 +8,9 @@ from capgame.game.requests import RESIDENT_NAMES
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.sections.requests import ManualRequest, RequestValue
+from capgame.sim.workloads.base import ArgumentKind
 from capgame.views.wording.operation_labels import operation_verb
 from capgame.views.wording.values import followed_key
-from capgame.workloads.base import ArgumentKind
 
 SESSION_MODELS = "sessions", "causal", "sequential"  # they judge each client by what it has seen
 

@@ -12,13 +12,13 @@ from capgame.i18n import join_names, punctuate, region_name, tr
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.nemesis.faults import Fault
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, drop_invalid_plays_and_requests
 from capgame.playground.fault_list import remove_fault
 from capgame.playground.message_edits import follow_causes
 from capgame.playground.shape import Shape
 from capgame.playground.shape_keys import ShapeKeys, keys_for_shape, missing_names
 from capgame.playground.state import PlaygroundState
+from capgame.sim.nemesis.faults import Fault
 from capgame.views.experiment.steps import Step, list_steps
 
 LISTED_MAX = 12  # a longer list would push the map off a small screen

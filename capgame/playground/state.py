@@ -14,10 +14,10 @@ from capgame.levels.level import Hazards, Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.sections.display import DisplaySpec, ScreenDetail
 from capgame.levels.sections.rules import MoveRules
-from capgame.moves import VERBS, Move
-from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.playground.free_play import is_free_play
 from capgame.playground.settings import StrategySetting
+from capgame.sim.moves import VERBS, Move
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from capgame.analyses.reruns.rerun import Rerun
 from capgame.game.request_path import RequestHop, hop_end, message_epoch
 from capgame.playground.state import PlaygroundState
-from capgame.reruns.rerun import Rerun
 from capgame.values.wire import wire_name
 from capgame.views.experiment.activity import Activity, ShownMessage
 

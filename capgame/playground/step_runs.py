@@ -5,16 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
+from capgame.analyses.reruns.rerun import Rerun
+from capgame.checkers.history.operation import OK
 from capgame.game.config import configure_run
 from capgame.game.headless import build_move_script
 from capgame.game.request_fates import find_fate
 from capgame.game.requests import RequestReport
 from capgame.game.session import Session
-from capgame.history.operation import OK
 from capgame.levels.level import Level
 from capgame.playground.comparison import Candidate, NotMeasured, run_candidate
 from capgame.playground.step_table import StepReports, list_columns
-from capgame.reruns.rerun import Rerun
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 from capgame.views.experiment.steps import list_steps

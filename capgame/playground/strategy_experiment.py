@@ -12,13 +12,13 @@ from capgame.levels.level import Level
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form, node_names
 from capgame.playground.pacing import AFTER_FAULT_US, AFTER_REPAIR_US, AFTER_REQUEST_US, FIRST_STEP_US
 from capgame.playground.state import PlaygroundState
+from capgame.sim.workloads.base import ArgumentKind, Workload
 from capgame.strategies.knob import NodeName, Shares
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_duration
 from capgame.views.briefing.cards import strategy_card
 from capgame.views.experiment.builder import list_buttons
 from capgame.views.wording.values import DEFAULT_KEY
-from capgame.workloads.base import ArgumentKind, Workload
 
 _STAND_INS = 2  # nodes beyond a key's replicas, so that a sloppy quorum has somewhere to go
 

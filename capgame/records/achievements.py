@@ -16,8 +16,8 @@ from capgame.i18n import catalogue, tr
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import par_moves, winning_offers
-from capgame.moves import MoveKind
 from capgame.records.save_entries import ALL_STARS, RecentRun
+from capgame.sim.moves import MoveKind
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import FailureMode
 from capgame.values.units import SECOND_US

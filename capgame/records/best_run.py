@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.game.script import TimedMoves
-from capgame.moves import parse_move
+from capgame.sim.moves import parse_move
 
 
 class ScoreSample(NamedTuple):

@@ -24,9 +24,9 @@ from capgame.game.headless import plan_knob_values
 from capgame.game.results.schema import MoveResult, RunResult
 from capgame.levels.level import Level
 from capgame.levels.yaml.tree import FILE_BYTES_MAX as LEVEL_BYTES_MAX
-from capgame.moves.parser import parse_timed_move
 from capgame.records.allowance import Allowance
 from capgame.records.replay_file import MOVES_MAX, Replay, check_replay_value
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.values.units import format_duration
 
 OUTCOMES = ("won", "lost", "pending")
@@ -67,7 +67,7 @@ def write_body(result: RunResult, level: Level, went_back: bool | None = None) -
 
 def _embedded_level_text(level: Level) -> str:
     if level.is_attack:
-        from capgame.puzzles.defence import to_short_form
+        from capgame.game.puzzles.defence import to_short_form
 
         return to_short_form(level)
     return "" if level.shipped else level.source

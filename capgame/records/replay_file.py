@@ -33,7 +33,7 @@ from capgame.game.results.schema import RULES_VERSION, RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.levels.schema.vocabulary import ANOMALY_NAMES, CONTRACT_NAMES
-from capgame.moves.parser import parse_timed_move
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.values.seed import canonical_seed
 from capgame.values.units import format_duration, parse_instant
 

@@ -92,7 +92,7 @@ def _best_known_lines(score: int, known: int | None) -> list[str]:
 
 
 def _format_attack_challenge(attacked: Level) -> str:
-    from capgame.puzzles.defence import attack_price
+    from capgame.game.puzzles.defence import attack_price
 
     return f"#capgame {tr('puzzles.chat-dare', puzzle=sanitize(attacked.title), price=attack_price(attacked))}"
 

@@ -19,6 +19,7 @@ from typing import Any
 
 from capgame.errors import BadInput, NotVerified, Problem, Undecided, shorten, with_advice
 from capgame.game.headless import no_hook
+from capgame.game.puzzles import defence as attack_defence
 from capgame.game.results.comparison import first_difference
 from capgame.game.results.schema import RULES_VERSION, MoveResult, RunResult
 from capgame.game.script import SessionHook
@@ -28,7 +29,6 @@ from capgame.levels.answers import without_answers
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.puzzles import defence as attack_defence
 from capgame.records.replay_file import ASSISTED_KEY, PLAIN_SPACES, REPLAY_SUFFIX, Replay, claims_of_result
 from capgame.records.share_code import encode_run_if_it_fits
 from capgame.records.share_text import OUTCOME_LABELS

@@ -36,7 +36,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from capgame.history.operation import FAIL, INFO, OK, Completion, Operation
+from capgame.checkers.history.operation import FAIL, INFO, OK, Completion, Operation
 from capgame.sim.cluster import Cluster
 from capgame.sim.group import SHED_REASON, Arrival, ClientGroup, IdCounters, OperationRecorder, OperationSource
 from capgame.sim.misuse import not_a_reply

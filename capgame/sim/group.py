@@ -14,7 +14,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from typing import Any, NamedTuple, Protocol
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.client_failover import ClientFailover
 from capgame.sim.cluster import Cluster, client_endpoint

@@ -19,7 +19,7 @@ from collections import deque
 from collections.abc import Sequence
 from typing import Any
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.clients import ClientBehavior
 from capgame.sim.cluster import Cluster

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.sim.causality import SentMessage
 from capgame.sim.requests import Ok, Read, Write
 from capgame.strategies.progress import Tally

@@ -10,7 +10,7 @@ from collections.abc import Callable, Hashable, Iterable, Sequence, Set
 from functools import cached_property
 from typing import Any, ClassVar, NamedTuple
 
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.monitor import MonitorReport

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from capgame.game.script import TimedMoves
     from capgame.levels.level import Level
     from capgame.playground.state import PlaygroundState
-    from capgame.submissions.recording import Recording
+    from capgame.records.submissions.recording import Recording
     from capgame.tui.lookback.played_run import PlayedRun
     from capgame.tui.lookback.screen import Takeover
     from capgame.views.race import Opponent

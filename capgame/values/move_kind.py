@@ -1,4 +1,4 @@
-"""The verbs of the operator's moves. They live below `capgame.moves` because strategies implement some of them."""
+"""The verbs of the operator's moves. They live below `capgame.sim.moves` because strategies implement some of them."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from capgame.values.keyword import Keyword
 
 
 class MoveKind(Keyword):
-    """A move's verb, as the player types it. `capgame.moves.VERBS` describes each one."""
+    """A move's verb, as the player types it. `capgame.sim.moves.VERBS` describes each one."""
 
     ROUTE = "route"
     TUNE = "tune"

@@ -8,9 +8,9 @@ from capgame.game.ledger.entries import LedgerTotals, LiveTotals, UpdateState
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
-from capgame.moves import VERBS
+from capgame.sim.moves import VERBS
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.workloads import WORKLOADS
 
 STATE_MESSAGES = {  # in the bar's order
     UpdateState.CANCELLED: "ledger.cancelled",

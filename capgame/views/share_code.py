@@ -10,12 +10,12 @@ from capgame.game.decisions import describe_plan
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_prose
 from capgame.levels.level import Level
-from capgame.nemesis.descriptions import fault_label
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import STARS_MAX, format_outcome, format_share_text
+from capgame.sim.nemesis.descriptions import fault_label
 from capgame.values.units import format_duration
 
 MAX_MOVES_SHOWN = 6
@@ -119,7 +119,7 @@ def is_attack_run(level: Level, result: RunResult) -> bool:
 
 def attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...]:
     """Return an attack's facts. The faults come last, so that they can be hidden from a defender."""
-    from capgame.puzzles.defence import describe_attack  # imported late to keep start-up fast
+    from capgame.game.puzzles.defence import describe_attack  # imported late to keep start-up fast
 
     assert level.chair is not None, "an attack has the chair of its puzzle"
     what, outcome = describe_attack(level, result)

@@ -24,7 +24,7 @@ from capgame.records.share_code import (
     encode_frame,
     find_codes,
 )
-from capgame.submissions.extraction import extract_recordings
+from capgame.records.submissions.extraction import extract_recordings
 from capgame.views.rival import describe_target
 from capgame.views.share_code import PASTED_CODE_NAME, STATE_BY_EXIT_CODE, CodeView, code_verdict_view
 from capgame.week.editions import EDITIONS, strip_edition

@@ -5,8 +5,8 @@ from __future__ import annotations
 from functools import partial
 from typing import NamedTuple
 
+from capgame.analyses.reruns.forking import run_on_copy
 from capgame.i18n import join_names, join_sentences, tr
-from capgame.reruns.forking import run_on_copy
 from capgame.runtime import gc
 from capgame.week.editions import KIT_FIELDS, improvement_effects
 from capgame.week.lifecycle import USE_KIT_PREFIX, NightCost, NightResult, Week

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.analyses.reruns.forking import run_on_copy
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
-from capgame.moves.parser import parse_immediate_move
-from capgame.reruns.forking import run_on_copy
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView

@@ -10,8 +10,8 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from enum import Enum, auto
 
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.runner import Nemesis
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.runner import Nemesis
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,7 +16,7 @@ from functools import partial
 from statistics import mean
 from typing import Any
 
-from capgame.reruns.forking import run_on_copy
+from capgame.analyses.reruns.forking import run_on_copy
 from capgame.runtime import gc
 from capgame.values.seed import pronounceable_seed
 from capgame.values.units import SECOND_US

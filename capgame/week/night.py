@@ -15,11 +15,11 @@ from dataclasses import replace
 from functools import partial
 from itertools import product
 
-from capgame.history.operation import OK
+from capgame.checkers.history.operation import OK
 from capgame.i18n import join_names, join_sentences, region_name, tr
 from capgame.levels.paging import PageCall
-from capgame.moves import Move, MoveKind
-from capgame.nemesis.faults import Fault
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.nemesis.faults import Fault
 from capgame.sim.timeline import RANK_FAULT
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import WRITE

@@ -21,16 +21,16 @@ from capgame.analyses.account.nights import clean_up_hooks
 from capgame.analyses.account.obstacles import Trouble
 from capgame.analyses.account.reasons import Blocked
 from capgame.analyses.account.recording import Recording
+from capgame.analyses.reruns.forking import run_on_copy
+from capgame.analyses.reruns.rerun import Rerun
+from capgame.analyses.reruns.steps import Steps
 from capgame.checkers.contracts import NO_LOST_WRITES
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
 from capgame.i18n import join_names, join_sentences, tr
-from capgame.moves import Move
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.runner import ActiveFault, Nemesis
-from capgame.reruns.forking import run_on_copy
-from capgame.reruns.rerun import Rerun
-from capgame.reruns.steps import Steps
+from capgame.sim.moves import Move
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.runner import ActiveFault, Nemesis
 from capgame.views.account.items import ItemView, item_views
 from capgame.week.counterfactuals import replay_to_last_dusk
 from capgame.week.fault_origins import Origin, SideEffect

@@ -11,16 +11,16 @@ from capgame.game.operator.console import TOO_SOON, MoveRecord, Operator
 from capgame.game.scoring.budgets import Tally
 from capgame.game.session import Session
 from capgame.levels.paging import PageCall
-from capgame.moves import Move, MoveKind
-from capgame.moves.parser import parse_immediate_move
-from capgame.moves.verbs import Verb
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.runner import ActiveFault
 from capgame.sim.clients import RequestClients
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.parser import parse_immediate_move
+from capgame.sim.moves.verbs import Verb
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.runner import ActiveFault
+from capgame.sim.workloads.register import RegisterWorkload
 from capgame.values.units import SECOND_US
 from capgame.week.editions import Edition, edition_of, strip_edition
 from capgame.week.troubles import NIGHT_US, ORDERS, PROFILES, base_level, week_level
-from capgame.workloads.register import RegisterWorkload
 
 RECENT_ORDERS = 50  # customers read only the latest orders
 

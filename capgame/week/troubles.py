@@ -20,9 +20,9 @@ from capgame.game.config import build_topology
 from capgame.levels.level import Level
 from capgame.levels.loader import load_bytes
 from capgame.levels.sections.cluster import RateStep
-from capgame.moves import VERBS, MoveKind
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.parser import parse_fault
+from capgame.sim.moves import VERBS, MoveKind
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.parser import parse_fault
 from capgame.sim.rng import RandomStreams, UniformSource, random_below
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US

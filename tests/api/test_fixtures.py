@@ -8,7 +8,7 @@ import sys
 import pytest
 
 import capgame
-from tests.soak.classic_bugs import BUGS
+from tests.tools.soak.classic_bugs import BUGS
 
 pytestmark = pytest.mark.slow
 

@@ -20,12 +20,12 @@ from yardstick import best_cpu_s
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import iter_events
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.registers.cas import CasRegisterChecker
 from capgame.checkers.registers.linearizable import RegisterChecker
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 
 ROUNDS = 5
 MILLION = 1_000_000

@@ -23,7 +23,7 @@ CASES = {"bank-net": ["3s promote n2"], "force": ["2s force n1"], "second-replay
 @gc_paused()
 def measure(name: str, scale: int) -> tuple[float, float, float]:
     """Return the CPU seconds of one live ledger, of the final check, and of the whole run."""
-    text = (Path(__file__).parents[1] / "ledger" / "cases" / f"{name}.yaml").read_text(encoding="utf-8")
+    text = (Path(__file__).parents[1] / "game" / "ledger" / "cases" / f"{name}.yaml").read_text(encoding="utf-8")
     text = text.replace("10/s", f"{10 * scale}/s").replace("seats: 80", f"seats: {80 * scale}")
     session = Session(configure_run(parse_level(text.encode(), f"{name}.yaml")))
     started = time.process_time()

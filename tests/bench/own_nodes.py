@@ -50,7 +50,7 @@ require("readline").createInterface({ input: process.stdin }).on("line", (text) 
 FRAME_COUNTER = """
 import atexit, json, sys, time
 from capgame.__main__ import main
-from capgame.maelstrom.viewer.screen import MaelstromScreen
+from capgame.tools.maelstrom.viewer.screen import MaelstromScreen
 frames, frame = [], MaelstromScreen._frame
 async def counting_frame(self, elapsed_us):
     await frame(self, elapsed_us)

@@ -19,8 +19,8 @@ import trio
 
 from capgame.api.levels import load_level
 from capgame.game.config import configure_run
-from capgame.real import BACKENDS
-from capgame.real.session import open_real_session
+from capgame.game.real import BACKENDS
+from capgame.game.real.session import open_real_session
 
 COLUMNS = ("server", "ready", "requests/s", "uptime", "worst lag", "runner's CPU", "runner's memory", "servers' memory")
 

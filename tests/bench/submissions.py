@@ -8,9 +8,9 @@ from __future__ import annotations
 import time
 
 import capgame
-from capgame.submissions.copies import merge_copies
-from capgame.submissions.extraction import read_submissions
-from capgame.submissions.recording import assign_unique_names
+from capgame.records.submissions.copies import merge_copies
+from capgame.records.submissions.extraction import read_submissions
+from capgame.records.submissions.recording import assign_unique_names
 
 SMALL_BYTES, FACTOR = 50_000, 4
 MAIL = "From: Eve <eve@example.org>\nTo: lab@example.org\n"

@@ -23,8 +23,8 @@ from typing import TextIO
 from yardstick import with_slowdown
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.read import read_history
 from capgame.checkers.models import MODELS
-from capgame.history.read import read_history
 from capgame.runtime import gc
 
 PROCESSES, KEYS, MAX_WRITES_PER_KEY = 20, 10, 32

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.soak.shrink import Shrinker
+from capgame.tools.soak.shrink import Shrinker
 from tests.broken_variants.all_variants import MOST, SEEDS, TWINS
 from tests.broken_variants.variant import Twin
 

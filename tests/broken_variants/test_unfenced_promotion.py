@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.sim.rng import RandomStreams, random_below
 from capgame.strategies.primary_backup import PrimaryBackup
 from tests.support.fault_runs import SECOND, THREE, Outcome, Scenario, run_with_faults

@@ -11,10 +11,10 @@ from dataclasses import dataclass, field, replace
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.errors import CapgameError
+from capgame.game.puzzles.claims import ClaimViolation
 from capgame.levels.level import Level
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.swarm import FaultMix
-from capgame.puzzles.claims import ClaimViolation
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.swarm import FaultMix
 from capgame.strategies.strategy import Strategy
 from tests.support.fault_runs import SECOND, Scenario, build_case, random_faults, run_case
 

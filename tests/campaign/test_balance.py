@@ -7,12 +7,12 @@ from itertools import permutations
 import pytest
 
 from capgame.analyses.cap_labels import offer_label
+from capgame.analyses.reruns.trials import run_play
+from capgame.authoring.lint.choice_rule import best_plays
 from capgame.game.config import configure_run
 from capgame.levels.campaign import CampaignRecord, required_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.sections.plays import Play
-from capgame.lint.choice_rule import best_plays
-from capgame.reruns.trials import run_play
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US
 from tests.support.sampling import sample_cases

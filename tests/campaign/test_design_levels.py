@@ -5,6 +5,14 @@ from itertools import pairwise
 
 import pytest
 
+from capgame.analyses.reruns.runner import Runner
+from capgame.authoring.lint.linter import lint_level
+from capgame.authoring.lint.outcome_cache import OutcomeCache
+from capgame.authoring.lint.variations import reference_play
+from capgame.authoring.search.by_cause import keys_by_cause, written_choices
+from capgame.authoring.search.frontier import proposed_keys, search_frontier
+from capgame.authoring.search.messages import describe_play
+from capgame.authoring.search.tuning import Tuner
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.game.sweep import enumerate_play_points, sweep_seeds
@@ -15,17 +23,9 @@ from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play, seeds_with_cause
 from capgame.levels.placement import format_placement, role_knob_names
 from capgame.levels.reference_plays import winning_offers, winning_plays
-from capgame.lint.linter import lint_level
-from capgame.lint.outcome_cache import OutcomeCache
-from capgame.lint.variations import reference_play
-from capgame.moves.parser import parse_timed_move
 from capgame.playground.opening import playground_text
-from capgame.reruns.runner import Runner
 from capgame.runtime.pools.base import InlinePool
-from capgame.search.by_cause import keys_by_cause, written_choices
-from capgame.search.frontier import proposed_keys, search_frontier
-from capgame.search.messages import describe_play
-from capgame.search.tuning import Tuner
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.strategies import STRATEGIES
 from tests.placement.support import open_level
 

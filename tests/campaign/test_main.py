@@ -5,19 +5,19 @@ from functools import cache
 
 import pytest
 
+from capgame.analyses.reruns.trials import run_play, trial_of_play
+from capgame.authoring.lint.choice_rule import best_plays
+from capgame.authoring.lint.linter import lint_level, lint_levels
+from capgame.authoring.lint.outcome_cache import OutcomeCache
+from capgame.authoring.lint.report import build_pack_report
+from capgame.authoring.lint.variations import reference_play
 from capgame.game.config import build_geography, configure_run
 from capgame.levels.campaign import CampaignRecord, in_map_order, levels_in_campaign, main_line, required_level
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
-from capgame.lint.choice_rule import best_plays
-from capgame.lint.linter import lint_level, lint_levels
-from capgame.lint.outcome_cache import OutcomeCache
-from capgame.lint.report import build_pack_report
-from capgame.lint.variations import reference_play
-from capgame.moves.parser import parse_timed_move
-from capgame.reruns.trials import run_play, trial_of_play
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import FailureMode
 

@@ -9,13 +9,13 @@ from pathlib import Path
 
 import pytest
 
+from capgame.analyses.reruns.branching import run_trials
+from capgame.analyses.reruns.trials import claims_by_trial, trial_of_play
 from capgame.game.headless import RunChoices
 from capgame.game.rerun import rerun_command_for_play
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.sections.plays import Play
-from capgame.reruns.branching import run_trials
-from capgame.reruns.trials import claims_by_trial, trial_of_play
 from tests.support.sampling import level_names, sample_cases
 
 LEVELS = Path(__file__).parent.parent / "levels"

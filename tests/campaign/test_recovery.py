@@ -7,10 +7,10 @@ from itertools import islice
 import pytest
 
 import capgame
+from capgame.analyses.reruns.trials import run_play, trial_of_play
+from capgame.authoring.lint.variations import reference_play, timed_moves
 from capgame.game.headless import run_level
 from capgame.levels.nights import resolve_play, seeds_with_cause
-from capgame.lint.variations import reference_play, timed_moves
-from capgame.reruns.trials import run_play, trial_of_play
 from capgame.values.units import SECOND_US
 from tests.campaign.recovery_policies import POLICIES
 from tests.support.sampling import sample_cases, soak_size

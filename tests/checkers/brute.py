@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from itertools import chain, combinations, product
 
-from capgame.history.operation import Completion
+from capgame.checkers.history.operation import Completion
 from capgame.values.sequential import READ_OPERATIONS, apply_operation
 
 # Single-copy models, for any sequential object.

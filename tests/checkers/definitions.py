@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.history.operation import Completion
+from capgame.checkers.history.operation import Completion
 from capgame.values.sequential import BALANCE, READ_OPERATIONS, Bank, Cart, SequentialSpec, StepResult, Tickets
 from tests.checkers.brute import linearizable, optional, subsets
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from capgame.history.operation import Completion
+from capgame.checkers.history.operation import Completion
 
 OK, INFO, FAIL = Completion.OK, Completion.INFO, Completion.FAIL
 

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import random
 
-from capgame.history.formats.kafka import REBALANCED, SEEK
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.formats.kafka import REBALANCED, SEEK
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 
 OK, FAIL, INFO = Completion.OK, Completion.FAIL, Completion.INFO
 KEYS = ("x", "y")

@@ -14,9 +14,9 @@ import sys
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.verdict import Verdict
 from capgame.errors import Undecided
-from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import INITIAL_VALUE, READ, WRITE, Register
 
 NEVER = sys.maxsize

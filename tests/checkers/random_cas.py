@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import random
 
-from capgame.history.events import History
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.events import History
+from capgame.checkers.history.operation import Completion, Operation
 
 
 class CasStore:

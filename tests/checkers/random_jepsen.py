@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 
 KEYS = (1, 2, 3)
 NOBODYS = 99  # an element that nobody adds

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS, Bank, Cart, Counter, Register, Tickets, apply_operation
 from tests.checkers import brute, definitions
 from tests.checkers.random_service import Service, Text, cas_question, register_question, text_question

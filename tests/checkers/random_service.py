@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import random
 
-from capgame.history.events import History
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.events import History
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.values.sequential import READ_OPERATIONS, SequentialSpec, StepResult, apply_operation
 
 

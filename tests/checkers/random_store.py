@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import random
 
+from capgame.checkers.history.events import History
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.registers.linearizable import RegisterChecker
-from capgame.history.events import History
-from capgame.history.operation import Completion, Operation
 
 
 class Store:

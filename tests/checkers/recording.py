@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from capgame.history.events import History
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.events import History
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS
 
 

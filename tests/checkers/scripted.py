@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.history.events import History
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.messages.phrases import no_context
 from capgame.checkers.registers.linearizable import RegisterChecker
-from capgame.history.events import History
-from capgame.history.operation import Completion, Operation
 
 
 class Scripted:

@@ -7,12 +7,12 @@ from pathlib import Path
 import capgame
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.objects import append_kv
 from capgame.checkers.registers import linearizable
 from capgame.checkers.registers.cas import CasRegisterChecker
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from tests.checkers.recording import Recording
 from tests.support.quotes import answer_time, quote

@@ -8,9 +8,9 @@ import re
 import pytest
 
 from capgame.api.histories import check_history, read_history
+from capgame.checkers.history.recorded import HistoryMetadata
+from capgame.checkers.history.write import edn_lines, json_lines
 from capgame.cli.app import run
-from capgame.history.recorded import HistoryMetadata
-from capgame.history.write import edn_lines, json_lines
 from capgame.values.sequential import Bank, Tickets
 from tests.checkers.random_service import Service
 from tests.checkers.recording import Recording

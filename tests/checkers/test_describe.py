@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from capgame.checkers.history.operation import EdnLiteral
 from capgame.checkers.messages.operations import describe_operation, operation_label
-from capgame.history.operation import EdnLiteral
 from capgame.i18n import tr
 from tests.checkers.recording import Recording
 from tests.support.quotes import QuotableText, quote

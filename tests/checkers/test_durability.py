@@ -6,9 +6,9 @@ import pytest
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.registers import durability
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr
 from tests.checkers import plain_search as search
 from tests.checkers.random_store import run

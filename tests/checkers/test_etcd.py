@@ -8,8 +8,8 @@ import random
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.read import read_history
 from capgame.checkers.models import MODELS
-from capgame.history.read import read_history
 from tests.checkers.etcd_reports import (
     as_text,
     delete,

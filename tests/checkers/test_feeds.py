@@ -8,10 +8,10 @@ import pytest
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 
 
 def history(*steps: tuple[int, str, object]) -> RecordedHistory:

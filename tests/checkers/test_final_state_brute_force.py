@@ -9,9 +9,9 @@ import pytest
 
 from capgame.checkers import final_read_models
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import Cart, Counter, Register, Tickets
 from tests.checkers import brute
 

@@ -9,13 +9,13 @@ import pytest
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.registers import cas, linearizable, search_spec
 from capgame.checkers.registers.cas import CasRegisterChecker
 from capgame.checkers.search.calls import SearchCall, calls_known_at
 from capgame.checkers.search.order_search import ILLEGAL, OrderSearch
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import READ_OPERATIONS, Bank, Cart, Register, Tickets
 from capgame.values.sequential import Counter as CounterObject

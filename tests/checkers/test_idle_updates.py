@@ -7,11 +7,11 @@ import random
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.registers import search_spec
 from capgame.checkers.registers.pruning import prune_key
 from capgame.checkers.search import linearizability as linearizable
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
 
 
 def history(rng):

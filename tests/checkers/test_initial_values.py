@@ -9,11 +9,11 @@ from itertools import product
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.registers.initial_state import InitialValueOptions, check_with_initial_values
 from capgame.errors import BadInput
-from capgame.history.operation import Completion
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import Register, StepResult
 from tests.checkers import brute

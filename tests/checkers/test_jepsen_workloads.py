@@ -9,9 +9,9 @@ from functools import partial
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from tests.checkers.jepsen_definitions import DEFINITIONS, linearizable, set_
 from tests.checkers.random_jepsen import NOBODYS, history
 from tests.support.quotes import QuotableText, quote

@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import FAIL, INFO, OK, Operation
+from capgame.checkers.history.read import read_history
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
-from capgame.history.operation import FAIL, INFO, OK, Operation
-from capgame.history.read import read_history
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from tests.checkers.jepsen_definitions import kafka
 from tests.checkers.log_store import FAULTS, LogStore

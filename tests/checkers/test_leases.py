@@ -6,11 +6,11 @@ from random import Random
 import pytest
 
 from capgame.checkers.budget import unlimited_budget
+from capgame.checkers.history.operation import OK, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.reservations.lock import LOCK_MODEL
 from capgame.checkers.verdict import Verdict
 from capgame.errors import BadInput
-from capgame.history.operation import OK, Operation
-from capgame.history.recorded import RecordedHistory
 
 TTL = 100
 

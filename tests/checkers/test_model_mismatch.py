@@ -8,10 +8,10 @@ from dataclasses import replace
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.read import read_history
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
 from capgame.errors import BadInput
-from capgame.history.read import read_history
 from capgame.i18n import tr
 from tests.support.quotes import QuotableText, is_not, quote, refusal
 

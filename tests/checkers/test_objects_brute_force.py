@@ -7,6 +7,8 @@ from collections import Counter as Tally
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.numeric import bank, counter
 from capgame.checkers.numeric.ledger import ClaimQueue, SumLedger
 from capgame.checkers.reservations import lock, tickets
@@ -14,8 +16,6 @@ from capgame.checkers.reservations.seats import SeatTracker
 from capgame.checkers.sets import linearizable as sets
 from capgame.checkers.sets.flags import SetFlags
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import Bank, Cart, Counter, Tickets
 from tests.checkers import definitions
 from tests.checkers.brute import linearizable

@@ -10,6 +10,8 @@ import pytest
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import iter_events
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.registers import causal, causal_convergence, sessions
 from capgame.checkers.registers import causal_order as causality
@@ -18,8 +20,6 @@ from capgame.checkers.registers.causal_order import CausalOrder
 from capgame.checkers.registers.sequential import SequentialChecker
 from capgame.checkers.registers.sessions import RegisterSessionChecker
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import Register
 from tests.checkers import brute

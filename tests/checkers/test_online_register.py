@@ -6,10 +6,10 @@ import pytest
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.registers.linearizable import RegisterChecker, check_register
 from capgame.checkers.verdict import Verdict
 from capgame.errors import Undecided
-from capgame.history.recorded import RecordedHistory
 from tests.checkers.scripted import Scripted
 from tests.support.quotes import quote
 

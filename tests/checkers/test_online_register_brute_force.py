@@ -9,11 +9,11 @@ import pytest
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.registers.linearizable import RegisterChecker, check_register
 from capgame.checkers.registers.zones import KeyZones
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion
-from capgame.history.recorded import RecordedHistory
 from tests.checkers import plain_search as search
 from tests.checkers.random_store import run
 from tests.support.sampling import seeds

@@ -14,11 +14,11 @@ import pytest
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.explainer import explain_first_anomaly
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
 from capgame.game.headless import run_level
-from capgame.history.operation import Completion
-from capgame.history.recorded import RecordedHistory
 from capgame.levels.catalogue import find_level
 from capgame.values.sequential import Register
 from tests.checkers import brute

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
 from capgame.cli.app import run
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS, Bank, StepResult, Tickets
 from tests.checkers import brute
 from tests.checkers.random_service import Service

@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.read import read_history
 from capgame.checkers.models import MODELS
-from capgame.history.read import read_history
 
 FOLDER = os.environ.get("RECORDED_HISTORIES", "")
 DATA = Path(FOLDER)

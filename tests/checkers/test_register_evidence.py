@@ -8,6 +8,7 @@ from collections import Counter
 import pytest
 
 from capgame.checkers.budget import BudgetExhausted, CheckBudget, unlimited_budget
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.registers.diagnosis import diagnose_operation, find_obvious_anomalies
 from capgame.checkers.registers.interleaving import InterleavingSearch
 from capgame.checkers.registers.pruning import prune_history
@@ -15,7 +16,6 @@ from capgame.checkers.registers.saturation import ForcedOrder
 from capgame.checkers.registers.sequential import find_interleaving
 from capgame.checkers.registers.steps import to_register_steps
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
 from tests.checkers.recording import Recording
 
 

@@ -8,14 +8,14 @@ from dataclasses import replace
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.registers import sequential
 from capgame.checkers.registers.saturation import ForcedOrder
 from capgame.checkers.registers.steps import to_register_steps
 from capgame.checkers.search.blame import with_unknown_outcome
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS, Register
 from tests.checkers import brute
 from tests.checkers.random_service import Service, Text, cas_question, register_question, scrambled, text_question

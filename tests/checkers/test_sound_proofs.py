@@ -7,10 +7,10 @@ import pytest
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.witness import find_witness
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.cli.app import run
 from capgame.game.headless import run_level
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from tests.recount.recount_runs import TRAFFIC, make_level
 

@@ -9,10 +9,10 @@ from dataclasses import replace
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS
 from tests.checkers import random_jepsen, random_models
 from tests.checkers.jepsen_definitions import DEFINITIONS

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from tests.support.quotes import QuotableText, quote
 
 

@@ -5,8 +5,8 @@ import pytest
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.online import replay_anomalies
-from capgame.workloads import WORKLOADS
-from capgame.workloads.base import WorkloadConfig
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.base import WorkloadConfig
 from tests.checkers.recording import Recording
 
 OWN, OTHER = 0, 1

@@ -12,11 +12,11 @@ from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.explainer import explain_first_anomaly
 from capgame.checkers.explanation.walkthrough import WalkthroughKind
 from capgame.checkers.explanation.witness import EQUIVALENT_KINDS, operations_as_of
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.numeric.bank import BANK_UPDATES, postings, with_opening_as_initial
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import Completion
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS, Register, apply_operation
 from tests.checkers import brute
 from tests.checkers.random_models import ALL, history, is_view

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from capgame.checkers.explanation.diagram import HistoryAnnotation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.recorded import RecordedHistory
 from tests.checkers.recording import Recording
 
 WRONG: dict[str, Wrong] = {}

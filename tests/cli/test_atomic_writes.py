@@ -13,7 +13,7 @@ from capgame.runtime import files
 from tests.support.quotes import QuotableText, quote
 
 resource = pytest.importorskip("resource", reason="needs POSIX resource limits")
-SMALL = str(Path(__file__).parents[1] / "lint" / "small.yaml")
+SMALL = str(Path(__file__).parents[1] / "authoring" / "lint" / "small.yaml")
 QUICK = ("run", "first-cut", "--until", "1s", "--save")
 
 

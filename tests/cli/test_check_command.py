@@ -13,12 +13,12 @@ import pytest
 from capgame.checkers import models
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.specs import model
 from capgame.checkers.specs import model as specs_model
 from capgame.checkers.specs.object_types import ANY_TYPE, REGISTER_TYPE
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.cli.app import run
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
 from tests.support.quotes import QuotableText, is_not, quote
 

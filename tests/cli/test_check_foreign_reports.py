@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from capgame.history.skipped import NIL_READS
+from capgame.checkers.history.skipped import NIL_READS
 from capgame.i18n import tr
 from tests.support.command import capgame
 from tests.support.quotes import quote

@@ -9,8 +9,8 @@ import pytest
 from capgame.cli.app import run
 from capgame.i18n import tr
 from capgame.levels.template import new_level_text
-from capgame.moves import VERBS
-from capgame.nemesis.kinds import FAULTS
+from capgame.sim.moves import VERBS
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.strategies import STRATEGIES
 from tests.support.quotes import QuotableText, quote
 

@@ -11,10 +11,10 @@ from xml.etree import ElementTree
 
 import pytest
 
+from capgame.checkers.history import read as history_read
 from capgame.cli.app import run
 from capgame.cli.checking import pipeline
 from capgame.cli.commands import levels
-from capgame.history import read as history_read
 from tests.support.quotes import QuotableText, quote
 
 VALID = "0 :invoke :write 5\n0 :ok :write 5\n1 :invoke :read nil\n1 :ok :read 5\n"

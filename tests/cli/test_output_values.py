@@ -12,11 +12,11 @@ from functools import cache
 
 import pytest
 
+from capgame.authoring.search.frontier import search_frontier
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.runtime.pools.base import InlinePool
-from capgame.search.frontier import search_frontier
 from tests.support.command import capgame
 
 pytestmark = pytest.mark.slow

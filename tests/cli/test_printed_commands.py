@@ -16,17 +16,17 @@ import pytest
 
 from capgame.game.crashes import describe_crash
 from capgame.game.headless import RunChoices
+from capgame.game.puzzles.defence import build_defence_level
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import using_language
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.loader import load_text
 from capgame.playground.calibration import calibrate_slos
-from capgame.puzzles.defence import build_defence_level
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
+from capgame.records.submissions.extraction import extract_recordings
 from capgame.runtime.user_files import match_loaded_files
-from capgame.submissions.extraction import extract_recordings
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.terminal.crashes import CRASH_REPORT_FILE, replay_command, save_run_crash
@@ -264,7 +264,7 @@ def test_game_says_whose_level_it_is_and_what_became_of_an_old_score(change, not
 
 def test_advice_for_an_attack_on_a_missing_edition_opens_the_puzzle():
     code = encode_run(*played("attack"))
-    with mock.patch("capgame.puzzles.defence.find_edition", return_value=None):
+    with mock.patch("capgame.game.puzzles.defence.find_edition", return_value=None):
         refusal = capgame("replay", code)
     assert (refusal.returncode, run_commands(refusal.stderr)) == (3, ["play"])
 

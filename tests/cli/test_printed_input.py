@@ -11,8 +11,8 @@ from capgame.i18n import tr, using_language
 from capgame.levels.campaign import position_label
 from capgame.levels.catalogue import find_level, load_main_campaign, name_for_number
 from capgame.levels.loader import load_text
-from capgame.moves.parser import parse_move_script, parse_timed_move
-from capgame.report.text import text_report
+from capgame.render.report.text import text_report
+from capgame.sim.moves.parser import parse_move_script, parse_timed_move
 from tests.support.command import capgame
 
 LEVEL = """\

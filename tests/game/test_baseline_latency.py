@@ -8,9 +8,9 @@ from statistics import median
 
 import pytest
 
+from capgame.checkers.history.operation import Completion
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
-from capgame.history.operation import Completion
 from capgame.levels.level import Level
 from capgame.levels.sections.offers import Offer
 from capgame.strategies import STRATEGIES

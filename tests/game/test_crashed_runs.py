@@ -16,8 +16,8 @@ from capgame.game.crashes import RunCrash
 from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.levels.loader import load_file
-from capgame.moves import parse_move
 from capgame.runtime.pools.base import InlinePool
+from capgame.sim.moves import parse_move
 from capgame.sim.stepped import run_stepped
 from capgame.strategies.majority import Majority
 from capgame.strategies.raft import Raft

@@ -6,12 +6,12 @@ from decimal import Decimal
 
 import pytest
 
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.numeric.bank import BankChecker
 from capgame.game.events import EventLog
 from capgame.game.scoring.budgets import Tally
 from capgame.game.scoring.judge import Judge
 from capgame.game.scoring.meters import Meters
-from capgame.history.operation import Completion, Operation
 from capgame.levels.loader import load_text
 from capgame.levels.validation.requests import workload_for
 from capgame.sim.requests import Ok

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.game.config import configure_run
 from capgame.game.headless import HeadlessRun, run_level
 from capgame.game.session import Session
-from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr, tr_reason, tr_term
 from capgame.levels.loader import load_file, load_text
 from capgame.sim.stepped import run_stepped

@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.game.scoring.budgets import Tally, parse_amounts
 from capgame.game.scoring.meters import Meters, OperationCounts
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.scoring.windows import BurnRate
-from capgame.history.operation import Completion, Operation
 from capgame.levels.sections.rules import ScoreRules
 
 MS = 1_000

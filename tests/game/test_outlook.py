@@ -10,14 +10,14 @@ import pytest
 
 from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.analyses.outlook.run import play_outlook
+from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import RunChoices, build_move_script, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.known_night import known_night
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
-from capgame.moves.parser import parse_immediate_move
-from capgame.reruns.steps import finish
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.views.shift.outlook import outlook_view
 from tests.oracle.generated import generated_text
 

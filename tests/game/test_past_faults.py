@@ -9,7 +9,7 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition
-from capgame.nemesis.descriptions import describe_past_fault
+from capgame.sim.nemesis.descriptions import describe_past_fault
 
 S = 1_000_000
 STAMPEDE = find_edition("stampede", "4fedc8f329134604")

@@ -20,8 +20,8 @@ from capgame.levels.loader import load_file, load_text
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, read_replay_or_code
 from capgame.records.verification import verify
-from capgame.report.summary import DebriefSummary
-from capgame.report.text import debrief_text
+from capgame.render.report.summary import DebriefSummary
+from capgame.render.report.text import debrief_text
 from tests.support.quotes import QuotableText, quote
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 

@@ -7,8 +7,8 @@ from capgame.analyses.space import Candidate, PlaySpace
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
-from capgame.playback.chooser import chooser_view
 from capgame.views.briefing.chooser import LevelExperience
+from capgame.views.playback.chooser import chooser_view
 
 LEVEL = """
 capgame: 1

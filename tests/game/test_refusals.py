@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import RefusalCause, ResponseStatus, group_refusals
 from capgame.game.scoring.windows import GroupWindow, WindowEntry
-from capgame.history.operation import Completion, Operation
 from capgame.i18n import join_names, tr, tr_reason, tr_term
-from capgame.workloads import WORKLOADS
+from capgame.sim.workloads import WORKLOADS
 
 MS = 1_000
 S = 1_000_000

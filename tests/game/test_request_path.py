@@ -7,8 +7,8 @@ import pytest
 from capgame.game.request_path import RequestPath
 from capgame.sim.causality import MessageTracer
 from capgame.sim.stepped import run_headless
-from tests.soak.classic_bugs import ABD, loaded
 from tests.support.one_key_sessions import new_session
+from tests.tools.soak.classic_bugs import ABD, loaded
 
 
 def play(session):

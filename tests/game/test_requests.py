@@ -3,11 +3,11 @@
 import pytest
 
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.history.operation import FAIL, INFO, OK
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.history.operation import FAIL, INFO, OK
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.loader import load_text
 from capgame.playground.cluster_form import level_text_from_form, supported_workloads

@@ -6,10 +6,10 @@ from decimal import Decimal
 
 import pytest
 
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
 from capgame.game.scoring.refusals import IN_TIME, LATE, REFUSED, UNANSWERED, ResponseStatus, measure_lateness
 from capgame.game.scoring.windows import BurnRate, GroupWindow, SlidingWindow, WindowEntry
-from capgame.history.operation import Completion, Operation
 from capgame.sim.group import SHED_REASON
 
 S = 1_000_000

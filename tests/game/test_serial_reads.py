@@ -5,7 +5,7 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.strategies import STRATEGIES, Read, Refused, on
-from tests.soak.cases.caspaxos import CasPaxos
+from tests.tools.soak.cases.caspaxos import CasPaxos
 
 LEVEL = """
 capgame: 1

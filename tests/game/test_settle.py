@@ -12,8 +12,8 @@ from capgame.game.headless import run_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.records.replay_file import claims_of_result
+from capgame.sim.workloads.counter import CounterWorkload
 from capgame.strategies.quorum import Quorum
-from capgame.workloads.counter import CounterWorkload
 
 LIKES = load_text("""
 capgame: 1

@@ -11,14 +11,14 @@ from capgame.cli.app import run
 from capgame.game.headless import run_level
 from capgame.game.sweep import SweepResult, enumerate_points, expand_knob_values, sweep_seeds
 from capgame.levels.catalogue import find_level
-from capgame.report.spreadsheet import csv_line, summarize_sweep
+from capgame.render.report.spreadsheet import csv_line, summarize_sweep
 from capgame.runtime.pools.base import WorkerLost
 from capgame.strategies import STRATEGIES
 from tests.support.command import capgame
 from tests.support.quotes import QuotableText, is_not, quote, refusal
 from tests.support.results import make_result
 
-SMALL = Path(__file__).parents[1] / "lint" / "small.yaml"
+SMALL = Path(__file__).parents[1] / "authoring" / "lint" / "small.yaml"
 
 
 @pytest.mark.parametrize(

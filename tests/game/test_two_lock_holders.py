@@ -7,8 +7,8 @@ import pytest
 
 import capgame
 from capgame.analyses.account.investigation import account_of
+from capgame.checkers.history.operation import OK
 from capgame.game.headless import run_level
-from capgame.history.operation import OK
 from capgame.levels.loader import load_text
 from capgame.strategies import Choice, NodeStatus, Ok, Strategy, Write, declare_knobs, on
 from capgame.strategies.locks import TTL

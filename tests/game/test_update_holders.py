@@ -14,15 +14,15 @@ from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.update_holders import Holding, find_holdings
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.playback.cases.recording import sample_service, trace_operations
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies.crdt import CrdtInspector
 from capgame.values.units import SECOND_US
+from capgame.views.playback.cases.recording import sample_service, trace_operations
 from capgame.views.sequence.tracing import Loss, OperationTrail
-from capgame.workloads import WORKLOADS
+from tests.sim.workloads.flags import FlagsWorkload
 from tests.support.item_examples import case_of, diagram_of, item_of
 from tests.support.quotes import QuotableText, quote
 from tests.support.workload_pairs import ASKED, PLAYED, level_of
-from tests.workloads.flags import FlagsWorkload
 
 MISSING, DOWN, UNKNOWN, SUPERSEDED, LOGGED, REPLACED, SHOWN = Holding
 CUT_LEVEL = """

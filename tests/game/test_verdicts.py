@@ -8,8 +8,8 @@ from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.sim.cluster import Leadership
-from capgame.workloads import WORKLOADS
-from tests.account.reading import views_of
+from capgame.sim.workloads import WORKLOADS
+from tests.analyses.account.reading import views_of
 from tests.checkers.recording import Recording
 from tests.recount.recount_runs import generated_run, make_level
 from tests.support.level_files import case

@@ -18,8 +18,8 @@ from capgame.i18n import catalogue, messages, placeholders_in, tr
 ROOMS = sorted(path.stem for path in i18n.CATALOGUE_FOLDER.glob("*.po"))
 CODE = (
     "**/*.py",
-    "report/web/*.html",
-    "report/web/*.js",
+    "render/report/web/*.html",
+    "render/report/web/*.js",
     "web/server/pages/*.html",
     "web/static/page/*.html",
     "web/static/page/*.js",

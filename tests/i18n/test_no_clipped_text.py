@@ -14,19 +14,19 @@ from pathlib import Path
 import pytest
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.read import read_history
 from capgame.checkers.models import MODELS
 from capgame.game.headless import run_level
-from capgame.history.read import read_history
 from capgame.i18n import PSEUDO_LANGUAGE, tr
 from capgame.levels.catalogue import find_level, load_all_puzzles
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.template import new_level_text
-from capgame.maelstrom.viewer.screen import MaelstromScreen
 from capgame.records.achievements import ACHIEVEMENTS
 from capgame.render.canvas import Canvas
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.text import clip, wrap
 from capgame.runtime.pools.base import InlinePool
+from capgame.tools.maelstrom.viewer.screen import MaelstromScreen
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.editor.screen import EditorScreen
@@ -40,11 +40,11 @@ from capgame.tui.viewers.history_screen import HistoryScreen
 from capgame.tui.week.screens import DayScreen, NightScreen, WeekListScreen, opening_screen
 from capgame.tui.week.tonight_screen import TonightScreen
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
-from tests.maelstrom.programs import lost_in_a_cut
 from tests.support.clipping import watch_for_clipping
 from tests.support.players import SECOND_US, Player, playing
 from tests.support.results import make_result
 from tests.support.sampling import level_names
+from tests.tools.maelstrom.programs import lost_in_a_cut
 
 # The tours of all levels press these even where they do nothing, which `Player.do` would refuse.
 HINT_KEY, DETAILS_KEY, EXPERIMENT_KEY = "h", "d", "p"

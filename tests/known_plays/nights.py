@@ -3,12 +3,12 @@
 import zlib
 from math import ceil
 
+from capgame.analyses.reruns.branching import run_trials
+from capgame.authoring.lint.variations import reference_play
 from capgame.game.headless import RunChoices
 from capgame.levels.checked_nights import CHECKED_NIGHTS_FILE
 from capgame.levels.nights import draw_night, resolve_play
 from capgame.levels.reference_plays import winning_offers
-from capgame.lint.variations import reference_play
-from capgame.reruns.branching import run_trials
 from capgame.values.seed import pronounceable_seed
 from tests.support.workers import measure_play
 

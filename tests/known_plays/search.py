@@ -12,19 +12,19 @@ from itertools import islice
 from math import ceil
 from statistics import mean
 
+from capgame.analyses.reruns.runner import Runner
+from capgame.analyses.reruns.trials import trial_on_night
 from capgame.analyses.space import Candidate, PlaySpace
+from capgame.authoring.lint.variations import reference_play
+from capgame.authoring.search.explorer import ATTENTION_POINTS, CLEAR_GAIN, Explorer
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.levels.forecast import BEFORE_SHIFT, forecast_at
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, hides_cause, seeds_with_cause
 from capgame.levels.reference_plays import offer_of_play
 from capgame.levels.sections.plays import moves_for_cause
-from capgame.lint.variations import reference_play
-from capgame.moves import MoveKind
-from capgame.moves.parser import parse_timed_move
-from capgame.reruns.runner import Runner
-from capgame.reruns.trials import trial_on_night
-from capgame.search.explorer import ATTENTION_POINTS, CLEAR_GAIN, Explorer
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.parser import parse_timed_move
 from capgame.values.page_instants import resolve_page_instant
 
 CHECKED_NIGHTS = 4  # at least, for each change

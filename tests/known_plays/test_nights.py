@@ -6,12 +6,12 @@ from itertools import pairwise
 
 import pytest
 
+from capgame.authoring.lint.variations import reference_play
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
 from capgame.levels.checked_nights import checked_nights
 from capgame.levels.loader import load_text
 from capgame.levels.nights import cause_for_seed, resolve_play
-from capgame.lint.variations import reference_play
 from capgame.records.progress import Progress
 from capgame.tui.progress.nights import NightPicker
 from tests.known_plays import nights

@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 
 from capgame.analyses.measuring import measure_refunding_play
+from capgame.analyses.reruns import forking
+from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import RunChoices
 from capgame.levels.loader import load_text
-from capgame.reruns import forking
-from capgame.reruns.steps import finish
 
 LEVEL = load_text("""
 capgame: 1

@@ -2,10 +2,10 @@
 
 import pytest
 
+from capgame.analyses.reruns.trials import run_play
+from capgame.authoring.lint.choice_rule import best_plays
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.lint.choice_rule import best_plays
-from capgame.reruns.trials import run_play
 from tests.known_plays.search import OfferSearch
 from tests.known_plays.writing import with_best_plays
 from tests.support.sampling import level_names

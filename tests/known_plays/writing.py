@@ -1,14 +1,14 @@
 """Puts the searched plans into a level's `plays`, as `best OFFER`, or as `best known` for the reference's offer."""
 
 from capgame.analyses.plays import CLOSE_POINTS
+from capgame.analyses.reruns.trials import run_play
+from capgame.authoring.lint.variations import reference_play
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night, force_cause
 from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import best_play_name, named_best_plays, offer_of_play
 from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.writer import format_flow
-from capgame.lint.variations import reference_play
-from capgame.reruns.trials import run_play
 from capgame.values.page_instants import parse_leading_instant
 
 LINE_LENGTH = 130

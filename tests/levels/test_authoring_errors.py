@@ -9,10 +9,10 @@ from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, freeze_night
 from capgame.levels.sections.rules import priced_kinds
-from capgame.playback.chooser import chooser_view
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.units import SECOND_US as S
 from capgame.views.briefing.chooser import LevelExperience
-from capgame.workloads import WORKLOADS
+from capgame.views.playback.chooser import chooser_view
 
 LEVEL = """capgame: 1
 id: office

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
+from capgame.authoring.lint.linter import lint_level
+from capgame.authoring.lint.outcome_cache import OutcomeCache
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_file, load_text
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, force_cause, resolve_play, seeds_with_cause
 from capgame.levels.paging import page_calls
-from capgame.lint.linter import lint_level
-from capgame.lint.outcome_cache import OutcomeCache
 from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.runtime.pools.base import InlinePool
 from capgame.views.briefing.contract import contract_view

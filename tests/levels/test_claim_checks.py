@@ -15,9 +15,9 @@ from capgame.levels.expectations import ALLOWED_WORDS, ClaimFailed, ClaimHeld, E
 from capgame.levels.loader import load_text
 from capgame.levels.playtest import load_playtest
 from capgame.levels.validation.claims import claim_warnings
-from capgame.nemesis.kinds import FAULTS
 from capgame.records import replay_file
 from capgame.records.verification import verify
+from capgame.sim.nemesis.kinds import FAULTS
 from tests.support.command import capgame
 
 LEVEL = find_level("first-cut")  # n1 to n3, no contracts

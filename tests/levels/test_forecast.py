@@ -12,11 +12,10 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night
 from capgame.levels.loader import load_text
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
-from capgame.nemesis.variation import TimeRange
-from capgame.playback.chooser import chooser_view
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.render.timeline.forecast import draw_forecast
+from capgame.sim.nemesis.variation import TimeRange
 from capgame.sim.stepped import run_stepped
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.engine.autopause import AutoPause
@@ -26,6 +25,7 @@ from capgame.values.units import SECOND_US as S
 from capgame.views.briefing.chooser import LevelExperience
 from capgame.views.briefing.details import briefing_view
 from capgame.views.forecast.builder import forecast_view
+from capgame.views.playback.chooser import chooser_view
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import next_decision_time, skip_target

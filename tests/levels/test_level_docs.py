@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
+from capgame.analyses.reruns.trials import run_play
+from capgame.authoring.lint.report import schema_only_report
+from capgame.authoring.lint.rules import LINT_RULES
 from capgame.cli.app import run
 from capgame.levels.expectations import Expectation
 from capgame.levels.loader import load_text
 from capgame.levels.playtest import load_playtest
-from capgame.lint.report import schema_only_report
-from capgame.lint.rules import LINT_RULES
-from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
-from capgame.reruns.trials import run_play
+from capgame.sim.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
 
 DOCS = Path(__file__).parents[2] / "docs"
 TUTORIAL, REFERENCE = ((DOCS / name).read_text(encoding="utf-8") for name in ("levels.md", "level-reference.md"))

@@ -16,9 +16,9 @@ from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.levels.schema.vocabulary import MODEL_NAMES
-from capgame.nemesis.kinds import COMMON_KEYS
-from capgame.report.summary import summarize_run
-from capgame.report.text import text_report
+from capgame.render.report.summary import summarize_run
+from capgame.render.report.text import text_report
+from capgame.sim.nemesis.kinds import COMMON_KEYS
 from capgame.strategies import STRATEGIES
 from tests.support.quotes import refusal
 

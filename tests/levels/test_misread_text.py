@@ -5,8 +5,9 @@ from dataclasses import replace
 
 import pytest
 
+from capgame.authoring.lint.promises import THIRD_STAR_MIN
+from capgame.checkers.history.read import read_history
 from capgame.errors import BadInput, Notice
-from capgame.history.read import read_history
 from capgame.i18n import tr
 from capgame.levels.catalogue import load_catalogue
 from capgame.levels.editing.draft_check import check_draft
@@ -14,7 +15,6 @@ from capgame.levels.loader import load_text
 from capgame.levels.playtest import load_playtest
 from capgame.levels.validation.swallowed_lines import find_swallowed_lines
 from capgame.levels.yaml.reader import read_yaml
-from capgame.lint.promises import THIRD_STAR_MIN
 from tests.support.quotes import QuotableText, quote
 
 LEVEL = """\

@@ -20,7 +20,7 @@ from capgame.errors import BadInput
 from capgame.levels.editing.reference import build_editor_schema, reference_rows
 from capgame.levels.loader import load_text
 from capgame.levels.sections.workload import COMMON_PARAMETERS, HOT_PARAMETER
-from capgame.workloads import WORKLOADS
+from capgame.sim.workloads import WORKLOADS
 
 VALIDATOR = Draft7Validator(build_editor_schema())
 type Rows = dict[str, tuple[list[str], list[str]]]

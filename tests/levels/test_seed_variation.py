@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from capgame.analyses.reruns.trials import run_play
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -15,7 +16,6 @@ from capgame.levels.nights import as_written, draw_night, varies_by_night
 from capgame.levels.paging import console_opens_at, page_times
 from capgame.levels.playtest import load_playtest
 from capgame.levels.template import new_level_text
-from capgame.reruns.trials import run_play
 from tests.support.quotes import QuotableText, is_not, quote, refusal
 
 S = 1_000_000

@@ -14,12 +14,12 @@ from capgame.levels.schema import value_types
 from capgame.levels.sections import causes, cluster, requests, workload
 from capgame.levels.validation import run_size
 from capgame.levels.yaml import reader
-from capgame.nemesis import parser
+from capgame.sim.nemesis import parser
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.siblings import Sibling
 from capgame.values.units import PER_SECOND_MILLI, format_duration
 from capgame.values.vector import Dot
 from capgame.values.wire import FORMAT_CHUNK
-from capgame.workloads import WORKLOADS
 
 REFERENCE = (Path(__file__).parents[2] / "docs" / "level-reference.md").read_text(encoding="utf-8")
 ROWS = REFERENCE.partition("## Size limits")[2].partition("\n## ")[0].splitlines()

@@ -19,14 +19,14 @@ from capgame.i18n.catalogues import unit_messages
 from capgame.levels.loader import load_text
 from capgame.playground.strategy_experiment import strategy_experiment
 from capgame.render.map.region_title import region_title
-from capgame.report.asciicast import asciicast
-from capgame.report.capture import FrameRecorder
-from capgame.report.card import social_card
-from capgame.report.failed_test import explain_failure
-from capgame.report.markdown import markdown_report
-from capgame.report.playback_page import playback_data
-from capgame.report.result_text import item_lines
-from capgame.report.trade_off import comparison_text
+from capgame.render.report.asciicast import asciicast
+from capgame.render.report.capture import FrameRecorder
+from capgame.render.report.card import social_card
+from capgame.render.report.failed_test import explain_failure
+from capgame.render.report.markdown import markdown_report
+from capgame.render.report.playback_page import playback_data
+from capgame.render.report.result_text import item_lines
+from capgame.render.report.trade_off import comparison_text
 from capgame.runtime.pools.base import pack_task, run_packed_task, unpack_result
 from capgame.views.debrief.notes import describe_first_case, illustrate_item
 from capgame.views.wording.anomalies import anomaly_name

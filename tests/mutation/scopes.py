@@ -20,18 +20,16 @@ CHECKERS = """
     search/blame search/calls search/linearizability search/order_search search/scheduler
     sets/final_state sets/flags sets/linearizable sets/repeated_adds
 """
-SIMULATED_PACKAGES = ("sim", "strategies", "game", "checkers", "nemesis", "workloads", "values")
+SIMULATED_PACKAGES = ("sim", "strategies", "game", "checkers", "values")
 # The folders that test a package, besides the one with its name.
 MORE_TESTS = {
     "tui": ["screens"],
     "views": ["screens"],
     "render": ["screens"],
     "strategies": ["broken_variants", "random_faults"],
-    "game": ["recount", "ledger"],
-    "soak": ["cli"],
-    "reruns": ["lint", "search", "tui"],
-    "analyses": ["account", "known_plays", "search", "views"],
-    "playback": ["views", "screens"],
+    "game": ["recount"],
+    "tools": ["cli"],
+    "analyses": ["known_plays", "authoring", "views", "tui"],
     "pytest_plugin": ["api"],
 }
 UNUSED_FOLDERS = ("campaign", "released", "project")
@@ -52,31 +50,23 @@ SCOPES = {
     "core": Scope(
         sources=[f"{name}/**/*.py" for name in ("sim", "strategies", "game/scoring", "levels/validation")]
         + [f"checkers/{pattern}.py" for pattern in CHECKERS.split()],
-        tests=["sim", "strategies", "broken_variants", "random_faults", "checkers", "game", "levels", "workloads"],
-        quick_tests=["nemesis", "moves", "views", "cli/test_loaded_strategies.py"],
+        tests=["sim", "strategies", "broken_variants", "random_faults", "checkers", "game", "levels"],
+        quick_tests=["views", "cli/test_loaded_strategies.py"],
         counts_goldens=False,
     ),
     "ledger": Scope(
-        sources=["game/ledger/*.py", "game/scoring/judge.py", "workloads/copies/*.py", "strategies/inspector.py"]
+        sources=["game/ledger/*.py", "game/scoring/judge.py", "sim/workloads/copies/*.py", "strategies/inspector.py"]
         + [f"game/{name}.py" for name in ("final_check", "replica_reports", "settling", "forks")],
-        tests=[f"ledger/test_{name}.py" for name in ("rules", "records", "charges", "cheats", "ending", "reports")],
-        quick_tests=["recount", "game", "workloads", "views/test_ledger.py"],
+        tests=[
+            f"game/ledger/test_{name}.py" for name in ("rules", "records", "charges", "cheats", "ending", "reports")
+        ],
+        quick_tests=["recount", "game", "sim/workloads", "views/test_ledger.py"],
         counts_goldens=False,
     ),
     "interface": Scope(
         sources=[
             f"{name}/**/*.py"
-            for name in (
-                "tui",
-                "views",
-                "records",
-                "submissions",
-                "search",
-                "analyses",
-                "playback",
-                "playground",
-                "cli",
-            )
+            for name in ("tui", "views", "records", "authoring/search", "analyses", "playground", "cli")
         ],
         tests=[
             "screens",
@@ -84,14 +74,23 @@ SCOPES = {
             "cli",
             "tui",
             "records",
-            "submissions",
-            "search",
+            "authoring/search",
             "playground",
             "render",
-            "reruns",
+            "analyses",
             "week",
         ],
-        quick_tests=["i18n", "report", "oracle", "lint", "puzzles", "levels", "maelstrom", "real", "site", "web"],
+        quick_tests=[
+            "i18n",
+            "oracle",
+            "authoring/lint",
+            "game/puzzles",
+            "levels",
+            "tools/maelstrom",
+            "game/real",
+            "site",
+            "web",
+        ],
         counts_goldens=True,
     ),
 }

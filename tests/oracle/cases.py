@@ -6,10 +6,10 @@ import re
 
 from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import RunChoices
-from capgame.playback.cases.narration import CaseNarrator
 from capgame.values.units import SECOND_US
 from capgame.views.case.product_run import ProductRun
 from capgame.views.case.selection import cases_of_item
+from capgame.views.playback.cases.narration import CaseNarrator
 from tests.support.quotes import QuotableText, quote
 
 CASES_PER_RUN = 3

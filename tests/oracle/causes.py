@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import OK
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import OK
-from capgame.history.recorded import RecordedHistory
 from capgame.values.declined_failover import FailoverObstacle
 from capgame.values.sequential import READ_OPERATIONS
 from tests.oracle.truth import Truth

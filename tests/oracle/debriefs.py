@@ -9,9 +9,9 @@ from math import isclose
 from capgame.analyses.account import reasons
 from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.cap_labels import run_label
+from capgame.checkers.history.operation import OK
 from capgame.game.headless import RunChoices
-from capgame.history.operation import OK
-from capgame.report.summary import summarize_run
+from capgame.render.report.summary import summarize_run
 from capgame.strategies.cap import CapLabel
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from capgame.history.operation import Completion
+from capgame.checkers.history.operation import Completion
 from capgame.sim.monitor import console_monitor
 from capgame.values.log import TermLog
 from capgame.values.sequential import READ_OPERATIONS, apply_operation

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import NamedTuple
 
-from capgame.history.operation import OK
+from capgame.checkers.history.operation import OK
 from capgame.levels.nights import draw_night, freeze_night
 from capgame.values.sequential import READ_OPERATIONS, Register
 from tests.oracle.truth import Truth

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 
 from capgame.analyses.account import reasons
-from capgame.history.operation import OK
+from capgame.checkers.history.operation import OK
 from capgame.strategies.mechanisms import OLD_ANSWERS
 from capgame.values.sequential import INITIAL_VALUE, JOB, READ_OPERATIONS
 from tests.oracle.explained import ExplainedRequests

@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from capgame.analyses.account.investigation import account_of
+from capgame.analyses.reruns.trials import trial_of_play
+from capgame.authoring.lint.variations import play_per_cause, reference_play
 from capgame.game.headless import HeadlessRun
 from capgame.levels.catalogue import find_level
-from capgame.lint.variations import play_per_cause, reference_play
-from capgame.reruns.trials import trial_of_play
 from capgame.views.debrief.notes import result_items
 from tests.oracle.accounts import count_gone, list_harms
 from tests.oracle.debriefs import Night, check_account

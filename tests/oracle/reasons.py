@@ -6,7 +6,7 @@ from statistics import median
 
 from capgame.analyses.account import reasons
 from capgame.analyses.account.obstacles import ObstacleKind
-from capgame.history.operation import FAIL, OK
+from capgame.checkers.history.operation import FAIL, OK
 from tests.oracle.explained import ExplainedRequests
 
 RECENT_US = 10_000_000

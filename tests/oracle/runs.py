@@ -8,8 +8,8 @@ from capgame.analyses.account import reasons
 from capgame.analyses.account.items import Meter
 from capgame.game.headless import HeadlessRun, build_move_script, finish_run
 from capgame.game.session import Session
-from capgame.moves.parser import parse_immediate_move
 from capgame.runtime import gc
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.sim.stepped import run_stepped
 from capgame.views.shift.builder import build_shift_view
 from capgame.week import Week, dated_weeks, week_seed

@@ -12,7 +12,7 @@ from capgame.game.operator.rules import offered_moves
 from capgame.levels.catalogue import load_all_levels
 from capgame.levels.nights import NIGHT_SEEDS, resolve_play
 from capgame.levels.paging import page_times
-from capgame.moves.validation import enumerate_moves
+from capgame.sim.moves.validation import enumerate_moves
 from capgame.values.units import format_duration
 
 STYLES = ("random", "reference", "idle", "random")

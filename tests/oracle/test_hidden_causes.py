@@ -12,7 +12,7 @@ from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
-from capgame.moves.validation import enumerate_moves
+from capgame.sim.moves.validation import enumerate_moves
 from capgame.sim.stepped import run_stepped
 from capgame.views.preview.dispatch import preview_move
 from capgame.views.preview.known import KnownState

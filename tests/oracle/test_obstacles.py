@@ -6,7 +6,7 @@ from capgame.game.config import build_topology
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.levels.told import player_knowledge
-from capgame.moves.parser import parse_move
+from capgame.sim.moves.parser import parse_move
 from capgame.views.forecast.obstacles import find_obstacle
 
 TEXT = """

@@ -16,13 +16,13 @@ from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.moves.parser import parse_immediate_move
-from capgame.playback.cases.narration import CaseNarrator
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.strategies import STRATEGIES, mechanisms
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
 from capgame.views.case.sides import ClusterLayout
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
+from capgame.views.playback.cases.narration import CaseNarrator
 from capgame.views.preview import risks
 from capgame.views.shift import headline
 from capgame.views.shift.builder import build_shift_view

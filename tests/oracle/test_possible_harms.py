@@ -12,9 +12,9 @@ from capgame.game.headless import run_level
 from capgame.game.results.schema import product_results
 from capgame.levels.catalogue import find_level
 from capgame.levels.parser import parse_level
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
 from capgame.views.debrief.ending import level_of_product
-from capgame.workloads import WORKLOADS
 from tests.support.sampling import level_names, soak_size
 
 NODES = ("n1", "n2", "n3")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from dataclasses import dataclass
 
-from capgame.history.operation import Completion
+from capgame.checkers.history.operation import Completion
 from capgame.strategies.strategy import NodeStatus
 
 SERVED = "served"

@@ -6,10 +6,15 @@ from types import SimpleNamespace
 
 import pytest
 
+from capgame.analyses.reruns.runner import Runner
 from capgame.analyses.space import Candidate, PlaySpace
+from capgame.authoring.search.designs import best_designs, design_batches
+from capgame.authoring.search.explorer import Explorer
+from capgame.authoring.search.frontier import default_runs
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, run_level
+from capgame.game.puzzles.puzzle import build_puzzle
 from capgame.levels.catalogue import find_level
 from capgame.levels.editing.completion import help_at
 from capgame.levels.editing.cursor import CursorContext
@@ -18,13 +23,8 @@ from capgame.levels.loader import load_text
 from capgame.levels.placement import format_placement
 from capgame.levels.template import copied_level_text
 from capgame.levels.yaml.layout import read_layout
-from capgame.moves.parser import parse_timed_move
 from capgame.playground.opening import playground_text
-from capgame.puzzles.puzzle import build_puzzle
-from capgame.reruns.runner import Runner
-from capgame.search.designs import best_designs, design_batches
-from capgame.search.explorer import Explorer
-from capgame.search.frontier import default_runs
+from capgame.sim.moves.parser import parse_timed_move
 from tests.placement.support import example_level, fixed_level, open_level
 from tests.support.command import capgame as command
 from tests.support.sampling import soak_except

@@ -8,9 +8,9 @@ import pytest
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
 from capgame.levels.placement import format_placement
-from capgame.soak.generation.case import generate_case
-from capgame.soak.trial import run_case
 from capgame.strategies.registry import BUILTIN_STRATEGIES
+from capgame.tools.soak.generation.case import generate_case
+from capgame.tools.soak.trial import run_case
 from tests.oracle.runs import Report, check_level
 from tests.placement.support import example_level
 from tests.support.sampling import seeds

@@ -9,13 +9,13 @@ import pytest
 import capgame
 from capgame.analyses.comparison import measure_known_plays
 from capgame.analyses.measuring import PlayTable
+from capgame.analyses.reruns.inline import run_inline
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.records.share_code import encode_run
-from capgame.report.summary import summarize_run
-from capgame.reruns.inline import run_inline
+from capgame.render.report.summary import summarize_run
 from capgame.strategies import STRATEGIES
 from capgame.strategies.escrow.stocks import divide_stock
 from capgame.strategies.knob import Choice

@@ -8,7 +8,7 @@ from capgame.analyses.what_if import DecisionKind, WhatIf
 from capgame.game.headless import RunChoices
 from capgame.i18n import set_language, tr
 from capgame.levels.catalogue import find_level
-from capgame.moves.parser import parse_immediate_move
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.views.wording.designs import describe_relocations

@@ -11,7 +11,6 @@ from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.moves.parser import parse_immediate_move
 from capgame.playground.cluster_form import (
     apply_form,
     form_from_level,
@@ -34,6 +33,7 @@ from capgame.playground.fault_list import add_fault
 from capgame.playground.quick_faults import EndFaults, StartFault, apply_change, change_for_click, toggle_partition
 from capgame.playground.settings import StrategySetting, make_setting, with_setting
 from capgame.playground.state import PlaygroundState, without_overruled_tuning
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.sim.stepped import run_stepped
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Choice, Switch

@@ -5,7 +5,6 @@ import pytest
 from capgame.game.config import build_topology
 from capgame.levels.level import has_traffic
 from capgame.levels.loader import load_text
-from capgame.moves import Move
 from capgame.playground.fault_list import add_fault, raw_faults
 from capgame.playground.quick_faults import (
     EndFaults,
@@ -23,6 +22,7 @@ from capgame.playground.state import (
     without_overruled_tuning,
 )
 from capgame.playground.traffic import with_traffic, without_traffic
+from capgame.sim.moves import Move
 from tests.support.every_verb import run_until
 
 S = 1_000_000

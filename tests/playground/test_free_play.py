@@ -4,9 +4,9 @@ import re
 
 import pytest
 
+from capgame.checkers.history.operation import OK
 from capgame.game.results.builder import build_result
 from capgame.game.session import Session
-from capgame.history.operation import OK
 from capgame.levels.catalogue import find_level
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.playground.cluster_form import level_text_from_form

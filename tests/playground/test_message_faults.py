@@ -9,6 +9,7 @@ from capgame.cli.app import run
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.real.support import check_supported
 from capgame.levels.loader import load_text
 from capgame.levels.sections.requests import ManualRequest
 from capgame.playground.codes import decode_playground, encode_playground
@@ -17,13 +18,12 @@ from capgame.playground.message_edits import follow_causes
 from capgame.playground.request_list import without_requests
 from capgame.playground.state import PlaygroundState
 from capgame.playground.step_edits import with_step
-from capgame.real.support import check_supported
 from capgame.render.canvas import Canvas, Span
 from capgame.render.map.cluster_map import map_layout
 from capgame.render.map.message_labels import click_margins, labelled_messages
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
-from capgame.soak.trial import run_case
+from capgame.tools.soak.trial import run_case
 from capgame.tui.playground.fault_script import move_fault
 from capgame.views.requests import LabelledMessage
 from tests.support.experiments import Experiment

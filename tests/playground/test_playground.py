@@ -15,7 +15,6 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.paging import page_times
 from capgame.levels.schema.value_types import read_slug
-from capgame.moves.parser import parse_immediate_move
 from capgame.playground.calibration import calibrate_slos
 from capgame.playground.cleanup import describe_dropped
 from capgame.playground.cluster_form import (
@@ -31,7 +30,9 @@ from capgame.playground.export import add_offers, export_level_text, format_play
 from capgame.playground.fault_list import add_fault, raw_faults, remove_fault, replace_fault
 from capgame.playground.settings import StrategySetting, make_setting
 from capgame.playground.state import PlaygroundState, only_adds_future_events, resume_time_after_edit
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.sim.stepped import run_stepped
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
 from capgame.tui.playground.fault_form import FaultForm, answers_for_fault
 from capgame.tui.playground.fault_script import remove_fault as remove_fault_in_editor
@@ -41,7 +42,6 @@ from capgame.tui.playground.setup_form import SetupForm
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets.fields import match_choice
 from capgame.values.units import SECOND_US
-from capgame.workloads import WORKLOADS
 from tests.support.quotes import QuotableText, quote, refusal
 
 CUT = {"at": "3s", "for": "2s", "cut": "leader | *"}

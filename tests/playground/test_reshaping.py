@@ -8,7 +8,6 @@ import pytest
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
-from capgame.moves.parser import parse_immediate_move
 from capgame.playground.cluster_form import apply_form, form_from_level, level_text_from_form
 from capgame.playground.experiments import TOPICS, shipped_experiments
 from capgame.playground.fault_list import add_fault
@@ -17,6 +16,7 @@ from capgame.playground.request_list import with_request
 from capgame.playground.reshaping import reshape
 from capgame.playground.state import PlaygroundState
 from capgame.render.briefing.design_map import ADD, LEAD, MACHINE, REMOVE, SELECT
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.setup_form import SetupForm
 from capgame.tui.playground.shape_draft import ShapeDraft

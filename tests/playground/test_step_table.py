@@ -8,13 +8,13 @@ import pytest
 
 import capgame
 from capgame.levels.loader import load_text
-from capgame.moves.parser import parse_immediate_move
 from capgame.playground.comparison import list_candidates
 from capgame.playground.settings import with_setting
 from capgame.playground.state import PlaygroundState
 from capgame.playground.step_runs import run_steps
 from capgame.playground.step_table import list_columns
 from capgame.render.pages.step_table import answer_cell
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.sim.stepped import SteppedTimeline
 from capgame.values.units import SECOND_US
 from tests.support.same_steps import FIVE_STEPS, NO_STEPS

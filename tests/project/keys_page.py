@@ -2,7 +2,7 @@
 
 from textual.binding import Binding
 
-from capgame.moves.verbs import VERBS
+from capgame.sim.moves.verbs import VERBS
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.app.key_catalogue import _listed_screens
 from capgame.tui.editor.text_area import LevelTextArea

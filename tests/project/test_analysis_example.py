@@ -6,10 +6,10 @@ from types import SimpleNamespace
 
 import pytest
 
+from capgame.analyses.reruns.jobs import job
+from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
-from capgame.reruns.jobs import job
-from capgame.reruns.steps import finish
 from tests.support.workers import client_on
 
 PAGE = Path(__file__).parents[2] / "docs" / "architecture.md"

@@ -15,19 +15,19 @@ import pytest
 
 from capgame.api.history_export import HISTORY_WRITERS
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.read import read_history
 from capgame.checkers.models import MODELS
 from capgame.errors import CapgameError
 from capgame.errors import sanitize as plain
 from capgame.game.headless import run_level
-from capgame.history.read import read_history
 from capgame.levels.catalogue import find_level
 from capgame.levels.discovery import shipped_folder
 from capgame.levels.loader import load_bytes
 from capgame.records.progress import Progress
 from capgame.records.save_file import SAVE_FILE_NAME
 from capgame.records.share_code import read_replay_or_code as read_replay
+from capgame.records.submissions.extraction import extract_recordings
 from capgame.render.text import to_printable
-from capgame.submissions.extraction import extract_recordings
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.preferences.store import (
     AUTOPAUSE_PREFERENCES,

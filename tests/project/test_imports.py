@@ -16,7 +16,7 @@ import capgame
 from capgame.runtime.lazy_exports import lazy_exports
 
 ROOT = Path(__file__).parents[2]
-SIMULATED = ("errors", "values", "history", "sim", "checkers", "strategies", "nemesis", "moves", "workloads", "levels")
+SIMULATED = ("errors", "values", "sim", "checkers", "strategies", "levels")
 IMPORT = re.compile(r"^ *from capgame\.(\w+)([\w.]*) import (\([^)]*\)|[^#\n]*)", re.MULTILINE)
 
 
@@ -52,7 +52,7 @@ def test_headless_run_imports_no_ui_library_or_event_loop() -> None:
 
 @pytest.mark.slow
 def test_json_run_imports_nothing_for_other_outputs() -> None:
-    unused = {"capgame.views", "capgame.report", "capgame.records", "capgame.api.policy", "importlib.metadata"}
+    unused = {"capgame.views", "capgame.render.report", "capgame.records", "capgame.api.policy", "importlib.metadata"}
     loaded = loaded_by("run", "first-cut", "--until", "1s", "--json")
     assert "capgame.game.session" in loaded
     assert not loaded & unused
@@ -114,7 +114,7 @@ def test_trio_is_entered_in_three_places() -> None:
     }
     assert entered <= {
         ("sim/live.py", "trio.run"),
-        ("real/headless.py", "trio.run"),
+        ("game/real/headless.py", "trio.run"),
         ("tui/engine/trio_guest.py", "trio.lowlevel.start_guest_run"),
     }
     assert ("sim/live.py", "trio.run") in entered

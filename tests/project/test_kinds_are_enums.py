@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 import capgame
-from capgame.moves import VERBS, Move, MoveKind, parse_move
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FAULTS, FaultKind
+from capgame.sim.moves import VERBS, Move, MoveKind, parse_move
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FAULTS, FaultKind
 
 PACKAGE = Path(capgame.__file__).parent
 

@@ -25,6 +25,6 @@ def test_only_added_and_changed_lines_of_the_source_count(tmp_path):
 
 
 def test_a_mutant_faces_its_packages_tests_and_those_that_import_its_module():
-    scope = scope_around(Path(__file__).parents[2], ["capgame/submissions/ranking.py"])
-    assert {"submissions", "report/test_ranking_page.py"} <= set(scope.tests)
-    assert not [name for name in scope.tests if name.startswith(("released", "submissions/", "sim"))]
+    scope = scope_around(Path(__file__).parents[2], ["capgame/records/submissions/ranking.py"])
+    assert {"records", "render/report/test_ranking_page.py"} <= set(scope.tests)
+    assert not [name for name in scope.tests if name.startswith(("released", "records/", "sim"))]

@@ -23,7 +23,7 @@ os.environ["TEXTUAL_DRIVER"] = "textual.drivers.headless_driver:HeadlessDriver" 
 """
 LIKE_MACOS = """
 import os, sys
-import capgame.reruns.forking as fork_module, importlib
+import capgame.analyses.reruns.forking as fork_module, importlib
 real, sys.platform = sys.platform, "darwin"
 importlib.reload(fork_module)
 sys.platform = real

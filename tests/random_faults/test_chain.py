@@ -7,8 +7,8 @@ from itertools import pairwise
 
 import pytest
 
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.swarm import swarm_kinds
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.swarm import swarm_kinds
 from capgame.strategies.chain import Chain
 from tests.support.fault_runs import (
     FIVE,

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 import pytest
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.strategies.causal import Causal
 from capgame.strategies.crdt import Crdt
 from capgame.strategies.escrow.strategy import Escrow

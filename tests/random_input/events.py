@@ -7,7 +7,7 @@ from textual import events
 from textual.geometry import Size
 from textual.keys import key_to_character
 
-from capgame.moves.validation import complete_command
+from capgame.sim.moves.validation import complete_command
 from capgame.tui.compat.common import character_to_key
 from tests.random_input.scenes import share_code
 

@@ -9,9 +9,9 @@ from unittest import mock
 
 from textual import events
 
+from capgame.analyses.reruns.jobs import Worker
 from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
-from capgame.reruns.jobs import Worker
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress import nights

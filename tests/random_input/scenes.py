@@ -10,7 +10,7 @@ from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.lookback.screen import LOADING_TEXT
 from capgame.tui.messages import CodePasted, OpenBriefing, OpenEnding, OpenLevel, StartShift
 from capgame.tui.viewers.recorded import replay_screen
-from tests.puzzles.clusters import LEASE
+from tests.game.puzzles.clusters import LEASE
 from tests.support.players import FIRST_CUT, idle_result
 
 PUZZLE = load_text(f"{LEASE}  par: 5\n")

@@ -4,7 +4,7 @@ from unittest import mock
 
 import pytest
 
-from capgame.moves.plan import MovePlan
+from capgame.sim.moves.plan import MovePlan
 from capgame.tui.shift.markers import MarkerDrag
 from capgame.tui.shift.planner import Planner
 from tests.random_input.events import draw_copying, draw_planning

@@ -17,8 +17,8 @@ from capgame.game.results.schema import RULES_VERSION
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.playground.codes import decode_playground
 from capgame.records.share_code import decode_run, encode_frame
+from capgame.records.submissions.extraction import extract_recordings
 from capgame.records.verification import Unverified, verify
-from capgame.submissions.extraction import extract_recordings
 from capgame.views.share_code import pending_code_view
 from capgame.week import replay_week_code
 

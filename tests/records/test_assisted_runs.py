@@ -8,8 +8,8 @@ import pytest
 from capgame import verify
 from capgame.i18n import tr
 from capgame.records.progress import Progress
-from capgame.submissions.extraction import read_first_recording
-from tests.submissions.inbox import code, in_empty_folder, replay, rows  # noqa: F401 - a fixture
+from capgame.records.submissions.extraction import read_first_recording
+from tests.records.submissions.inbox import code, in_empty_folder, replay, rows  # noqa: F401 - a fixture
 from tests.support.command import capgame
 from tests.support.results import make_result
 

@@ -18,7 +18,7 @@ from capgame.records.share_code import (
     encode_frame,
     encode_run,
 )
-from capgame.submissions.extraction import extract_recordings
+from capgame.records.submissions.extraction import extract_recordings
 from tests.support.command import capgame
 from tests.support.quotes import refusal
 

@@ -9,18 +9,18 @@ import pytest
 import capgame as api
 from capgame.cli.commands import site
 from capgame.game.headless import run_level
+from capgame.game.puzzles.attempt import check_scored
+from capgame.game.puzzles.defence import build_defence_level
 from capgame.game.results.schema import RULES_VERSION
 from capgame.levels.answers import without_answers
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.loader import load_text
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FaultKind
 from capgame.playground.codes import decode_playground, encode_playground
 from capgame.playground.state import PlaygroundState
-from capgame.puzzles.attempt import check_scored
-from capgame.puzzles.defence import build_defence_level
 from capgame.records.share_code import decode_run, encode_run
 from capgame.records.verification import verify
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FaultKind
 from capgame.tui.sharing.screens import share_screen
 from tests.support.command import capgame
 from tests.support.players import playing

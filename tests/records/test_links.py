@@ -9,7 +9,7 @@ from capgame.errors import BadInput
 from capgame.records.links import ShareLink, find_link_fragment, parse_link_fragment
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
-from capgame.submissions.extraction import extract_recordings
+from capgame.records.submissions.extraction import extract_recordings
 from capgame.tui.terminal.capabilities import configured_site_url
 from tests.support.command import capgame
 from tests.support.players import FIRST_CUT, idle_result

@@ -6,7 +6,7 @@ import random
 from dataclasses import replace
 from enum import Enum
 
-from capgame.history.operation import FAIL, OK
+from capgame.checkers.history.operation import FAIL, OK
 from capgame.levels.parser import parse_level
 
 WRONG_ANSWERS = ("stale-read", "new-old-inversion", "phantom-read", "went-back", "lost-own-write", "leak")

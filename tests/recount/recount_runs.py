@@ -8,7 +8,7 @@ from collections import Counter
 from capgame.api.history_export import history_metadata, json_lines
 from capgame.game.headless import run_level
 from capgame.levels.parser import parse_level
-from capgame.workloads import WORKLOADS
+from capgame.sim.workloads import WORKLOADS
 from tests.recount.reference_counts import READS, recount
 
 TRAFFIC = {
@@ -96,14 +96,14 @@ def compare(service, wiped=(), *, has_reports=True):
         bounds.add("lost", *diverged)
     hidden = bounds.pop("hidden in a sum", (0, 0))[1]
     if hidden and has_reports:
-        # `test_exact_sums.py` and `tests/ledger/test_leaderless.py` have the exact count of what a report adds.
+        # `test_exact_sums.py` and `tests/game/ledger/test_leaderless.py` have the exact count of what a report adds.
         charged["lost"] += charged.pop("unbalanced", 0)
         bounds.add("lost", bounds.pop("unbalanced", (0, 0))[0] - bounds["overdrawn"][1], hidden)
         retried = sum(op.attempts > 1 for op in judge.history.operations)
         applies_duplicates = service.config.knobs.get("type") == "op-unchecked"
         bounds.add("doubled", 0, hidden if applies_duplicates else retried)
     # The final reads don't show what a side that was fenced or wiped had, if another update may have replaced that.
-    # Nor do they show what a failover discarded; `tests/ledger/test_discards.py` has the exact count of that.
+    # Nor do they show what a failover discarded; `tests/game/ledger/test_discards.py` has the exact count of that.
     read = {node for values in service.final_values.values() for node in values} - set(wiped)
     operations = judge.history.operations
     removed = {op.value for op in operations if op.f in ("remove", "cancel") and op.completion != "fail"}

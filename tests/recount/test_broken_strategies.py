@@ -4,8 +4,8 @@ import pytest
 
 import capgame
 from capgame.i18n import using_language
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import Ok
-from capgame.workloads import WORKLOADS
 from tests.recount.recount_runs import TRAFFIC, WORKLOAD_MODELS, make_level
 from tests.support.beginner_strategies import NeverReplicates, ReadsNone, RefusesReads, SaysNo, StoresNothing
 

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 import capgame
+from capgame.checkers.history.operation import FAIL, INFO, Operation
 from capgame.game.headless import run_level
-from capgame.history.operation import FAIL, INFO, Operation
 from capgame.levels.catalogue import find_level
 from capgame.strategies import Refused
 from capgame.values.sequential import READ_OPERATIONS, Register

@@ -6,7 +6,7 @@ import pytest
 
 from capgame.game.ledger.entries import UpdateState
 from capgame.levels.catalogue import find_level
-from capgame.report.text import min_wrong_answers
+from capgame.render.report.text import min_wrong_answers
 from tests.recount.applied_writes import run_watched
 from tests.recount.leader_runs import (
     Freshness,

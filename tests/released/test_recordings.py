@@ -12,27 +12,27 @@ import pytest
 
 from capgame.cli.app import run
 from capgame.game.headless import run_level
+from capgame.game.puzzles.attempt import restore_attempt
+from capgame.game.puzzles.puzzle import build_puzzle
+from capgame.game.puzzles.runner import run_attack
 from capgame.game.results.schema import RULES_VERSION
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.discovery import EARLIER_EDITIONS_FOLDER, shipped_folder
 from capgame.levels.loader import load_file, load_text
-from capgame.playback.best_run import replay_best_run
 from capgame.playground.codes import decode_playground
 from capgame.playground.drafts import DraftStore
-from capgame.puzzles.attempt import restore_attempt
-from capgame.puzzles.puzzle import build_puzzle
-from capgame.puzzles.runner import run_attack
 from capgame.records import puzzle_progress
 from capgame.records.daily import DailyBest, daily_best
 from capgame.records.progress import Progress
 from capgame.records.share_code import read_replay_or_code
+from capgame.records.submissions.extraction import extract_recordings
 from capgame.records.verification import Unverified, verify
-from capgame.submissions.extraction import extract_recordings
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.preferences.store import PreferenceStore
 from capgame.tui.progress.campaign import Campaign
+from capgame.views.playback.best_run import replay_best_run
 from capgame.week.rival import load_rival
 from tests.support.quotes import QuotableText, quote
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from capgame.submissions.dropped_files import first_as_pasted, read_dropped_file
+from capgame.records.submissions.dropped_files import first_as_pasted, read_dropped_file
 from capgame.week import codes
 from tests.support.command import capgame
 

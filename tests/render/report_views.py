@@ -13,7 +13,7 @@ from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import compute_points, compute_score
 from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.rules import Debrief, ScoreRules
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.views.debrief.view import DebriefView, WinScore, debrief_view
 from tests.support.accounts import failed_item, wrong_item
 from tests.support.results import SMALL_CUT, make_result

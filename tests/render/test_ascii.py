@@ -50,7 +50,7 @@ def test_enter_and_left_have_distinct_ascii_labels():
 async def test_home_key_hint_fits_in_my_levels_footer_in_ascii_mode(tmp_path):
     """A player with only a mouse needs it, and ASCII key names are longer."""
     progress = Progress(tmp_path)
-    register_own_level(progress, Path(__file__).parents[1] / "ledger" / "cases" / "force.yaml", "Two clusters")
+    register_own_level(progress, Path(__file__).parents[1] / "game" / "ledger" / "cases" / "force.yaml", "Two clusters")
     async with playing(tmp_path, size=(80, 24), home=True, options=PlayerOptions(ink=RenderMode.ASCII)) as player:
         await player.app.push_screen(MyLevelsScreen(progress))
         await player.until(lambda: tr("keys.build-on") in player.text)

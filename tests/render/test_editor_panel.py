@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from capgame.authoring.lint.findings import LintFinding
 from capgame.levels.catalogue import find_edition
 from capgame.levels.editing.draft_check import DraftProblem
-from capgame.lint.findings import LintFinding
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.pages.editor import EditorPanelView, LintView, UnattendedRunView, draw_editor_panel

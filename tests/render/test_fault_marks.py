@@ -7,7 +7,6 @@ from dataclasses import replace
 import pytest
 
 from capgame.i18n import tr_term
-from capgame.nemesis.kinds import FAULTS
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
@@ -15,6 +14,7 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.timeline.axis import timeline_column
 from capgame.render.timeline.faults import FAULT_GLYPHS
 from capgame.render.timeline.shift import draw_timeline
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.views.shift.view import FaultSpan
 from tests.render.shift_views import S, first_cut, look
 

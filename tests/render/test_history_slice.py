@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from capgame.checkers.explanation.diagram import HistoryAnnotation, HistorySlice, build_slice
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.history_slice import draw_slice, layout_slice, slice_height
 from capgame.render.glyphs import RenderMode

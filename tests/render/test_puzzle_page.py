@@ -11,7 +11,6 @@ from unittest import mock
 import pytest
 
 from capgame.i18n import tr, tr_lazy
-from capgame.playback.attacks import StrategyTrial
 from capgame.render.flow import Flow
 from capgame.render.glyphs import RenderMode
 from capgame.render.state import RenderState
@@ -19,6 +18,7 @@ from capgame.render.timeline.puzzle import draw_puzzle_timeline, puzzle_axis
 from capgame.tui.playground.survivors import describe_trials
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.puzzles import screens
+from capgame.views.playback.attacks import StrategyTrial
 from capgame.views.puzzles.timeline import AttackTimeline, LaneState, MachineLane
 from capgame.views.puzzles.view import FaultChoiceView, PlacedFaultView, PuzzleView, StatusMessage, StatusMood
 from tests.random_input.scenes import PUZZLE

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from capgame.game.results.comparison import RunComparison
 from capgame.game.results.schema import MoveResult, RunResult
-from capgame.moves import MoveStatus
+from capgame.sim.moves import MoveStatus
 from tests.render.report_views import result
 
 S = 1_000_000

@@ -5,7 +5,7 @@ from __future__ import annotations
 import io
 
 from capgame.checkers.explanation.history_cursor import HistoryCursor
-from capgame.history.read import read_history
+from capgame.checkers.history.read import read_history
 from capgame.render.canvas import Rect
 from capgame.render.charts.sessions import draw_sessions
 from capgame.render.state import RenderState

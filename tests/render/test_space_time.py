@@ -7,17 +7,17 @@ from contextlib import closing
 
 import pytest
 
+from capgame.analyses.reruns.keeper import ReplayKeeper
 from capgame.game.config import configure_run
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.moves import parse_move
-from capgame.playback.space_time import SpaceTimeView, space_time_query
 from capgame.render.canvas import Rect
 from capgame.render.charts.space_time import SpaceTimeDiagram
 from capgame.render.glyphs import RenderMode
 from capgame.render.state import RenderState
-from capgame.reruns.keeper import ReplayKeeper
+from capgame.sim.moves import parse_move
+from capgame.views.playback.space_time import SpaceTimeView, space_time_query
 from capgame.views.sequence.view import MessageLog, MessageRow, RowKind
 
 S = 1_000_000

@@ -3,13 +3,13 @@
 import pytest
 
 from capgame.checkers.explanation.diagram import OperationStatus
-from capgame.nemesis.kinds import FaultStyle
 from capgame.render import replica_pair
 from capgame.render.charts import history_slice, sequence
 from capgame.render.map import chips
 from capgame.render.pages import puzzles
 from capgame.render.shift import inspector, side_panel
 from capgame.render.timeline import faults, puzzle
+from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.views.puzzles.timeline import LaneState
 from capgame.views.puzzles.view import StatusMood
 from capgame.views.replica_pair import ExchangeOutcome

@@ -9,12 +9,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from capgame.nemesis.variation import TimeRange
 from capgame.render.state import PlannedFault, RenderState
 from capgame.render.timeline.axis import TimeAxis, draw_axis
 from capgame.render.timeline.faults import FaultBar, draw_fault_lane
 from capgame.render.timeline.moves import Mark, draw_move_lane, split_into_lanes
 from capgame.render.timeline.shift import draw_timeline
+from capgame.sim.nemesis.variation import TimeRange
 from capgame.tui.shift.markers import MarkerDrag
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.shift.view import FaultSpan

@@ -26,7 +26,7 @@ from capgame.runtime.pools.base import InlinePool, Pool, PoolUnavailable, Worker
 from capgame.runtime.pools.dask import DaskPool, _forward_result, _run_on_dask_worker
 from tests.support.quotes import QuotableText, quote
 
-SMALL = str(Path(__file__).parents[1] / "lint" / "small.yaml")
+SMALL = str(Path(__file__).parents[1] / "authoring" / "lint" / "small.yaml")
 
 
 class KilledWorker(Exception):

@@ -13,6 +13,9 @@ from unittest.mock import Mock
 
 import pytest
 
+from capgame.analyses.reruns.jobs import job
+from capgame.analyses.reruns.keeper import KeeperRequest
+from capgame.analyses.reruns.turns import Finished
 from capgame.game.config import configure_run
 from capgame.game.frontier import compute_frontier
 from capgame.game.headless import run_level
@@ -22,9 +25,6 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.animation import Animator
-from capgame.reruns.jobs import job
-from capgame.reruns.keeper import KeeperRequest
-from capgame.reruns.turns import Finished
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.sim.stepped import run_stepped

@@ -5,13 +5,13 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.levels.index import level_key
 from capgame.levels.loader import load_text
-from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.best_known import Distinction, read_distinctions
 from capgame.records.progress import Progress
 from capgame.records.save_merge import merge_saves
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.sharing import screens
 from capgame.tui.widgets.clipboard import CopyResult
+from capgame.views.playback.pasted_code import verify_pasted_code
 from capgame.views.share_code import CodeState
 from tests.support.players import playing
 from tests.support.quotes import quote

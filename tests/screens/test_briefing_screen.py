@@ -11,9 +11,9 @@ import pytest
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves import parse_move
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
+from capgame.sim.moves import parse_move
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen

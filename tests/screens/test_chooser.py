@@ -9,9 +9,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from capgame.analyses.reruns.jobs import Worker
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.reruns.jobs import Worker
 from capgame.strategies.cap import CapLabel
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.what_if_screen import WhatIfScreen

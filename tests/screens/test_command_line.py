@@ -7,7 +7,7 @@ import pytest
 from capgame.errors import BadInput
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves import parse_move
+from capgame.sim.moves import parse_move
 from capgame.tui.messages import StartShift
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.values.units import SECOND_US

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
+from capgame.analyses.reruns.jobs import Worker
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.reruns.jobs import Worker
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen

@@ -16,17 +16,22 @@ from textual import events
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
-from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records import share_code
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, replay_comes_first
 from capgame.records.share_text import format_share_text
-from capgame.submissions.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
-from capgame.submissions.extraction import extract_recordings
+from capgame.records.submissions.dropped_files import (
+    find_dropped_files,
+    first_as_pasted,
+    looks_like_path,
+    read_dropped_file,
+)
+from capgame.records.submissions.extraction import extract_recordings
 from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.sharing import pasting
 from capgame.tui.sharing.screens import unverified_view, verdict_screen
 from capgame.tui.terminal.capabilities import Platform
+from capgame.views.playback.pasted_code import verify_pasted_code
 from capgame.views.share_code import CodeState
 from tests.support.command import capgame
 from tests.support.platforms import needs_posix

@@ -2,12 +2,12 @@
 
 import pytest
 
+from capgame.authoring.lint.variations import reference_play
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.campaign import levels_in_campaign, main_line
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
-from capgame.lint.variations import reference_play
 from capgame.records.progress import Progress
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.ending_screen import EndingScreen

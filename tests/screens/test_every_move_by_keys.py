@@ -14,7 +14,7 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.moves import VERBS, Move, parse_move
+from capgame.sim.moves import VERBS, Move, parse_move
 from capgame.sim.stepped import run_stepped
 from capgame.tui.shift.input_state import InputState
 from capgame.tui.shift.picture import draft_command_row

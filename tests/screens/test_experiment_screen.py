@@ -2,8 +2,8 @@
 
 import pytest
 
-from capgame.moves import VERBS
 from capgame.render.glyphs import RenderMode
+from capgame.sim.moves import VERBS
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_new_playground
 from capgame.tui.preferences.keys import Keymap

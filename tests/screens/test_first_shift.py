@@ -8,9 +8,9 @@ import pytest
 
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_term
-from capgame.moves import parse_move
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
+from capgame.sim.moves import parse_move
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.preferences.options import PlayerOptions

@@ -11,7 +11,7 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr_term
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.moves import VERBS
+from capgame.sim.moves import VERBS
 from capgame.views.shift.builder import build_shift_view
 from tests.support.players import Player, playing
 from tests.support.quotes import quote

@@ -12,9 +12,9 @@ from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState, with_unlimited_moves
 from capgame.render.flow import Flow
 from capgame.render.pages.comparison import ComparisonRow, table_cells
+from capgame.render.report.result_text import meter_lines
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
-from capgame.report.result_text import meter_lines
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.wording.correctness import usage_wordings
 from tests.support.players import idle_result

@@ -7,8 +7,8 @@ from textual import events
 
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.moves import parse_move
 from capgame.playground.drafts import DraftStore
+from capgame.sim.moves import parse_move
 from capgame.tui.briefing.screen import Page
 from capgame.tui.messages import OpenBriefing, StartShift
 from capgame.tui.playground.start import open_new_playground

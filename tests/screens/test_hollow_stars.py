@@ -5,13 +5,13 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.progress import Progress
 from capgame.records.save_merge import merge_saves
 from capgame.records.share_text import format_share_text as in_a_chat
+from capgame.records.submissions.extraction import extract_recordings
 from capgame.records.verification import verify
-from capgame.submissions.extraction import extract_recordings
 from capgame.tui.engine.live_run import MIN_READING_US
+from capgame.views.playback.pasted_code import verify_pasted_code
 from tests.support.players import CONSOLE_OPEN, idle_result, playing
 from tests.support.quotes import QuotableText, quote
 from tests.support.results import make_result

@@ -9,6 +9,8 @@ from typing import Any
 
 import pytest
 
+from capgame.analyses.reruns.jobs import Job, Worker
+from capgame.analyses.reruns.keeper import ReplayKeeper
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.past import RewindableRun
@@ -16,8 +18,6 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
 from capgame.records.share_code import decode_run, encode_run
-from capgame.reruns.jobs import Job, Worker
-from capgame.reruns.keeper import ReplayKeeper
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.past_views import PastViews

@@ -9,7 +9,7 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
-from capgame.moves import VERBS
+from capgame.sim.moves import VERBS
 from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.preferences.options import PlayerOptions
 from tests.support.every_verb import level, run_until

@@ -7,12 +7,12 @@ import pytest
 from capgame.cli import terminal
 from capgame.game.results.schema import RULES_VERSION
 from capgame.levels.catalogue import find_level
-from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.progress import Progress
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.viewers import recorded
+from capgame.views.playback.pasted_code import verify_pasted_code
 from capgame.views.share_code import CodeState
 from tests.support.command import capgame
 from tests.support.players import running

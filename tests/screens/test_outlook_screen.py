@@ -8,11 +8,11 @@ from math import inf
 
 import pytest
 
+from capgame.analyses.reruns import forking, keeper, turns
+from capgame.analyses.reruns.jobs import Worker
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.reruns import forking, keeper, turns
-from capgame.reruns.jobs import Worker
 from capgame.runtime.pools.base import InlinePool
 from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.messages import StartShift

@@ -11,7 +11,7 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.nights import freeze_night
-from capgame.moves import parse_move
+from capgame.sim.moves import parse_move
 from capgame.sim.stepped import run_stepped
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.shift.screen import ShiftScreen

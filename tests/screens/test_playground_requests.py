@@ -2,9 +2,9 @@
 
 import pytest
 
+from capgame.checkers.history.operation import OK
 from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.history.operation import OK
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import has_traffic
 from capgame.levels.loader import load_file, load_text

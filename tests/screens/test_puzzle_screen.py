@@ -32,7 +32,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.clipboard import CopyResult
 from capgame.views.puzzles.view import puzzle_list_entries
 from capgame.views.rival import rival_label
-from tests.puzzles.clusters import ASKS, LEASE
+from tests.game.puzzles.clusters import ASKS, LEASE
 from tests.support.players import Player, playing
 from tests.support.quotes import quote, refusal
 

@@ -14,14 +14,14 @@ from capgame.api.levels import with_user_strategies
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.real import BACKENDS, find_program
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
-from capgame.moves.validation import enumerate_moves
-from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.state import PlaygroundState
-from capgame.real import BACKENDS, find_program
 from capgame.render.glyphs import RenderMode
+from capgame.sim.moves.validation import enumerate_moves
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.strategies import STRATEGIES
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.screen import HomeScreen

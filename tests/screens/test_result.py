@@ -8,9 +8,9 @@ from unittest.mock import AsyncMock
 import pytest
 
 from capgame.analyses.known_plays import best_known_play, plays_on_night
+from capgame.analyses.reruns.jobs import Worker
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level, load_all_levels
-from capgame.reruns.jobs import Worker
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.debrief.verdict import describe_move_effect, describe_third_star

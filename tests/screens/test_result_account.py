@@ -10,19 +10,19 @@ import pytest
 
 from capgame.analyses.account.causes import MoveCause
 from capgame.analyses.account.items import Account, Basis
+from capgame.analyses.reruns.jobs import Worker
+from capgame.analyses.reruns.turns import Finished
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.nights import cause_for_seed
-from capgame.moves import parse_move
-from capgame.playback.result import account_for_result
-from capgame.reruns.jobs import Worker
-from capgame.reruns.turns import Finished
 from capgame.runtime.pools.base import Pool
+from capgame.sim.moves import parse_move
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.debrief.view import debrief_view
+from capgame.views.playback.result import account_for_result
 from tests.render.report_views import anomaly, lost_by_uptime, report, result, won
 from tests.support.accounts import failed_item
 from tests.support.debriefs import FixedAnalysis, debrief_text, words

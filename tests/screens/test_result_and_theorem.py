@@ -6,7 +6,7 @@ from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.report.text import text_report
+from capgame.render.report.text import text_report
 from capgame.views.debrief.theorem import count_allowed_stale_reads
 from tests.placement.support import fixed_level
 from tests.support.result_screen import result_on_screen

@@ -16,14 +16,14 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.records.progress import Progress
+from capgame.records.submissions.extraction import read_first_recording
 from capgame.runtime.pools.base import InlinePool
-from capgame.submissions.extraction import read_first_recording
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.sharing import screens
 from capgame.tui.sharing.saving import save_for_sending
 from capgame.tui.widgets.clipboard import CopyResult
 from capgame.views.race import Opponent
-from tests.report.taken import shot
+from tests.render.report.taken import shot
 from tests.support.own_units import HOTEL
 from tests.support.players import playing
 from tests.support.quotes import quote
@@ -38,7 +38,7 @@ async def test_s_and_w_give_files_that_verify(
         return CopyResult.UNCONFIRMED
 
     monkeypatch.setattr(screens, "copy", copy)
-    monkeypatch.setattr("capgame.report.capture.summarize_run", lambda *_: shot().summary)  # takes seconds
+    monkeypatch.setattr("capgame.render.report.capture.summarize_run", lambda *_: shot().summary)  # takes seconds
     (work := tmp_path / "work").mkdir()
     monkeypatch.chdir(work)
     downloads: dict[str, str] = {}

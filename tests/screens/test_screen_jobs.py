@@ -2,9 +2,9 @@
 
 import pytest
 
-from capgame.playback.result import account_for_result
-from capgame.reruns.jobs import Worker, job
+from capgame.analyses.reruns.jobs import Worker, job
 from capgame.tui.engine.scheduler import Priority
+from capgame.views.playback.result import account_for_result
 from tests.support.players import idle_result, playing
 from tests.support.workers import FakeWorker, HeldPool, job_of
 

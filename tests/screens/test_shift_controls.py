@@ -11,7 +11,7 @@ from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves import Move
+from capgame.sim.moves import Move
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.shift.input_state import InputMode

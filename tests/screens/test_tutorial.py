@@ -5,8 +5,6 @@ import pytest
 from capgame.i18n import using_language
 from capgame.levels.catalogue import load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
-from capgame.playback.tutorial.recording import LEVEL_TEXT
-from capgame.playback.tutorial.steps import Tutorial
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
@@ -15,6 +13,8 @@ from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.progress.first_launch import is_first_launch
+from capgame.views.playback.tutorial.recording import LEVEL_TEXT
+from capgame.views.playback.tutorial.steps import Tutorial
 from tests.support.players import playing
 from tests.support.quotes import quote
 

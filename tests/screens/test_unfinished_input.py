@@ -4,11 +4,11 @@ import asyncio
 
 import pytest
 
-from capgame.moves import VERBS
-from capgame.moves.validation import enumerate_moves
-from capgame.nemesis.kinds import FAULTS
+from capgame.analyses.reruns.jobs import Worker
 from capgame.playground.state import PlaygroundState
-from capgame.reruns.jobs import Worker
+from capgame.sim.moves import VERBS
+from capgame.sim.moves.validation import enumerate_moves
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.start import open_playground
 from tests.random_input.events import key_event

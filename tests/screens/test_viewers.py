@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from capgame.checkers.explanation.history_cursor import HistoryCursor
+from capgame.checkers.history.read import read_history
 from capgame.cli.app import run
-from capgame.history.read import read_history
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.records.share_code import decode_run, encode_run

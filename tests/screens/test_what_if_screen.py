@@ -4,11 +4,11 @@ from functools import cache
 
 import pytest
 
+from capgame.analyses.reruns.jobs import Worker
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
-from capgame.reruns.jobs import Worker
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import StartShift

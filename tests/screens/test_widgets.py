@@ -8,13 +8,13 @@ from textual.widgets import Input
 
 from capgame.i18n import tr, using_language
 from capgame.levels.template import new_level_text
-from capgame.maelstrom import VerdictLine
-from capgame.maelstrom.viewer.screen import MaelstromScreen
-from capgame.nemesis.kinds import TargetKind
 from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.own_levels import register_own_level
 from capgame.playground.state import PlaygroundState
 from capgame.render.glyphs import RenderMode
+from capgame.sim.nemesis.kinds import TargetKind
+from capgame.tools.maelstrom import VerdictLine
+from capgame.tools.maelstrom.viewer.screen import MaelstromScreen
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.playground.fault_form import TO_THE_END, FaultForm
 from capgame.tui.playground.form import FormState
@@ -23,9 +23,9 @@ from capgame.tui.playground.my_levels_screen import MyLevelsScreen
 from capgame.tui.playground.target_text import describe_target
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.terminal.capabilities import Platform
-from tests.maelstrom.programs import lost_in_a_cut
 from tests.support.players import playing
 from tests.support.quotes import quote
+from tests.tools.maelstrom.programs import lost_in_a_cut
 
 SMALL = (80, 24)
 STATE = PlaygroundState(level_text_from_form({}))

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.sim.clients import ClientBehavior, RequestClients
 from capgame.sim.cluster import Cluster
 from capgame.sim.geography import Geography

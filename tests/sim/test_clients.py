@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.sim.clients import ClientBehavior, RequestClients
 from capgame.sim.cluster import Cluster
 from capgame.sim.geography import Geography

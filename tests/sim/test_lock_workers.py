@@ -8,7 +8,7 @@ from itertools import pairwise
 
 import pytest
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.sim.requests import Ok, Refused, Reply, Request, Unsure
 from capgame.sim.workers import ACQUIRE_RETRY_US, LockWorker
 from tests.sim.crowds import Behaviour, Crowd, asked

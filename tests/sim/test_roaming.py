@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from capgame.history.operation import Completion
+from capgame.checkers.history.operation import Completion
 from capgame.sim.requests import Ok, Reply, Request
 from tests.sim.crowds import Crowd, asked
 from tests.sim.small import MS, S

@@ -73,7 +73,7 @@ class Page:
 @pytest.fixture
 def visit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
     monkeypatch.chdir(tmp_path)  # the game goes into its saves
-    monkeypatch.setattr("capgame.reruns.forking.PLATFORM_CAN_FORK", False)
+    monkeypatch.setattr("capgame.analyses.reruns.forking.PLATFORM_CAN_FORK", False)
 
     async def main(play: Callable[[Page], Awaitable[None]], link: str) -> None:
         page = Page(tmp_path / "saves")

@@ -9,9 +9,9 @@ from itertools import cycle
 import pytest
 
 from capgame.analyses.cap_labels import offer_label, run_label
+from capgame.checkers.history.operation import OK
 from capgame.game.config import build_geography, configure_run
 from capgame.game.headless import RunChoices, run_level
-from capgame.history.operation import OK
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.loader import load_text

@@ -9,9 +9,9 @@ from capgame.game.session import Session
 from capgame.levels.loader import load_text
 from capgame.sim.causality import trace_messages
 from capgame.sim.stepped import run_stepped
-from capgame.soak.generation.case import generate_case
 from capgame.strategies.chain import messages as chain
 from capgame.strategies.primary_backup import messages as pb
+from capgame.tools.soak.generation.case import generate_case
 from capgame.values.version import Version
 
 IS_REFUSAL = {

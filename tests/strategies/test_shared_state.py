@@ -17,8 +17,8 @@ from capgame.levels.loader import load_text
 from capgame.runtime.user_errors import print_notice
 from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies
-from tests.soak.classic_bugs import ABD, CASES, RAFT, loaded
 from tests.support.command import capgame
+from tests.tools.soak.classic_bugs import ABD, CASES, RAFT, loaded
 
 pytest_plugins = ["pytester"]
 LEVEL = """

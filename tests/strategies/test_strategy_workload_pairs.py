@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from capgame.checkers.history.operation import Completion
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
-from capgame.history.operation import Completion
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
-from capgame.workloads import WORKLOADS
 from tests.support.quotes import QuotableText, quote
 from tests.support.sampling import sample_cases
 from tests.support.workload_pairs import ASKED, PAIRS, PLAYED, REFUSED, level_of

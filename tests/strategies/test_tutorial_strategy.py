@@ -16,9 +16,9 @@ from capgame.levels.loader import load_text
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.strategies import STRATEGIES, Strategy
 from capgame.values.sequential import Counter
-from tests.soak.classic_bugs import loaded
 from tests.support.command import capgame
 from tests.support.harness import MS, Lab, S
+from tests.tools.soak.classic_bugs import loaded
 
 PAGE = Path(__file__).parents[2] / "docs" / "writing-a-strategy.md"
 TEXT = PAGE.read_text(encoding="utf-8")

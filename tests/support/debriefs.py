@@ -10,7 +10,7 @@ from pathlib import Path
 from textual.screen import Screen
 
 from capgame.analyses.account.items import Account
-from capgame.reruns.jobs import JobRunner
+from capgame.analyses.reruns.jobs import JobRunner
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.case.view import CaseSource

@@ -14,7 +14,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.moves import VERBS
+from capgame.sim.moves import VERBS
 from capgame.sim.stepped import run_headless
 
 # Fixed editions of shipped levels, so that faults come when the tests expect them.

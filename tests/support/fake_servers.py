@@ -12,9 +12,9 @@ from pathlib import Path
 import trio
 from trio.testing import MockClock
 
-from capgame.real import BACKENDS
-from capgame.real.driver import Driver
-from capgame.real.processes import ServerProcesses
+from capgame.game.real import BACKENDS
+from capgame.game.real.driver import Driver
+from capgame.game.real.processes import ServerProcesses
 from capgame.strategies.strategy import NodeStatus
 
 # What a hostile server might print: a terminal title, a colour, markup and a byte that is not UTF-8.

@@ -20,14 +20,14 @@ from capgame.levels.sections.offers import Offer
 from capgame.levels.sections.plays import Play
 from capgame.levels.sections.rules import MoveRules, ScoreRules
 from capgame.levels.sections.workload import WorkloadSpec
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.partitions.topology import Topology
-from capgame.nemesis.swarm import FaultMix, generate_faults
 from capgame.sim.geography import MonitorConfig
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.partitions.topology import Topology
+from capgame.sim.nemesis.swarm import FaultMix, generate_faults
 from capgame.sim.rng import RandomStreams
 from capgame.sim.stepped import run_headless
-from capgame.soak.case import PLAY_NAME, case_moves
 from capgame.strategies.strategy import Strategy
+from capgame.tools.soak.case import PLAY_NAME, case_moves
 from capgame.values.units import format_duration
 
 SECOND = 1_000_000

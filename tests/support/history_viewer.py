@@ -3,8 +3,8 @@
 import io
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.read import read_history
 from capgame.checkers.models import MODELS
-from capgame.history.read import read_history
 from capgame.tui.viewers.history_screen import HistoryScreen
 
 # Two sessions on one key, with so many reads of another one between an old answer and what proves it.

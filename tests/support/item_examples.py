@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from capgame.analyses.account.investigation import observed_account
 from capgame.game.headless import RunChoices
-from capgame.playback.cases.diagram import CaseDiagram
-from capgame.playback.cases.example import example_of_item
-from capgame.playback.cases.narration import CaseNarrator
-from capgame.playback.cases.story import build_case
+from capgame.views.playback.cases.diagram import CaseDiagram
+from capgame.views.playback.cases.example import example_of_item
+from capgame.views.playback.cases.narration import CaseNarrator
+from capgame.views.playback.cases.story import build_case
 
 
 def item_of(run, kind):

@@ -1,4 +1,4 @@
-"""Plays the levels in tests/ledger/cases with any workload, and reads a run's updates and their fates."""
+"""Plays the levels in tests/game/ledger/cases with any workload, and reads a run's updates and their fates."""
 
 from dataclasses import astuple
 from pathlib import Path
@@ -19,7 +19,7 @@ WORKLOADS = [
 
 
 def case_level(name, **replacements):
-    text = (Path(__file__).parents[1] / "ledger" / "cases" / f"{name}.yaml").read_text(encoding="utf-8")
+    text = (Path(__file__).parents[1] / "game" / "ledger" / "cases" / f"{name}.yaml").read_text(encoding="utf-8")
     for old, new in replacements.values():
         assert old in text
         text = text.replace(old, new)

@@ -17,15 +17,15 @@ from textual.css.stylesheet import Stylesheet
 from textual.message_pump import MessagePump
 from textual.pilot import Pilot
 
+from capgame.analyses.reruns.jobs import Worker
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_offers
-from capgame.moves import VERBS
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
-from capgame.reruns.jobs import Worker
+from capgame.sim.moves import VERBS
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.engine.frame_clock import FrameCallback, FrameClock

@@ -6,9 +6,9 @@ from unittest.mock import patch
 
 from capgame.analyses.outlook.answer import OutlookQuery
 from capgame.analyses.outlook.run import play_outlook
+from capgame.analyses.reruns.steps import finish
 from capgame.game.session import Session
-from capgame.moves import Move
-from capgame.reruns.steps import finish
+from capgame.sim.moves import Move
 from capgame.tui.shift.input_state import InputState
 from capgame.views.preview.dispatch import preview_move, wants_outlook
 from capgame.views.preview.known import KnownState

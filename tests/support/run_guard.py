@@ -6,6 +6,7 @@ from capgame.game.session import Session
 
 FORBIDDEN = ("capgame.views.", "capgame.render.", "capgame.tui.")
 ENGINE = "capgame.tui.engine."
+RERUNNING = ("capgame.views.playback.", "capgame.render.report.")  # these play nights, so their caller is judged
 POOLS = "capgame.runtime.pools."  # in tests, one may run a worker's task in the caller
 
 offenders = []  # `tests/conftest.py` fails the test that adds one
@@ -17,7 +18,7 @@ def find_offender(frame):
         module = frame.f_globals.get("__name__", "")
         if module.startswith((ENGINE, POOLS, "tests.")):
             return None
-        if module.startswith(FORBIDDEN):
+        if module.startswith(FORBIDDEN) and not module.startswith(RERUNNING):
             return f"{module}.{frame.f_code.co_qualname}"
         frame = frame.f_back
     return None

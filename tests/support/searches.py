@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
+from capgame.analyses.reruns.outcome import TrialOutcome
+from capgame.authoring.search.targets import ConfirmedPlay
 from capgame.game.headless import RunChoices
-from capgame.reruns.outcome import TrialOutcome
-from capgame.search.targets import ConfirmedPlay
 from tests.support.command import capgame
 from tests.support.results import make_result
 

@@ -1,8 +1,8 @@
 """A playground and its code as first released. Never regenerate the code: later versions must keep opening it."""
 
-from capgame.moves.parser import parse_immediate_move
 from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
+from capgame.sim.moves.parser import parse_immediate_move
 
 FIVE_STEPS = """\
 capgame: 1

@@ -5,9 +5,9 @@ from capgame.game.headless import build_move_script
 from capgame.game.script import ScriptRunner
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
-from capgame.moves.parser import parse_immediate_move
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.sim.stepped import run_stepped
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.pager import PagerLine, describe_event

@@ -8,10 +8,10 @@ from functools import partial
 from unittest.mock import patch
 
 from capgame.analyses import measuring
-from capgame.reruns import turns
-from capgame.reruns.inline import InlineRunner
-from capgame.reruns.jobs import Worker
-from capgame.reruns.steps import finish
+from capgame.analyses.reruns import turns
+from capgame.analyses.reruns.inline import InlineRunner
+from capgame.analyses.reruns.jobs import Worker
+from capgame.analyses.reruns.steps import finish
 from capgame.runtime.pools.base import InlinePool, Pool, WorkerLost
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.scheduler import Priority, Scheduler
@@ -161,7 +161,7 @@ class CachingPool(Pool):
     def close(self):
         """Keep the worker for the next test, but not the jobs that this one left unfinished."""
         if self._is_used:
-            self._process.submit(partial(exec, "from capgame.reruns import turns; turns._unfinished.clear()"))
+            self._process.submit(partial(exec, "from capgame.analyses.reruns import turns; turns._unfinished.clear()"))
         self._is_used = False
 
 

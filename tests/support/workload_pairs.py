@@ -6,8 +6,8 @@ from itertools import product
 
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
-from capgame.workloads import WORKLOADS
 
 LEVEL = """
 capgame: 1

@@ -1,6 +1,7 @@
 """Closes the ledger on a written history and written final values, without a run."""
 
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import FAIL, INFO, OK, Operation
 from capgame.checkers.numeric.bank_final_state import bank_final_anomalies
 from capgame.checkers.numeric.counter import counter_final_anomalies
 from capgame.checkers.registers.durability import lost_writes
@@ -8,9 +9,8 @@ from capgame.checkers.reservations.tickets_final_state import tickets_final_anom
 from capgame.game.ledger.entries import StrategyReport
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import Copies, build_records
-from capgame.history.operation import FAIL, INFO, OK, Operation
+from capgame.sim.workloads.copies import UpdateReport, reader_for
 from capgame.values.sequential import Bank, Counter, Register, Tickets
-from capgame.workloads.copies import UpdateReport, reader_for
 
 CHECKERS = {
     Bank: lambda ending: bank_final_anomalies(ending, 100),

@@ -12,8 +12,8 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.paging import PageCall
-from capgame.moves import VERBS, Attention
-from capgame.moves.parser import parse_immediate_move
+from capgame.sim.moves import VERBS, Attention
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.headlines import _paused_headline

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.i18n import tr
-from capgame.moves import LegalMoves
+from capgame.sim.moves import LegalMoves
 from capgame.tui.shift.footer_keys import picking_keys
 from capgame.tui.shift.move_draft import begin_draft
 from capgame.tui.shift.picture import draft_command_row

@@ -6,10 +6,10 @@ from math import inf
 import pytest
 
 from capgame.analyses.outlook.answer import OutlookQuery
+from capgame.analyses.reruns import turns
 from capgame.game.config import configure_run
 from capgame.levels.loader import load_text
-from capgame.moves import parse_move
-from capgame.reruns import turns
+from capgame.sim.moves import parse_move
 from capgame.tui.engine.outlooks import OutlookRequests
 from tests.support.workers import FakeWorker, client_on, settle
 

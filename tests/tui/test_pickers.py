@@ -8,10 +8,10 @@ import pytest
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves.validation import suggest_arguments
-from capgame.moves.verbs import VERBS
 from capgame.render.shift.headline import draw_headline, headline_height
 from capgame.render.state import RenderState
+from capgame.sim.moves.validation import suggest_arguments
+from capgame.sim.moves.verbs import VERBS
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline, KeySuggestion
 from tests.support.every_verb import run_until

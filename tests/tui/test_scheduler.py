@@ -7,13 +7,13 @@ from dataclasses import replace
 
 import pytest
 
+from capgame.analyses.reruns import turns
+from capgame.analyses.reruns.crashes import RerunCrashed
+from capgame.analyses.reruns.jobs import Worker, job
 from capgame.game.crashes import RunCrash
 from capgame.i18n import ENGLISH, current_language, set_language
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.reruns import turns
-from capgame.reruns.crashes import RerunCrashed
-from capgame.reruns.jobs import Worker, job
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.answer_cache import MAX_CACHED_ANSWERS
 from capgame.tui.engine.scheduler import JobClient, Priority, Scheduler

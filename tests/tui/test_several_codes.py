@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.share_code import encode_run
+from capgame.views.playback.pasted_code import verify_pasted_code
 from capgame.views.share_code import CodeState
 from tests.support.players import FIRST_CUT, idle_result
 

@@ -13,7 +13,7 @@ from capgame.game.headless import run_level
 from capgame.game.results.builder import build_result
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves import parse_move
+from capgame.sim.moves import parse_move
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.run_host import RunHost
 from capgame.tui.preferences.options import PlayerOptions

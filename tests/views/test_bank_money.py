@@ -6,8 +6,8 @@ import pytest
 
 from capgame.analyses.account import reasons
 from capgame.analyses.account.investigation import account_of
+from capgame.checkers.history.operation import OK
 from capgame.game.headless import run_level
-from capgame.history.operation import OK
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.views.shift.builder import build_shift_view

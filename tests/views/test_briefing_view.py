@@ -16,13 +16,13 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.offer_names import offer_names_by_product
-from capgame.playback.chooser import chooser_view
 from capgame.strategies.knob import FailureMode
 from capgame.tui.briefing.contract import correctness_allowance
 from capgame.views.briefing.chooser import LevelExperience
 from capgame.views.briefing.contract import round_down_to_two_digits
 from capgame.views.briefing.details import briefing_view
 from capgame.views.briefing.plan import plan_knobs
+from capgame.views.playback.chooser import chooser_view
 from tests.support.every_verb import edition
 from tests.support.own_units import small_level
 from tests.support.players import briefing_text

@@ -10,6 +10,7 @@ import pytest
 
 from capgame.analyses.account.investigation import account_of, observed_account
 from capgame.analyses.account.items import Basis
+from capgame.analyses.reruns.steps import finish
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr, using_language
@@ -18,13 +19,12 @@ from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
 from capgame.levels.template import load_template
-from capgame.playback.cases.example import example_of_item, list_rivals
-from capgame.playback.cases.story import build_case, build_diagram
 from capgame.render.debrief.case import CasePage, draw_case
 from capgame.render.state import RenderState
-from capgame.reruns.steps import finish
 from capgame.views.case.selection import is_overtaken_list
 from capgame.views.case.wording import wording_for
+from capgame.views.playback.cases.example import example_of_item, list_rivals
+from capgame.views.playback.cases.story import build_case, build_diagram
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.wording.values import format_value
 from tests.support.item_examples import case_of, diagram_of, first_case, item_of, items_of, text_of

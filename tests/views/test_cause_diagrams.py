@@ -8,8 +8,8 @@ from capgame.analyses.account.investigation import account_of
 from capgame.game.headless import HeadlessRun, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.playback.cases.example import example_of_item
-from capgame.playback.cases.recording import trace_operations
+from capgame.views.playback.cases.example import example_of_item
+from capgame.views.playback.cases.recording import trace_operations
 from capgame.views.sequence.view import SequenceStep, StepKind, format_step_times
 from tests.support.item_examples import case_of, diagram_of, item_of
 from tests.support.quotes import QuotableText, quote

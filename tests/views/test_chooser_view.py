@@ -9,17 +9,16 @@ from pathlib import Path
 import pytest
 
 import capgame
+from capgame.checkers.history.operation import OK
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.history.operation import OK
 from capgame.i18n import tr, tr_prose, using_language
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.nights import cause_for_seed
 from capgame.levels.offer_names import offer_names_by_product
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
-from capgame.playback.chooser import chooser_view
 from capgame.render.briefing.start_map import draw_start_map
 from capgame.render.canvas import Canvas
 from capgame.render.state import RenderState
@@ -31,6 +30,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.views.briefing.cards import DESCRIBERS, strategy_card
 from capgame.views.briefing.chooser import LevelExperience
 from capgame.views.briefing.details import briefing_view
+from capgame.views.playback.chooser import chooser_view
 from capgame.views.wording.knobs import knob_in_words
 from tests.support.players import briefing_text
 from tests.support.quotes import QuotableText, quote, verbatim

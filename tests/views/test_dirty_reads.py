@@ -12,14 +12,14 @@ from capgame.analyses.account.reasons import DirtyReads
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.explanation.culprit import with_one_culprit
 from capgame.checkers.explanation.witness import find_witness
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.game.headless import run_level
 from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json, from_json
-from capgame.history.recorded import RecordedHistory
 from capgame.levels.loader import load_text
-from capgame.report.text import text_report
+from capgame.render.report.text import text_report
 from capgame.views.account.items import item_views
 from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.sequence.view import StepKind

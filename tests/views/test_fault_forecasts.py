@@ -7,15 +7,15 @@ from itertools import product
 
 import pytest
 
+from capgame.checkers.history.operation import Completion
 from capgame.game.config import configure_run
 from capgame.game.headless import HeadlessRun, run_level
-from capgame.history.operation import Completion
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.nights import freeze_night
 from capgame.levels.sections.rules import ScoreRules
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.strategies.knob import FailureMode
 from capgame.views.briefing.forecast import (
     FailureModesByGroup,

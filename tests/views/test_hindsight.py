@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 
 from capgame.analyses.hindsight import needs_hindsight
+from capgame.analyses.reruns.steps import finish
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.reruns.steps import finish
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.views.debrief.view import WinScore
 from tests.support.announced_cut import ANNOUNCED, NIGHT

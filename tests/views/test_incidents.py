@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.history.operation import FAIL, INFO, OK, Operation
 from capgame.checkers.registers.diagnosis import no_order_anomaly
-from capgame.history.operation import FAIL, INFO, OK, Operation
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES, describe_incident
 from tests.support.level_files import case
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.features import introduced_features
-from capgame.moves import VERBS
+from capgame.sim.moves import VERBS
 from capgame.views.briefing.details import MAX_NOVELTIES, briefing_view
 
 FIRST, ROOMS, ODD = (replace(find_level(name), branch=None) for name in ("first-cut", "two-rooms", "odd-one-out"))

@@ -10,8 +10,8 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.playground.cleanup import describe_dropped, drop_invalid_plays_and_requests
-from capgame.report.summary import summarize_run
-from capgame.report.text import text_report
+from capgame.render.report.summary import summarize_run
+from capgame.render.report.text import text_report
 from capgame.views.analysis.claims import LostOnOtherNights
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.view import debrief_view

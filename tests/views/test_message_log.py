@@ -10,13 +10,13 @@ import pytest
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
-from capgame.playback.messages import record_messages
 from capgame.sim.requests import Write
+from capgame.views.playback.messages import record_messages
 from capgame.views.sequence.fields import format_body
 from capgame.views.sequence.listing import MAX_ROWS, listing_lines
 from capgame.views.sequence.messages import proof_operations
 from capgame.views.sequence.view import MessageLog, MessageRow, RowKind
-from tests.soak.classic_bugs import ABD, BUGS, loaded
+from tests.tools.soak.classic_bugs import ABD, BUGS, loaded
 
 LEVEL = """
 capgame: 1

@@ -3,11 +3,11 @@
 import pytest
 from rich.cells import cell_len
 
-from capgame.playback.messages import record_messages
 from capgame.sim.requests import Ok, Read, Refused, Write
 from capgame.strategies.progress import MessageKind
 from capgame.strategies.raft.messages import AppendEntries, RequestVote
 from capgame.values.log import LogEntry
+from capgame.views.playback.messages import record_messages
 from capgame.views.sequence.fields import describe_body
 from capgame.views.wording.messages import describe_sending, message_label
 from tests.support.one_key_sessions import new_session

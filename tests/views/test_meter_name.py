@@ -11,9 +11,9 @@ from capgame.game.results.projection import ProductProjection, ProjectedLoss, Ru
 from capgame.i18n import using_level_words
 from capgame.levels.loader import load_text
 from capgame.playground.state import with_unlimited_moves
+from capgame.render.report.result_text import meter_lines
 from capgame.render.shift.meters import draw_meters
 from capgame.render.state import RenderState
-from capgame.report.result_text import meter_lines
 from capgame.tui.messages import StartShift
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.debrief.meters import final_meters

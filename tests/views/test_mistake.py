@@ -7,11 +7,11 @@ import pytest
 
 from capgame.analyses import measuring
 from capgame.analyses.changes import MAX_RUNS, Change, find_mistake
+from capgame.analyses.reruns.inline import InlineRunner
 from capgame.analyses.what_if import Decision, DecisionKind
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.reruns.inline import InlineRunner
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.views.analysis.claims import claims_of
 from tests.support.quotes import QuotableText, quote

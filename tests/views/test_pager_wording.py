@@ -6,7 +6,7 @@ from capgame.api.observation import observe
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
-from capgame.report.text import text_report
+from capgame.render.report.text import text_report
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.pager import read_page

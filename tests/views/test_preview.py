@@ -14,8 +14,8 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_times
-from capgame.moves import Move
-from capgame.moves.validation import suggest_arguments
+from capgame.sim.moves import Move
+from capgame.sim.moves.validation import suggest_arguments
 from capgame.strategies import STRATEGIES
 from capgame.views.preview.dispatch import preview_move, wants_outlook
 from capgame.views.preview.help import describe_knobs, describe_verbs

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 
+from capgame.analyses.reruns.keeper import RunKeeper, create_keeper
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.config import configure_run
 from capgame.game.headless import build_move_script, run_level
@@ -14,8 +15,7 @@ from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
-from capgame.moves import parse_move
-from capgame.reruns.keeper import RunKeeper, create_keeper
+from capgame.sim.moves import parse_move
 from capgame.sim.stepped import run_headless, run_stepped
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.builder import build_shift_view

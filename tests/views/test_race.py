@@ -16,9 +16,9 @@ from capgame.game.results.comparison import RunComparison
 from capgame.game.script import TimedMoves
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves import parse_move
 from capgame.records.best_run import format_samples, parse_samples
 from capgame.records.progress import Progress
+from capgame.sim.moves import parse_move
 from capgame.tui.briefing.planning import PlanEditor
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.progress.campaign import Campaign

@@ -11,12 +11,12 @@ from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves import Move
+from capgame.sim.moves import Move
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
-from tests.account.reading import main_view
+from tests.analyses.account.reading import main_view
 from tests.support.every_verb import level, run_until
 from tests.support.previews import instant_preview, preview_now
 from tests.support.shift_moments import shipped_view_at, views_at

@@ -12,7 +12,7 @@ from capgame.game.headless import HeadlessRun, run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_file
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.views.sequence.layout import SurroundingEvents
 from tests.support.item_examples import diagram_of, item_of
 

@@ -13,9 +13,9 @@ from capgame.i18n import tr, using_language
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import MAIN_CAMPAIGN, Hazards
 from capgame.levels.loader import load_text
-from capgame.moves.parser import parse_immediate_move
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.sim.stepped import run_stepped
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.builder import build_shift_view

@@ -15,11 +15,11 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
-from capgame.report.summary import (
+from capgame.render.report.summary import (
     summarize_run,
 )
 from capgame.views.debrief.notes import describe_hidden_costs
-from tests.account.reading import cause_seconds, main_view, mechanism, views_of
+from tests.analyses.account.reading import cause_seconds, main_view, mechanism, views_of
 from tests.support.level_files import oracle_level
 from tests.support.run_cache import replayed_once  # noqa: F401 - a fixture
 from tests.support.sampling import sample_cases

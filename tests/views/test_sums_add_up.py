@@ -18,7 +18,7 @@ from capgame.views.debrief.outcome import final_picture, region_outcomes
 from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import describe_sum, describe_usage
-from tests.account.reading import views_of
+from tests.analyses.account.reading import views_of
 from tests.recount.recount_runs import generated_run, make_level
 from tests.support.debriefs import debrief_text
 from tests.support.previews import outlook_of

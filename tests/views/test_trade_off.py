@@ -17,7 +17,7 @@ from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.debrief.outcome import read_outcome
 from capgame.views.debrief.rows import play_row
-from tests.account.reading import views_of
+from tests.analyses.account.reading import views_of
 from tests.support.debriefs import screen_text, words
 from tests.support.quotes import quote
 from tests.support.two_regions import NODES_ONLY, small

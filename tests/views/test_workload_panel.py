@@ -14,8 +14,8 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
 from capgame.sim.stepped import run_stepped
+from capgame.sim.workloads import WORKLOADS
 from capgame.views.shift.builder import build_shift_view
-from capgame.workloads import WORKLOADS
 from tests.support.every_verb import WORKLOADS as LINES
 from tests.support.every_verb import level
 from tests.support.previews import instant_preview, tried_preview

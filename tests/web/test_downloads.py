@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from capgame.records.progress import Progress
-from capgame.report.spreadsheet import csv_line
+from capgame.render.report.spreadsheet import csv_line
 from capgame.web.server.access import PlayerStore
 from capgame.web.server.results import collect_results, results_csv, results_csv_for_excel
 from tests.support.results import make_result

@@ -7,9 +7,9 @@ import pytest
 
 from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Basis, Meter
+from capgame.analyses.reruns.steps import finish
 from capgame.game.scoring.refusals import IN_TIME, response_status
 from capgame.i18n import tr
-from capgame.reruns.steps import finish
 from capgame.values.units import SECOND_US
 from capgame.week import Week
 from capgame.week.editions import EDITIONS
@@ -96,7 +96,7 @@ def test_called_debt_is_named_with_its_time_since_dusk():
 def test_account_is_the_same_without_fork(monkeypatch):
     week = play(by_runbook("FIG/1", 1), "borrow")
     forked = measure(week)
-    monkeypatch.setattr("capgame.reruns.forking.PLATFORM_CAN_FORK", False)
+    monkeypatch.setattr("capgame.analyses.reruns.forking.PLATFORM_CAN_FORK", False)
     assert measure(week) == forked
 
 

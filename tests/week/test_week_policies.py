@@ -8,10 +8,10 @@ from types import SimpleNamespace
 import pytest
 
 from capgame import week as weeks
+from capgame.analyses.reruns.forking import run_on_copy
 from capgame.cli.app import run
 from capgame.i18n import using_language
 from capgame.records import daily
-from capgame.reruns.forking import run_on_copy
 from capgame.week import Desk, Week, load_policy, play_week
 from capgame.week.editions import EDITIONS
 from tests.support.quotes import QuotableText, quote
@@ -24,7 +24,7 @@ def test_trial_leaves_the_week_unchanged_with_or_without_fork(monkeypatch):
     week.begin_night()
     week.advance(week.tonight.first_page_us)
     digest, forked = week.digest, Desk(week).trial(["promote n3"])
-    monkeypatch.setattr("capgame.reruns.forking.PLATFORM_CAN_FORK", False)
+    monkeypatch.setattr("capgame.analyses.reruns.forking.PLATFORM_CAN_FORK", False)
     assert Desk(week).trial(["promote n3"]) == forked
     assert run_on_copy(week, lambda copy: copy.digest) == week.digest == digest
 

@@ -8,12 +8,12 @@ from functools import partial
 import pytest
 
 from capgame import week as weeks
-from capgame.history.operation import OK
+from capgame.checkers.history.operation import OK
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.moves.parser import parse_immediate_move
 from capgame.records import daily
 from capgame.records.progress import Progress
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.tui.messages import CodePasted, FollowLink
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import Campaign

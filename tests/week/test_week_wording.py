@@ -6,8 +6,8 @@ import pytest
 
 from capgame import week as weeks
 from capgame.i18n import tr
-from capgame.moves.parser import parse_immediate_move
 from capgame.render.flow import Flow
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.tui.week.dawn import NightFindings, describe_night_details
 from capgame.tui.week.reference import describe_runbook
 from capgame.values.units import SECOND_US

@@ -14,10 +14,10 @@ from capgame.analyses.account.causes import Cause, Causes, FaultCause, MoveCause
 from capgame.analyses.account.items import Basis, Item
 from capgame.analyses.account.obstacles import Obstacle, ObstacleKind, Trouble
 from capgame.analyses.account.reasons import Reason
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.i18n.reasons import ReasonCode, reason_code
-from capgame.moves import MoveKind
-from capgame.nemesis.kinds import FaultKind
+from capgame.sim.moves import MoveKind
+from capgame.sim.nemesis.kinds import FaultKind
 
 # The errors that only a move brings about, with its verb.
 SWITCHES = {

@@ -19,7 +19,7 @@ from capgame.analyses.account.theorem import is_due_to_theorem
 from capgame.analyses.account.wrong_answers import explain_wrong_answers
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.results.takeovers import list_takeovers
-from capgame.moves import MoveKind
+from capgame.sim.moves import MoveKind
 from capgame.strategies.mechanisms import LOSSES, REPEATED_RETRY
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from capgame.moves import Move
-from capgame.nemesis.faults import Fault
+from capgame.sim.moves import Move
+from capgame.sim.nemesis.faults import Fault
 
 
 @dataclass(frozen=True, slots=True)

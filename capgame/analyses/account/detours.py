@@ -8,9 +8,9 @@ from dataclasses import replace
 
 from capgame.analyses.account.obstacles import ClusterState, blockages
 from capgame.analyses.account.reasons import MissedDetour
+from capgame.checkers.history.operation import FAIL, OK, Operation
 from capgame.game.distance import latency_at_node_us
 from capgame.game.service import Service
-from capgame.history.operation import FAIL, OK, Operation
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
 

@@ -24,15 +24,15 @@ from capgame.analyses.account.register_history import RegisterHistory
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import group_by_key, took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.retries import find_resent_update
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import OK, Operation
-from capgame.moves import MoveKind
 from capgame.sim.evidence import Sighting
+from capgame.sim.moves import MoveKind
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of

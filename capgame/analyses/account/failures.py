@@ -34,12 +34,12 @@ from capgame.analyses.account.obstacles import (
 )
 from capgame.analyses.account.reasons import Explanation, Reason
 from capgame.analyses.account.true_state import read_cluster
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.distance import latency_at_node_us
 from capgame.game.inspection import ask
 from capgame.game.scoring.refusals import ResponseStatus, measure_lateness, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import OK, Operation
 from capgame.i18n import tr
 from capgame.i18n.reasons import ReasonCode, as_reason, reason_code
 from capgame.runtime.user_errors import print_notice

@@ -20,11 +20,11 @@ from capgame.analyses.account.items import Meter
 from capgame.analyses.correctness import HarmUnit
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import is_disagreement
+from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.budgets import lookup_amount, parse_amounts
 from capgame.game.scoring.prices import price_of
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US

@@ -17,13 +17,13 @@ from capgame.analyses.account.items import Account, Basis
 from capgame.analyses.account.nights import LevelNight, Night
 from capgame.analyses.account.recording import Recording
 from capgame.analyses.account.suspects import list_omissions, list_prime_suspects, list_suspects
+from capgame.analyses.reruns.steps import Steps, finish
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.headless import HeadlessRun, RunChoices, build_move_script
 from capgame.game.results.schema import RunResult, product_results
 from capgame.game.script import TimedMoves
 from capgame.levels.level import Level
-from capgame.reruns.steps import Steps, finish
 
 
 def account_of(run: HeadlessRun, events: int = EVENT_BUDGET) -> Account:

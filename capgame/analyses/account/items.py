@@ -9,8 +9,8 @@ from enum import Enum, StrEnum, auto
 from capgame.analyses.account.causes import Causes, Omission
 from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.history.operation import Operation
 from capgame.game.results.schema import Takeover
-from capgame.history.operation import Operation
 
 
 class Meter(StrEnum):

@@ -11,14 +11,14 @@ from capgame.analyses.account.causes import Causes, FaultCause, MoveCause, Omiss
 from capgame.analyses.account.comparison import RerunHarms
 from capgame.analyses.account.harms import read_harms
 from capgame.analyses.account.recording import Recording
+from capgame.analyses.reruns.checkpoints import Checkpoints
+from capgame.analyses.reruns.rerun import Rerun
+from capgame.analyses.reruns.steps import Steps, finish
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.script import SessionHook, TimedMoves
 from capgame.game.session import Session
-from capgame.moves import Move
-from capgame.reruns.checkpoints import Checkpoints
-from capgame.reruns.rerun import Rerun
-from capgame.reruns.steps import Steps, finish
+from capgame.sim.moves import Move
 
 MAX_SNAPSHOTS = 8
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from capgame.analyses.account.obstacles import Obstacle
 from capgame.game.results.schema import Takeover
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.declined_failover import DeclinedFailover
 
 

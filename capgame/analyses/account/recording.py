@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from capgame.analyses.account.failures import FailureLog
 from capgame.analyses.account.harms import AFTER_SETTLING
 from capgame.game.session import Session
-from capgame.nemesis.runner import ActiveFault
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 
 SAMPLE_INTERVAL_US = SECOND_US // 2

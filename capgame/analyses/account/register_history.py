@@ -11,8 +11,8 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from capgame.checkers.events import took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.registers.diagnosis import written_value
-from capgame.history.operation import Operation
 from capgame.values.sequential import INITIAL_VALUE, READ
 
 NEVER_US = sys.maxsize

@@ -15,11 +15,11 @@ from capgame.analyses.outlook.clean_up import CLEAN_UP_DELAY_US, REPLAY, heal_ti
 from capgame.game.operator.console import MoveRecord
 from capgame.game.recovery import can_replay
 from capgame.game.session import Session
-from capgame.moves import Move, MoveKind
-from capgame.moves.undo import undoing_move
-from capgame.moves.verbs import STRONG_READS, RepeatEffect
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.runner import NOBODY, ActiveFault
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.undo import undoing_move
+from capgame.sim.moves.verbs import STRONG_READS, RepeatEffect
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.runner import NOBODY, ActiveFault
 from capgame.values.units import SECOND_US
 
 REACTION_US = 3 * SECOND_US  # to notice a heal and clean up

@@ -16,11 +16,11 @@ from capgame.analyses.account.harms import Harm
 from capgame.analyses.account.items import Item, Meter
 from capgame.analyses.account.obstacles import ObstacleKind
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.history.operation import OK
 from capgame.game.availability import availability_bounds
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import OK
 from capgame.strategies.mechanisms import FAILED_WRITES, REPEATED_RETRY
 
 PARTITION_OBSTACLES = (ObstacleKind.UNREACHABLE_LEADER, ObstacleKind.AWAITED_PEERS)

@@ -13,8 +13,8 @@ from capgame.analyses.account.obstacles import (
     Trouble,
 )
 from capgame.game.service import Service
-from capgame.nemesis.runner import ActiveFault, Nemesis
 from capgame.sim.machine import Machine
+from capgame.sim.nemesis.runner import ActiveFault, Nemesis
 from capgame.strategies.locks import longest_hold_us
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.units import SECOND_US, WHOLE_PPM

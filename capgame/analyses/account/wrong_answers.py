@@ -15,8 +15,8 @@ from capgame.analyses.account.reasons import Explanation, Reason
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import is_disagreement
 from capgame.game.inspection import ask
-from capgame.nemesis.kinds import FaultKind
 from capgame.sim.evidence import Sighting
+from capgame.sim.nemesis.kinds import FaultKind
 from capgame.strategies.locks import TTL
 from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS, RareState
 from capgame.values.sequential import JOB, READ, READ_OPERATIONS

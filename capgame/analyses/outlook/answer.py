@@ -7,8 +7,8 @@ from decimal import Decimal
 
 from capgame.game.config import RunConfig
 from capgame.game.session import Session
-from capgame.moves import Move
-from capgame.moves.plan import TimedMove
+from capgame.sim.moves import Move
+from capgame.sim.moves.plan import TimedMove
 
 
 @dataclass(frozen=True, slots=True)

@@ -26,10 +26,10 @@ from capgame.game.refunds import RefundableSale, refundable_tickets, refunding_n
 from capgame.game.scoring.budgets import ZERO, lookup_amount
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.moves import VERBS, Move, MoveKind, Verb
-from capgame.moves.undo import undoing_move
-from capgame.moves.verbs import ALL_KEYS, NodeDuty
-from capgame.nemesis.faults import Fault
+from capgame.sim.moves import VERBS, Move, MoveKind, Verb
+from capgame.sim.moves.undo import undoing_move
+from capgame.sim.moves.verbs import ALL_KEYS, NodeDuty
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.sequential import CANCEL
 from capgame.values.units import PERCENT_PPM, SECOND_US
 

@@ -10,18 +10,18 @@ from dataclasses import replace
 
 from capgame.analyses.outlook.answer import Outlook, OutlookQuery, ProductOutlook
 from capgame.analyses.outlook.clean_up import clean_up_steps
+from capgame.analyses.reruns.crashes import reporting_crash
+from capgame.analyses.reruns.jobs import Job, Worker, job
+from capgame.analyses.reruns.rerun import Rerun
+from capgame.analyses.reruns.steps import Steps
 from capgame.game.config import RunConfig
 from capgame.game.operator.console import MoveRecord
 from capgame.game.past import RewindableRun
 from capgame.game.service import Service
 from capgame.levels.known_night import KnownNight, known_night
 from capgame.levels.level import Level
-from capgame.moves import Move
-from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.reruns.crashes import reporting_crash
-from capgame.reruns.jobs import Job, Worker, job
-from capgame.reruns.rerun import Rerun
-from capgame.reruns.steps import Steps
+from capgame.sim.moves import Move
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
 from capgame.values.units import SECOND_US
 
 # After a move: when a replaced leader has heard of its successor, and when an election is over.

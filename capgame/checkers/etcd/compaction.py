@@ -14,13 +14,13 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, ResponseAnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.etcd.revisions import describe_request
+from capgame.checkers.history.details import COMPACT, EtcdRequest
+from capgame.checkers.history.operation import FAIL, OK, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.search import linearizability
 from capgame.checkers.search.calls import SearchCall
 from capgame.checkers.search.order_search import ILLEGAL, OrderSearch
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.details import COMPACT, EtcdRequest
-from capgame.history.operation import FAIL, OK, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import State
 

@@ -29,13 +29,7 @@ from capgame.checkers.etcd.revisions import (
 )
 from capgame.checkers.etcd.store import EtcdStore, ResponseDifference, response_differences, same_response
 from capgame.checkers.events import NEVER
-from capgame.checkers.search import linearizability
-from capgame.checkers.search.calls import SearchCall, calls_known_at
-from capgame.checkers.search.order_search import ILLEGAL, OrderSearch, StepFunction
-from capgame.checkers.search.reachable import reachable_states
-from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.errors import BadInput, Problem
-from capgame.history.details import (
+from capgame.checkers.history.details import (
     COMPACT,
     EtcdAction,
     EtcdKeyValue,
@@ -46,9 +40,15 @@ from capgame.history.details import (
     LeaseRevoke,
     RangeResult,
 )
-from capgame.history.edn import to_edn
-from capgame.history.operation import FAIL, OK, Operation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.edn import to_edn
+from capgame.checkers.history.operation import FAIL, OK, Operation
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.search import linearizability
+from capgame.checkers.search.calls import SearchCall, calls_known_at
+from capgame.checkers.search.order_search import ILLEGAL, OrderSearch, StepFunction
+from capgame.checkers.search.reachable import reachable_states
+from capgame.checkers.verdict import CheckResult, Verdict
+from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.values.sequential import State
 

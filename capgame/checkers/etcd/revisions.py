@@ -18,11 +18,19 @@ from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, ResponseAnomalyKind, make_anomaly
 from capgame.checkers.events import iter_events
+from capgame.checkers.history.details import (
+    ActionResult,
+    EtcdAction,
+    EtcdDelete,
+    EtcdPut,
+    EtcdRange,
+    EtcdRequest,
+    RangeResult,
+)
+from capgame.checkers.history.edn import to_edn
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages.phrases import from_node, session_name
 from capgame.errors import shorten
-from capgame.history.details import ActionResult, EtcdAction, EtcdDelete, EtcdPut, EtcdRange, EtcdRequest, RangeResult
-from capgame.history.edn import to_edn
-from capgame.history.operation import Operation
 from capgame.i18n import tr
 
 ANY_VALUE: Any = object()  # of a key whose revision alone was seen

@@ -12,7 +12,7 @@ from itertools import zip_longest
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from capgame.history.details import (
+from capgame.checkers.history.details import (
     ALL_KEYS,
     ActionResult,
     EtcdAction,
@@ -27,7 +27,7 @@ from capgame.history.details import (
     LeaseRevoke,
     RangeResult,
 )
-from capgame.history.operation import FALSE, TRUE
+from capgame.checkers.history.operation import FALSE, TRUE
 
 _ITEM_KEY = attrgetter("key")
 

@@ -17,11 +17,11 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER, took_effect
 from capgame.checkers.explanation.witness import Witness
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.specs.model import Model
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import READ_OPERATIONS
 

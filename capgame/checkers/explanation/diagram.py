@@ -11,9 +11,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.messages.operations import operation_label, short_operation_label
 from capgame.checkers.messages.phrases import session_name
-from capgame.history.operation import Completion, Operation
 
 
 class OperationStatus(StrEnum):

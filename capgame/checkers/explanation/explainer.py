@@ -23,13 +23,13 @@ from capgame.checkers.explanation.walkthrough import (
     build_walkthrough,
 )
 from capgame.checkers.explanation.witness import DEFAULT_WITNESS_WORK, Witness, find_witness
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.registers.feeds import is_feed
 from capgame.checkers.registers.pruning import prune_history
 from capgame.checkers.specs.model import Model
 from capgame.checkers.verdict import CheckResult
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 
 VERSIONED_MODEL_IDS = (*LINEARIZABLE_MODEL_IDS, *CAUSAL_MODEL_IDS, "sequential")

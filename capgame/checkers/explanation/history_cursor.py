@@ -15,10 +15,10 @@ from typing import NamedTuple
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.explanation.diagram import HistorySlice, ProcessLane, build_slice
 from capgame.checkers.explanation.nemesis_events import collect_annotations
+from capgame.checkers.history.formats.kafka import is_log_operation, log_messages
+from capgame.checkers.history.operation import TXN, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import session_name
-from capgame.history.formats.kafka import is_log_operation, log_messages
-from capgame.history.operation import TXN, Operation
-from capgame.history.recorded import RecordedHistory
 
 LOOKBACK_EVENTS = 2_000  # how far back to look for operations that are still pending
 

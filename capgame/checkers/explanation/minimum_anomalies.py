@@ -18,8 +18,8 @@ from dataclasses import replace
 
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.explanation.witness import find_witness
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.verdict import CheckFunction, CheckResult, Verdict
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import READ_OPERATIONS
 

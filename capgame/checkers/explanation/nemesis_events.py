@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from capgame.checkers.events import NEVER
 from capgame.checkers.explanation.diagram import HistoryAnnotation
-from capgame.history.recorded import RecordedHistory, RecordedRemark
+from capgame.checkers.history.recorded import RecordedHistory, RecordedRemark
 
 END_PENDING = -1  # the `until` of a fault whose end has not been seen yet
 

@@ -11,13 +11,13 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import format_key, format_register_value, format_value, session_name
 from capgame.checkers.numeric import bank
 from capgame.checkers.numeric.decimals import to_decimal
 from capgame.checkers.value_types import initial_sum, is_number
 from capgame.errors import Undecided
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import READ_OPERATIONS
 

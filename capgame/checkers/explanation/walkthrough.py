@@ -22,6 +22,8 @@ from typing import Any
 
 from capgame.checkers.events import NEVER
 from capgame.checkers.explanation.tally import tally_operations
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import format_key_value, format_value
 from capgame.checkers.numeric import bank
 from capgame.checkers.objects import append_kv
@@ -29,8 +31,6 @@ from capgame.checkers.registers import search_spec
 from capgame.checkers.registers.feeds import is_feed, to_distinct_register_operations
 from capgame.checkers.search.calls import SearchCall, calls_known_at
 from capgame.checkers.search.order_search import ILLEGAL
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import CAS, READ, READ_OPERATIONS, WRITE
 
 MAX_WALKTHROUGH_STEPS = 60

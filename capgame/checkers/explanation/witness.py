@@ -30,11 +30,11 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.numeric.bank import transfer_target, with_opening_as_initial
 from capgame.checkers.value_types import initial_sum, is_number
 from capgame.checkers.verdict import CheckFunction, CheckResult, Verdict
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import ADD, CAS, DEPOSIT, READ, READ_OPERATIONS, TRANSFER, WITHDRAW, WRITE
 
 DEFAULT_WITNESS_WORK = 400_000  # total operations checked, over all attempts

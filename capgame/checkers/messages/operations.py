@@ -12,6 +12,8 @@ from functools import partial
 from typing import Any
 
 from capgame.checkers.events import took_effect
+from capgame.checkers.history.formats.kafka import POLL, SEND, is_log_operation, is_pair, log_messages
+from capgame.checkers.history.operation import TXN, Completion, Operation
 from capgame.checkers.messages.phrases import (
     by_node,
     format_instant,
@@ -25,8 +27,6 @@ from capgame.checkers.messages.phrases import (
 from capgame.checkers.messages.timed_text import disambiguate_times, punctuate, tr, with_undated_form
 from capgame.checkers.value_types import is_map
 from capgame.errors import shorten
-from capgame.history.formats.kafka import POLL, SEND, is_log_operation, is_pair, log_messages
-from capgame.history.operation import TXN, Completion, Operation
 from capgame.i18n import join_sentences
 from capgame.values.sequential import CAS, READ_OPERATIONS
 

@@ -17,6 +17,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from capgame import i18n
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.messages.timed_text import (
     compose_text,
     disambiguate_times,
@@ -27,7 +28,6 @@ from capgame.checkers.messages.timed_text import (
     tr,
 )
 from capgame.errors import shorten
-from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ, READ_OPERATIONS
 
 

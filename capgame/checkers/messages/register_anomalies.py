@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.messages.phrases import (
     AnomalyMessage,
     NodeContext,
@@ -27,7 +28,6 @@ from capgame.checkers.messages.phrases import (
     with_node_context,
 )
 from capgame.checkers.messages.timed_text import join_names, punctuate, tr
-from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr_term
 from capgame.values.sequential import CAS
 

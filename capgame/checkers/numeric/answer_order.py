@@ -18,11 +18,11 @@ from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
 from capgame.checkers.events import had_no_effect, precedes, took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.online import OnlineChecker
 from capgame.checkers.weak_models import PostingsFunction
-from capgame.history.operation import Operation
 from capgame.values.sequential import CONDITIONAL_UPDATES, READ_OPERATIONS, RESERVE, TRANSFER
 
 MAX_UNCONFIRMED = 8

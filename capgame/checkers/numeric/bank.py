@@ -36,6 +36,9 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
 from capgame.checkers.events import had_no_effect, iter_events, took_effect
+from capgame.checkers.history.formats.kafka import is_pair
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.messages.timed_text import punctuate, tr
@@ -52,9 +55,6 @@ from capgame.checkers.specs.object_types import ANY_TYPE, NUMBER, ObjectType, Va
 from capgame.checkers.value_types import is_map, is_number
 from capgame.checkers.verdict import CheckResult, Verdict, with_explained_anomalies
 from capgame.errors import Undecided
-from capgame.history.formats.kafka import is_pair
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import BALANCE, DEPOSIT, INSUFFICIENT, TRANSFER, WITHDRAW, Bank
 

@@ -10,6 +10,8 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.bank import BANK_UPDATES, BankChecker, is_jepsen_transfer, postings
@@ -18,8 +20,6 @@ from capgame.checkers.numeric.repeats import RepeatTolerantChecker, hidden_repea
 from capgame.checkers.numeric.subset_sum import smallest_subset_reaching, smallest_subset_within
 from capgame.checkers.online import run_online_checker
 from capgame.checkers.value_types import is_number
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import DEPOSIT, TRANSFER, WITHDRAW
 

@@ -13,11 +13,11 @@ from __future__ import annotations
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import NodeContext
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.value_types import is_map, is_number
-from capgame.history.operation import Operation
 
 Balances = tuple[tuple[Any, Any], ...]  # (account, balance)
 

@@ -26,6 +26,8 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import NodeContext, from_node, no_context, session_name
 from capgame.checkers.messages.timed_text import punctuate, tr
@@ -40,8 +42,6 @@ from capgame.checkers.specs.object_types import NUMBER, ObjectType, ValueSpec
 from capgame.checkers.value_types import initial_sum, is_number
 from capgame.checkers.verdict import CheckResult
 from capgame.errors import Undecided
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import ADD, COUNTER_READ
 

@@ -15,8 +15,8 @@ from fractions import Fraction
 from typing import Any
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.verdict import CheckFunction, CheckResult
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS
 
 SUM_UPDATES = frozenset({"add", "deposit", "withdraw", "transfer"})

@@ -11,11 +11,11 @@ from dataclasses import replace
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import group_by_key, had_no_effect, took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.numeric.decimals import to_decimal
 from capgame.checkers.value_types import initial_sum, is_number
 from capgame.checkers.verdict import CheckFunction, CheckResult, Verdict
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import ADD
 

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 
 
 class BrokenClaim(NamedTuple):

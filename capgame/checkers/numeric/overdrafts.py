@@ -26,9 +26,9 @@ from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import had_no_effect, iter_events, took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
-from capgame.history.operation import Operation
 from capgame.values.sequential import READ_OPERATIONS
 
 Postings = Callable[[Operation], Iterable[tuple[str, Any]]]  # an update's keys, each with its signed amount

@@ -13,6 +13,8 @@ from collections.abc import Iterator, Sequence
 from capgame.checkers.anomaly import AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import group_by_key, had_no_effect, took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import format_key, format_value, from_node, session_name
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.counter import COUNTER_TYPE
@@ -21,8 +23,6 @@ from capgame.checkers.specs.coverage import operations_named
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.value_types import initial_sum, is_number
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import ADD
 

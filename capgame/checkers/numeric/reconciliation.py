@@ -30,11 +30,11 @@ from typing import Any, NamedTuple
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import NEVER, had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState, Promotions, divergence_anomaly, superseding_promotion
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.subset_sum import smallest_subset_reaching, smallest_subset_within
 from capgame.checkers.value_types import is_number
-from capgame.history.operation import Operation
 
 MAX_UNIQUENESS_CHECKS = 8  # with more blamed updates than this, alternatives are assumed to exist
 

@@ -16,13 +16,13 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import further_attempts, had_no_effect
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.reconciliation import ImbalanceKinds
 from capgame.checkers.online import OnlineChecker, PartialOnlineChecker, run_online_checker
 from capgame.checkers.weak_models import PostingsFunction
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import READ_OPERATIONS
 

@@ -20,6 +20,8 @@ from typing import Any, Final
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER, group_by_key
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import (
     NodeContext,
     by_node,
@@ -38,8 +40,6 @@ from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ObjectType, ValueSpec
 from capgame.checkers.verdict import CheckResult
 from capgame.errors import shorten
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import State
 

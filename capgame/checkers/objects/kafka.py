@@ -37,14 +37,7 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, IsolationAnomalyKind, LogAnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
-from capgame.checkers.messages.operations import describe_operation
-from capgame.checkers.messages.phrases import describe_outcome, format_key, format_unambiguous, from_node, session_name
-from capgame.checkers.messages.timed_text import punctuate, tr
-from capgame.checkers.specs.model import InitialValueSpec, Model
-from capgame.checkers.specs.object_types import ANY_TYPE, ObjectType, ValueSpec, is_tuple
-from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.errors import shorten
-from capgame.history.formats.kafka import (
+from capgame.checkers.history.formats.kafka import (
     POLL,
     SEEK,
     SEND,
@@ -54,8 +47,15 @@ from capgame.history.formats.kafka import (
     log_messages,
     rebalanced_keys,
 )
-from capgame.history.operation import FAIL, INFO, OK, TXN, Operation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.operation import FAIL, INFO, OK, TXN, Operation
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.messages.operations import describe_operation
+from capgame.checkers.messages.phrases import describe_outcome, format_key, format_unambiguous, from_node, session_name
+from capgame.checkers.messages.timed_text import punctuate, tr
+from capgame.checkers.specs.model import InitialValueSpec, Model
+from capgame.checkers.specs.object_types import ANY_TYPE, ObjectType, ValueSpec, is_tuple
+from capgame.checkers.verdict import CheckResult, Verdict
+from capgame.errors import shorten
 from capgame.i18n import tr_lazy
 
 ASSIGN, SUBSCRIBE, CRASH = CONSUMER_CHANGES = ("assign", "subscribe", "crash")

@@ -16,6 +16,8 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import iter_events, took_effect
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.messages.phrases import format_value
 from capgame.checkers.messages.timed_text import tr
@@ -23,8 +25,6 @@ from capgame.checkers.specs.coverage import operations_named
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ANY_TYPE, ObjectType
 from capgame.checkers.verdict import CheckResult, Verdict, result_from_anomalies
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 
 ENQUEUE, DEQUEUE, DRAIN = "enqueue", "dequeue", "drain"

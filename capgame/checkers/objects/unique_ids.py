@@ -7,14 +7,14 @@ from typing import Any
 from capgame.checkers.anomaly import IsolationAnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import format_value, from_node, session_name
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.specs.coverage import operations_named
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ANY_TYPE, ObjectType
 from capgame.checkers.verdict import CheckResult, result_from_anomalies
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 
 

@@ -16,15 +16,15 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, ResponseAnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER, group_by_key
+from capgame.checkers.history.details import VersionedRequest, VersionOutcome
+from capgame.checkers.history.operation import FAIL, INFO, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import format_value, from_node, session_name
 from capgame.checkers.search import linearizability
 from capgame.checkers.search.calls import SearchCall, calls_known_at
 from capgame.checkers.search.order_search import ILLEGAL, OrderSearch
 from capgame.checkers.search.reachable import reachable_states
 from capgame.checkers.verdict import CheckResult
-from capgame.history.details import VersionedRequest, VersionOutcome
-from capgame.history.operation import FAIL, INFO, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
 from capgame.values.sequential import State
 

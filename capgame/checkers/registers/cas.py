@@ -30,6 +30,7 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies, make_anomaly
 from capgame.checkers.events import iter_events
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.messages import register_anomalies
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.registers import diagnosis, linearizable
@@ -41,7 +42,6 @@ from capgame.checkers.search.calls import calls_known_at
 from capgame.checkers.search.order_search import OrderSearch, PruningHints, SearchRoot
 from capgame.checkers.verdict import Verdict
 from capgame.errors import Undecided
-from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr
 from capgame.values.sequential import CAS, INITIAL_VALUE, READ, WRITE
 from capgame.values.write_order import WriteOrder

@@ -27,13 +27,13 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases, register_anomalies
 from capgame.checkers.messages.phrases import AnomalyMessage, format_key
 from capgame.checkers.registers.causal_order import CausalConflict, CausalOrder
 from capgame.checkers.registers.causal_replay import CausalReplay
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr, tr_lazy
 from capgame.values.sequential import INITIAL_VALUE, READ, WRITE
 

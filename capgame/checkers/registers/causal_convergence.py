@@ -18,12 +18,12 @@ from collections.abc import Iterator
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases, register_anomalies
 from capgame.checkers.registers.causal import BUDGET_EXHAUSTED_MESSAGE, build_causal_result, collect_causal_anomalies
 from capgame.checkers.registers.causal_order import AcceptedRead, CausalOrder, CausalWrite
 from capgame.checkers.registers.causal_replay import CausalReplay
 from capgame.checkers.verdict import CheckResult
-from capgame.history.recorded import RecordedHistory
 
 # a later write, and the read that implies the edge (None for a causal edge)
 WriteEdge = tuple[CausalWrite, AcceptedRead | None]

@@ -25,7 +25,7 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import Any
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 
 CausalClock = list[int]
 INITIAL_CLOCK: CausalClock = [0]

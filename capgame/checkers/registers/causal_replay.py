@@ -15,9 +15,9 @@ from typing import Any
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import iter_events
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.messages.phrases import format_key
 from capgame.checkers.registers.causal_order import INITIAL_CLOCK, CausalConflict, CausalOrder, CausalWrite
-from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr
 from capgame.values.sequential import READ, WRITE
 

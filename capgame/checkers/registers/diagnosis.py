@@ -21,6 +21,7 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import took_effect
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.messages.phrases import (
     NodeContext,
     although,
@@ -35,7 +36,6 @@ from capgame.checkers.messages.phrases import (
     with_node_context,
 )
 from capgame.checkers.messages.timed_text import disambiguate_times, tr
-from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ
 
 ANY_OTHER_VALUE = object()  # stands for the unknown value that a negative response observed

@@ -21,9 +21,9 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.final_state import FinalState, FinalValues, superseding_promotion
+from capgame.checkers.history.operation import FAIL, OK, Operation
 from capgame.checkers.messages import register_anomalies, timed_text
 from capgame.checkers.verdict import CheckResult, Verdict, result_from_anomalies
-from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import tr
 from capgame.values.sequential import CAS, WRITE
 

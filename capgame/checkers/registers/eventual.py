@@ -11,9 +11,9 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.events import had_no_effect
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.messages import phrases, register_anomalies
 from capgame.checkers.registers.diagnosis import no_order_anomaly
-from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, INITIAL_VALUE, READ
 
 

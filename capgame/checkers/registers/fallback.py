@@ -13,12 +13,12 @@ If none applies, the verdict stays unknown. The first is O(n); the others are li
 from __future__ import annotations
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.registers.phantoms import find_phantoms
 from capgame.checkers.registers.pruning import prune_history
 from capgame.checkers.registers.sequential import check_sequential, find_interleaving, proves_linearizable
 from capgame.checkers.registers.steps import to_register_steps
 from capgame.checkers.verdict import CheckFunction, CheckResult, Verdict
-from capgame.history.recorded import RecordedHistory
 
 SEQUENTIAL_BUDGET_DIVISOR = 4  # the search for a sequential order gets this fraction of the budget
 

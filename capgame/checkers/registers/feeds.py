@@ -18,10 +18,10 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, gather_anomalies
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.final_state import FinalValues
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.online import OnlineChecker
 from capgame.checkers.verdict import CheckFunction, CheckResult
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values import sequential
 from capgame.values.sequential import FEED_READ, POST, SET_ACL, Feed
 

@@ -23,15 +23,15 @@ from typing import Any, Final
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import group_by_key
+from capgame.checkers.history.edn import to_edn
+from capgame.checkers.history.operation import Completion, EdnLiteral, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import format_value
 from capgame.checkers.registers.diagnosis import written_value
 from capgame.checkers.registers.feeds import is_feed
 from capgame.checkers.specs.model import MODELS, InitialValueSpec, Model
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import BadInput, Problem, suggest_name
-from capgame.history.edn import to_edn
-from capgame.history.operation import Completion, EdnLiteral, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
 from capgame.values.sequential import CAS, READ
 

@@ -23,6 +23,8 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget, unlimited_budget
 from capgame.checkers.events import NEVER, group_by_key
+from capgame.checkers.history.operation import FAIL, OK, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases, register_anomalies
 from capgame.checkers.online import replay_anomalies
 from capgame.checkers.registers.pruning import prune_key
@@ -30,8 +32,6 @@ from capgame.checkers.registers.staleness import outdates
 from capgame.checkers.registers.zones import KeyZones, ValueZone, build_offline_zones
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import Undecided
-from capgame.history.operation import FAIL, OK, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.values.sequential import INITIAL_VALUE, READ, WRITE
 from capgame.values.write_order import WriteOrder

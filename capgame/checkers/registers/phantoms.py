@@ -14,10 +14,10 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import group_by_key, had_no_effect
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.registers.diagnosis import diagnose_operation, written_value
 from capgame.checkers.registers.steps import NO_VALUE, RegisterStep, RegisterSteps, readers_by_value
-from capgame.history.operation import Operation
 from capgame.values.sequential import CAS, WRITE
 
 KeyAndValue = tuple[str, Any]

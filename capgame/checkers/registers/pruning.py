@@ -17,7 +17,7 @@ from collections.abc import Container, Hashable, Sequence
 from typing import Any
 
 from capgame.checkers.events import group_by_key
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ
 
 UNOBSERVED = object()  # stands for any value that was never read or expected

@@ -28,6 +28,8 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget, unlimited_budget
 from capgame.checkers.events import group_by_key
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases, register_anomalies
 from capgame.checkers.online import replay_anomalies
 from capgame.checkers.registers import causal_convergence, linearizable, search_spec
@@ -44,8 +46,6 @@ from capgame.checkers.search.calls import calls_known_at
 from capgame.checkers.search.order_search import OrderSearch
 from capgame.checkers.search.scheduler import SearchScheduler
 from capgame.checkers.verdict import CheckResult, Verdict, result_from_anomalies
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import INITIAL_VALUE, READ, READ_OPERATIONS, WRITE
 from capgame.values.write_order import WriteOrder

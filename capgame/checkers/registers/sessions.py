@@ -24,13 +24,13 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.registers.causal import CausalChecker, build_causal_result, collect_causal_anomalies
 from capgame.checkers.registers.causal_order import CausalOrder
 from capgame.checkers.registers.causal_replay import CausalReplay
 from capgame.checkers.verdict import CheckResult
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import INITIAL_VALUE, WRITE
 
 

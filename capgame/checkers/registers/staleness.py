@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from capgame.checkers.events import NEVER
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.values.sequential import READ
 from capgame.values.write_order import INITIAL_WRITE, Rank, WriteOrder
 

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ, WRITE
 
 NO_VALUE = object()  # a sentinel, because None is a valid value

@@ -26,8 +26,8 @@ from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from capgame.checkers.events import NEVER
+from capgame.checkers.history.operation import FAIL, OK, Operation
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import FAIL, OK, Operation
 from capgame.values.sequential import CAS, INITIAL_VALUE, READ, WRITE
 
 if TYPE_CHECKING:

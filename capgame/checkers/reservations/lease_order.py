@@ -13,6 +13,7 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import NEVER, group_by_key, took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.reservations.leases import LeaseRules
@@ -20,7 +21,6 @@ from capgame.checkers.search.calls import SearchCall
 from capgame.checkers.search.order_search import ILLEGAL
 from capgame.checkers.search.unexplained import bounded_search, stuck_call
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Operation
 from capgame.values.sequential import ACQUIRE, RELEASE, State
 
 

@@ -18,7 +18,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.values.units import WHOLE_PPM
 
 # Pairs of a time in microseconds and the value from then on, earliest first. The first value also holds before that.

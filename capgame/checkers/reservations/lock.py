@@ -43,6 +43,9 @@ from typing import Any, NamedTuple
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
 from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.history.edn import to_edn
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.messages.phrases import NodeContext, no_context, session_name
 from capgame.checkers.messages.timed_text import disambiguate_times, punctuate, tr
@@ -57,9 +60,6 @@ from capgame.checkers.specs.object_types import ANY_TYPE, BOOLEAN, ObjectType, V
 from capgame.checkers.value_types import is_number
 from capgame.checkers.verdict import CheckResult, Verdict, with_explained_anomalies
 from capgame.errors import BadInput, Problem, Undecided
-from capgame.history.edn import to_edn
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import ACQUIRE, HELD, JOB, RELEASE
 

@@ -23,6 +23,8 @@ from typing import Any, NamedTuple
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import group_by_key, took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.messages.phrases import by_node, format_key, from_node, session_name
 from capgame.checkers.messages.timed_text import tr
@@ -34,8 +36,6 @@ from capgame.checkers.specs.coverage import operations_named
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ANY_TYPE, WHOLE_NUMBER, ObjectType
 from capgame.checkers.verdict import CheckFunction, CheckResult
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import State
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from capgame.checkers.events import NEVER, had_no_effect, took_effect
-from capgame.history.operation import OK, Operation
+from capgame.checkers.history.operation import OK, Operation
 from capgame.values.sequential import CANCEL, RESERVE
 
 

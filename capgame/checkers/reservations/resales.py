@@ -15,7 +15,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from capgame.checkers.events import NEVER, took_effect
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.values.sequential import CANCEL, LIST, RESERVE
 
 LIST_OPERATIONS = (LIST, "read")

@@ -23,8 +23,8 @@ from typing import Any
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.numeric.ledger import BrokenClaim, ClaimQueue
-from capgame.history.operation import Operation
 
 NO_RELEASES: dict[int, Operation] = {}  # shared by all holdings without a release; never modified
 

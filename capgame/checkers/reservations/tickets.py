@@ -32,6 +32,8 @@ from dataclasses import replace
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, combine_anomalies, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
 from capgame.checkers.events import group_by_key, had_no_effect, iter_events, precedes, took_effect
+from capgame.checkers.history.operation import FAIL, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.messages.timed_text import punctuate, tr
@@ -48,8 +50,6 @@ from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import ANY_TYPE, ELEMENTS, WHOLE_NUMBER, ObjectType
 from capgame.checkers.verdict import CheckResult, Verdict, with_explained_anomalies
 from capgame.errors import Undecided
-from capgame.history.operation import FAIL, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import ABSENT, CANCEL, LIST, RESERVE, SOLD_OUT
 

@@ -8,13 +8,13 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.online import run_online_checker
 from capgame.checkers.reservations.tickets import UNLIMITED_SEATS, TicketsChecker, format_seats
 from capgame.checkers.sets.final_state import final_state_anomaly, lost_adds, set_divergences, undone_removes
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import CANCEL, RESERVE
 
 

@@ -20,10 +20,10 @@ from dataclasses import replace
 from typing import Any
 
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.search.calls import SearchCall, calls_known_at
 from capgame.checkers.search.order_search import OrderSearch
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr
 from capgame.values.sequential import CAS, READ_OPERATIONS, WRITE
 

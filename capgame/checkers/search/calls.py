@@ -17,7 +17,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from capgame.checkers.events import NEVER
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.values.sequential import READ_OPERATIONS
 
 

@@ -11,12 +11,12 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.search.blame import MAX_BLAMED, blame_operations, exclude_operation, run_search
 from capgame.checkers.search.calls import SearchCall, calls_known_at
 from capgame.checkers.search.order_search import OrderSearch
 from capgame.checkers.search.scheduler import KeyVerdicts, SearchScheduler
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.values.sequential import BLIND_UPDATES
 

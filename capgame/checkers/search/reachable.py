@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.search.calls import SearchCall
 from capgame.checkers.search.order_search import ILLEGAL, OrderSearch, StepFunction
-from capgame.history.operation import Operation
 from capgame.values.sequential import State
 
 SEARCH_STEPS = 100_000

@@ -21,12 +21,12 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import NEVER, further_attempts
+from capgame.checkers.history.operation import FAIL, Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import disambiguate_times, tr
 from capgame.checkers.search.calls import SearchCall, calls_known_at
 from capgame.checkers.search.order_search import ILLEGAL, OrderSearch, StepFunction
 from capgame.checkers.verdict import Verdict
-from capgame.history.operation import FAIL, Operation
 from capgame.values.applied_attempts import AppliedAttempts
 from capgame.values.sequential import (
     ABSENT,

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Mapping
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, divergence_anomaly
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.sets.flags import SetElement
-from capgame.history.operation import Operation
 from capgame.values.sequential import CART_ADD, REMOVE
 
 AddsByElement = dict[tuple[str, SetElement], list[Operation]]  # (key, element) -> its adds

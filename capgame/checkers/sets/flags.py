@@ -27,7 +27,7 @@ from enum import Enum
 from typing import Any, NamedTuple
 
 from capgame.checkers.events import NEVER
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 
 SetElement = Any
 

@@ -23,6 +23,8 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
 from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.messages.timed_text import tr
@@ -35,8 +37,6 @@ from capgame.checkers.specs.model import Model
 from capgame.checkers.specs.object_types import ANY_TYPE, ELEMENTS, ObjectType
 from capgame.checkers.verdict import CheckResult
 from capgame.errors import Undecided
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import CART_ADD, REMOVE, VIEW
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import by_node, from_node, session_name
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.sets.flags import ElementViolation, SetElement, ViolationKind
-from capgame.history.operation import Operation
 
 
 def first_duplicate(elements: tuple[SetElement, ...]) -> SetElement:

@@ -16,6 +16,8 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import by_node, format_key, format_value, from_node, session_name
 from capgame.checkers.messages.timed_text import tr
@@ -23,8 +25,6 @@ from capgame.checkers.registers import search_spec
 from capgame.checkers.search import linearizability
 from capgame.checkers.sets.messages import describe_membership, describe_sighting
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import CART_ADD, READ, REMOVE, WRITE
 
 KeyAndElement = tuple[str, Any]

@@ -21,6 +21,8 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.events import iter_events, took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.messages.phrases import format_value, from_node, session_name
 from capgame.checkers.messages.timed_text import tr
@@ -29,8 +31,6 @@ from capgame.checkers.specs.coverage import operations_named
 from capgame.checkers.specs.model import Model
 from capgame.checkers.specs.object_types import ANY_TYPE, ELEMENTS, ObjectType
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 
 ADD = "add"

@@ -14,9 +14,9 @@ from collections.abc import Callable, Iterator, Mapping
 from operator import attrgetter
 from typing import NamedTuple
 
+from capgame.checkers.history.operation import FAIL, INFO, NIL_READ_REASON, OK, TXN, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.errors import shorten
-from capgame.history.operation import FAIL, INFO, NIL_READ_REASON, OK, TXN, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
 
 _NAME_AND_COMPLETION = attrgetter("f", "completion")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from capgame.history.operation import FAIL, Operation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.operation import FAIL, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 
 
 def errors_as_declines(recorded: RecordedHistory, declines: Mapping[str, str]) -> RecordedHistory:

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
+from capgame.checkers.history.formats.keyed_values import may_be_keyed
+from capgame.checkers.history.operation import OK, TXN, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.verdict import Verdict
-from capgame.history.formats.keyed_values import may_be_keyed
-from capgame.history.operation import OK, TXN, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import punctuate, tr
 from capgame.values.sequential import CAS, READ, WRITE
 

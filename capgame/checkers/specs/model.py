@@ -7,15 +7,15 @@ from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.details import ETCD
+from capgame.checkers.history.edn import to_edn
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.specs.coverage import ALL_REQUESTS, CheckedOperationsSelector, untested_reason
 from capgame.checkers.specs.guesses import Doubt, no_doubt
 from capgame.checkers.specs.object_types import ObjectType, TypeMismatch, ValueSpec, find_type_mismatch
 from capgame.checkers.specs.skipped_input import downgrade_if_input_skipped
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import BadInput, Problem
-from capgame.history.details import ETCD
-from capgame.history.edn import to_edn
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import FAIL, NIL_READ_REASON, OK
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.history.skipped import NIL_READS, AffectedVerdicts
 from capgame.checkers.verdict import CheckFunction, Verdict
-from capgame.history.operation import FAIL, NIL_READ_REASON, OK
-from capgame.history.recorded import RecordedHistory
-from capgame.history.skipped import NIL_READS, AffectedVerdicts
 from capgame.values.sequential import CAS, READ_OPERATIONS, WRITE
 
 LIN_KV = "lin-kv"  # Maelstrom's workload, in which a node may answer nil for a key that it has lost

@@ -14,12 +14,12 @@ from dataclasses import replace
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.specs.guesses import describe_other_initial_value, with_other_initial_value
 from capgame.checkers.specs.model import MODELS, Model
 from capgame.checkers.specs.object_types import find_type_mismatch
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import Completion
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
 from capgame.values.sequential import CAS, DIFFERS, WRITE
 

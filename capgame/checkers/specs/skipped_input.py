@@ -6,11 +6,11 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import INFO
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.history.skipped import NIL_READS, AffectedVerdicts, SkippedInput, SkippedKind
 from capgame.checkers.specs import nil_reads
 from capgame.checkers.verdict import CheckFunction, CheckResult, Verdict
-from capgame.history.operation import INFO
-from capgame.history.recorded import RecordedHistory
-from capgame.history.skipped import NIL_READS, AffectedVerdicts, SkippedInput, SkippedKind
 from capgame.i18n import join_names, tr
 from capgame.values.sequential import READ_OPERATIONS
 

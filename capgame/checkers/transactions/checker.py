@@ -12,6 +12,8 @@ from typing import NamedTuple
 
 from capgame.checkers.anomaly import IsolationAnomalyKind, make_anomaly
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.history.operation import TXN, Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.specs.guesses import register_doubt
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.specs.object_types import BOOLEAN, ObjectType, ValueSpec
@@ -50,8 +52,6 @@ from capgame.checkers.transactions.rw_register_evidence import (
 )
 from capgame.checkers.transactions.visibility import AtomicVisibilityChecker
 from capgame.checkers.verdict import CheckResult, Verdict
-from capgame.history.operation import TXN, Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import punctuate, tr, tr_lazy
 
 WORST_FIRST = list(WEAKEST_LEVELS_RULED_OUT)

@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from capgame.checkers.anomaly import IsolationAnomalyKind
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.transactions.graph import (
     EDGE_STRIDE,
     FORCED,
@@ -32,7 +33,6 @@ from capgame.checkers.transactions.graph import (
     DependencyGraph,
     strong_components,
 )
-from capgame.history.operation import Completion, Operation
 
 CyclePath = tuple[tuple[int, ...], tuple[int, ...]]  # the transactions, and the relation from each to the next
 SEARCH_BUDGET_DIVISOR = 20  # one search gets this fraction of the budget

@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
 from capgame.checkers.anomaly import IsolationAnomalyKind
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.transactions.graph import DependencyGraph
-from capgame.history.operation import Operation
 
 
 class NonCycleAnomaly(NamedTuple):

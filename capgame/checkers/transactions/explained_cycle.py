@@ -13,11 +13,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.transactions.cycles import DependencyCycle
 from capgame.checkers.transactions.evidence import EdgeReason, TransactionEvidence
 from capgame.checkers.transactions.graph import PROCESS, REALTIME, RELATION_NAMES
 from capgame.checkers.transactions.micro_operations import format_edn, format_transaction, line_of, transaction_name
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 
 MAX_STEPS_DESCRIBED = 5  # in one sentence

@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from capgame.history.operation import Completion, Operation
+from capgame.checkers.history.operation import Completion, Operation
 
 # RW_PROCESS and RW_REALTIME are rw edges whose version order comes from process order or real time. The FORCED edges
 # hold if the transactions have a serial order (one that respects process order or real time, for those variants). Every

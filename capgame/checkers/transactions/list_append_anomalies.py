@@ -10,10 +10,10 @@ from collections.abc import Iterator
 from typing import Any
 
 from capgame.checkers.anomaly import IsolationAnomalyKind
+from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.transactions.evidence import NonCycleAnomaly
 from capgame.checkers.transactions.list_append_evidence import NO_TRANSACTION, ListAppendEvidence, ListHistory
 from capgame.checkers.transactions.micro_operations import READ_NAMES, format_edn
-from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr
 
 ListState = tuple[Any, ...]

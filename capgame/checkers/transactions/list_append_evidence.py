@@ -17,6 +17,8 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any
 
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.transactions.evidence import EdgeReason, ExternalRead
 from capgame.checkers.transactions.graph import RW, WR, WW, DependencyGraph
 from capgame.checkers.transactions.micro_operations import (
@@ -29,8 +31,6 @@ from capgame.checkers.transactions.micro_operations import (
     values_read,
     values_written,
 )
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 
 NO_TRANSACTION = -1

@@ -16,14 +16,14 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, IsolationAnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import took_effect
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import format_value, from_node, session_name
 from capgame.checkers.messages.timed_text import join_names, tr
 from capgame.checkers.specs.coverage import operations_matching
 from capgame.checkers.specs.model import InitialValueSpec, Model
 from capgame.checkers.transactions.micro_operations import READ_NAMES, REGISTER_TRANSACTIONS_TYPE
 from capgame.checkers.verdict import CheckResult, Verdict, result_from_anomalies
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 
 

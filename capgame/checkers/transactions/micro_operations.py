@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 from typing import Any
 
+from capgame.checkers.history.edn import MICRO_OPERATION_KEYWORDS, to_edn
+from capgame.checkers.history.operation import TXN, Completion, EdnLiteral, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.specs.object_types import ObjectType, ValueSpec
 from capgame.errors import shorten
-from capgame.history.edn import MICRO_OPERATION_KEYWORDS, to_edn
-from capgame.history.operation import TXN, Completion, EdnLiteral, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr, tr_lazy
 
 # the EDN reader's interned objects, so that hot loops can compare with `is`

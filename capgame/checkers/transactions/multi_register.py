@@ -12,6 +12,8 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.events import NEVER
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.messages.phrases import from_node, session_name
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.registers.diagnosis import no_order_anomaly
@@ -23,8 +25,6 @@ from capgame.checkers.specs.guesses import register_doubt
 from capgame.checkers.specs.model import Model
 from capgame.checkers.transactions.micro_operations import READ_NAMES, REGISTER_TRANSACTIONS_TYPE, format_transaction
 from capgame.checkers.verdict import CheckResult
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr_lazy
 from capgame.values.sequential import State
 

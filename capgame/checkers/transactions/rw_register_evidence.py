@@ -24,6 +24,8 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
+from capgame.checkers.history.operation import Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.transactions.cycles import ORDER_VARIANTS
 from capgame.checkers.transactions.evidence import EdgeReason, ExternalRead
 from capgame.checkers.transactions.graph import (
@@ -54,8 +56,6 @@ from capgame.checkers.transactions.saturation import (
     infer_anti_dependencies,
     saturate,
 )
-from capgame.history.operation import Completion, Operation
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 
 NO_TRANSACTION = -1

@@ -23,8 +23,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from heapq import heapify, heappop, heappush
 from typing import Any, NamedTuple
 
+from capgame.checkers.history.operation import OK, Operation
 from capgame.checkers.transactions.graph import EDGE_STRIDE, AdjacencyLists
-from capgame.history.operation import OK, Operation
 
 WINDOW = 1024
 WINDOW_MASK = (1 << WINDOW) - 1

@@ -9,15 +9,15 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import NEVER
 from capgame.checkers.explanation.diagram import HistoryAnnotation, HistorySlice, OperationBar
 from capgame.checkers.explanation.explainer import AnomalyExplanation
+from capgame.checkers.history.operation import EdnLiteral, Operation
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.history.skipped import AffectedVerdicts, SkippedInput
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.registers.initial_state import InitialValue
 from capgame.checkers.specs.coverage import CompletionStats
 from capgame.checkers.specs.model import Model
 from capgame.checkers.verdict import CheckResult
 from capgame.cli.checking.text_report import MAX_WITNESS_OPERATIONS, anomaly_counts
-from capgame.history.operation import EdnLiteral, Operation
-from capgame.history.recorded import RecordedHistory
-from capgame.history.skipped import AffectedVerdicts, SkippedInput
 
 FORMAT = "capgame-check-1"
 

@@ -10,6 +10,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from capgame.api.histories import find_model, model_for_workload, model_read_options, validate_parameters
+from capgame.checkers.history.edn import EdnReader
+from capgame.checkers.history.operation import FALSE, TRUE, EdnLiteral
+from capgame.checkers.history.read import DEFAULT_INITIAL, validate_format_name
+from capgame.checkers.history.source import HistorySource
 from capgame.checkers.models import MODELS
 from capgame.checkers.registers.initial_state import InitialValueOptions
 from capgame.checkers.specs.model import InitialValueSpec, Model
@@ -18,10 +22,6 @@ from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument
 from capgame.cli.checking.workers import HistoryInput
 from capgame.errors import BadInput, Problem
-from capgame.history.edn import EdnReader
-from capgame.history.operation import FALSE, TRUE, EdnLiteral
-from capgame.history.read import DEFAULT_INITIAL, validate_format_name
-from capgame.history.source import HistorySource
 from capgame.i18n import join_names, tr, tr_lazy
 
 STDIN = "-"

@@ -20,6 +20,10 @@ from capgame.checkers.explanation.culprit import with_one_culprit
 from capgame.checkers.explanation.explainer import AnomalyExplanation, explain_first_anomaly
 from capgame.checkers.explanation.minimum_anomalies import minimum_anomaly_count
 from capgame.checkers.explanation.nemesis_events import collect_annotations
+from capgame.checkers.history.formats.etcd_folder import EtcdReport
+from capgame.checkers.history.read import read_history
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.history.source import open_decompressed
 from capgame.checkers.registers.initial_state import InitialValueOptions, check_with_initial_values
 from capgame.checkers.source_models import stricter_model_note
 from capgame.checkers.specs.coverage import count_completions, never_succeeded_warnings
@@ -41,10 +45,6 @@ from capgame.cli.checking.text_report import caveats, headline, report_lines, ve
 from capgame.cli.checking.workers import HistoryInput
 from capgame.cli.progress import DelayedProgressBar
 from capgame.errors import BadInput, Problem, sanitize
-from capgame.history.formats.etcd_folder import EtcdReport
-from capgame.history.read import read_history
-from capgame.history.recorded import RecordedHistory
-from capgame.history.source import open_decompressed
 from capgame.i18n import tr
 from capgame.runtime import gc
 

@@ -11,12 +11,12 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
 from capgame.checkers.specs.coverage import CompletionStats, never_succeeded_warnings, total_completions
 from capgame.checkers.specs.model import Model
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import BadInput, sanitize, shorten
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import join_names, tr
 
 SUMMARY_FORMAT = "capgame-checks-1"

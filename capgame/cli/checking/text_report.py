@@ -13,14 +13,14 @@ from capgame.checkers.explanation.diagram import HistorySlice
 from capgame.checkers.explanation.explainer import AnomalyExplanation
 from capgame.checkers.explanation.walkthrough import WalkthroughKind
 from capgame.checkers.explanation.witness import Witness
+from capgame.checkers.history.operation import Operation
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.checkers.history.skipped import AffectedVerdicts
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.specs.coverage import CompletionStats
 from capgame.checkers.specs.model import Model
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import shorten
-from capgame.history.operation import Operation
-from capgame.history.recorded import RecordedHistory
-from capgame.history.skipped import AffectedVerdicts
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.history_slice import draw_slice, slice_height

@@ -8,8 +8,8 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from capgame.checkers.history.formats.etcd_folder import EtcdReport, operation_files
 from capgame.cli import arguments
-from capgame.history.formats.etcd_folder import EtcdReport, operation_files
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
@@ -42,7 +42,7 @@ def check_in_parallel[T](
         yield map(check, histories)
         return
     # A single history does not pay for these imports.
-    from capgame.reruns.forking import can_fork
+    from capgame.analyses.reruns.forking import can_fork
     from capgame.runtime.pools.base import WorkerLost
     from capgame.runtime.pools.processes import ProcessPool
 

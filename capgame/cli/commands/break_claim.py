@@ -21,21 +21,21 @@ from capgame.cli.run_options import (
 )
 from capgame.errors import BadInput, Problem, Undecided, suggest_name
 from capgame.game.config import build_topology
+from capgame.game.puzzles.attempt import EXTRA_NIGHT_SEEDS
+from capgame.game.puzzles.puzzle import ANY_CLAIM, Puzzle, build_puzzle, script_to_level_text
+from capgame.game.puzzles.runner import run_attack
+from capgame.game.puzzles.search import AttackSearch, AttackSearchResult
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.schema.vocabulary import CONTRACT_NAMES
 from capgame.levels.sections.puzzle import BREAKABLE_NAMES, PRICE_MAX, PuzzleSpec, script_price
 from capgame.levels.template import level_id_for_path
 from capgame.levels.yaml.writer import format_flow
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.serialization import fault_to_mapping
-from capgame.puzzles.attempt import EXTRA_NIGHT_SEEDS
-from capgame.puzzles.puzzle import ANY_CLAIM, Puzzle, build_puzzle, script_to_level_text
-from capgame.puzzles.runner import run_attack
-from capgame.puzzles.search import AttackSearch, AttackSearchResult
 from capgame.runtime import file_kinds, shell
 from capgame.runtime.named_files import write_text
 from capgame.runtime.output_guard import check_output
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.serialization import fault_to_mapping
 from capgame.values.seed import canonical_seed
 
 DEFAULT_MAX_PRICE = 2  # for a level that is not a puzzle

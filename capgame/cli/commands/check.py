@@ -9,6 +9,7 @@ from functools import partial
 from pathlib import Path
 
 from capgame.checkers.budget import DEFAULT_STEPS
+from capgame.checkers.history.formats.etcd_folder import group_reports
 from capgame.checkers.models import MODELS
 from capgame.checkers.verdict import Verdict
 from capgame.cli import arguments
@@ -26,7 +27,6 @@ from capgame.cli.checking.summary import (
 from capgame.cli.checking.workers import HistoryInput, check_in_parallel, job_count
 from capgame.cli.output import print_json, print_log, print_table
 from capgame.errors import BadInput, Problem
-from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text

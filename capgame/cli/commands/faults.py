@@ -7,9 +7,9 @@ import argparse
 from capgame.cli.arguments import JSON, CliArgument, CliCommand, select_one_or_all
 from capgame.cli.output import column_headings, print_json, print_message, print_table
 from capgame.i18n import tr, tr_lazy
-from capgame.nemesis.descriptions import describe_fault
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultOption, FaultSpec
+from capgame.sim.nemesis.descriptions import describe_fault
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultOption, FaultSpec
 
 FAULTS_ARGUMENTS = (CliArgument("FAULT", tr_lazy("usage.faults-one"), optional=True), JSON)
 FAULTS_EXAMPLES = ("capgame faults cut", "capgame faults --json")

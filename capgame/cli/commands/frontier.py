@@ -8,6 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from capgame.api.levels import with_user_strategies
+from capgame.authoring.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS
 from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand
 from capgame.cli.frontier_search import run_search
@@ -23,12 +24,11 @@ from capgame.levels.discovery import LEVEL_SUFFIX, is_shipped
 from capgame.levels.editing.found_plays import load_without_found_scripts
 from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
-from capgame.report.frontier_chart import frontier_svg, frontier_text
+from capgame.render.report.frontier_chart import frontier_svg, frontier_text
 from capgame.runtime import file_kinds
 from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import write_text
 from capgame.runtime.user_files import load_arguments
-from capgame.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS
 from capgame.values.units import format_fraction
 
 SVG = arguments.CliArgument("--svg", tr_lazy("usage.frontier-svg"), "FILE", writes=file_kinds.CHART)

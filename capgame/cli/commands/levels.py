@@ -10,6 +10,7 @@ from capgame.cli.arguments import CliArgument, CliCommand, level_folders
 from capgame.cli.catalogue import load_and_warn
 from capgame.cli.output import column_headings, print_entry, print_json, print_message, print_table
 from capgame.errors import BadInput, Problem
+from capgame.game.real import SIMULATOR, find_backend, supported_offers
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.levels.campaign import (
     act_by_number,
@@ -24,7 +25,6 @@ from capgame.levels.editions import Edition
 from capgame.levels.index import level_key
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
-from capgame.real import SIMULATOR, find_backend, supported_offers
 from capgame.render.text import text_width
 
 EDITION_COLUMNS = ("edition", "hash", "date", "commit", "releases")

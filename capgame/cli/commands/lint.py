@@ -9,6 +9,14 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from capgame.authoring.lint.linter import lint_levels
+from capgame.authoring.lint.outcome_cache import OutcomeCache, default_cache_folder
+from capgame.authoring.lint.report import (
+    LintReport,
+    reports_to_json,
+    schema_only_report,
+    unreadable_file_report,
+)
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
 from capgame.cli.lint_text import report_lines, summary_lines
@@ -24,14 +32,6 @@ from capgame.levels.editing.found_plays import load_without_found_scripts, repla
 from capgame.levels.index import index_levels
 from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
-from capgame.lint.linter import lint_levels
-from capgame.lint.outcome_cache import OutcomeCache, default_cache_folder
-from capgame.lint.report import (
-    LintReport,
-    reports_to_json,
-    schema_only_report,
-    unreadable_file_report,
-)
 from capgame.runtime.files import decode_text
 from capgame.runtime.pools.base import Pool
 from capgame.strategies.user_strategies import load_strategies

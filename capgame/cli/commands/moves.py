@@ -7,8 +7,8 @@ import argparse
 from capgame.cli.arguments import JSON, CliArgument, CliCommand, select_one_or_all
 from capgame.cli.output import column_headings, print_entry, print_json, print_message, print_table
 from capgame.i18n import punctuate, tr, tr_lazy
-from capgame.moves import VERBS, Verb
 from capgame.render.text import pad
+from capgame.sim.moves import VERBS, Verb
 from capgame.strategies import STRATEGIES
 from capgame.values.units import format_duration
 

@@ -62,7 +62,7 @@ def _copy_original(like: str, level_id: str) -> tuple[str, str]:
 
 
 def _create_node_program(path: Path, like: str | None) -> int:
-    from capgame.maelstrom import starter_node_source
+    from capgame.tools.maelstrom import starter_node_source
 
     if like is not None:
         raise BadInput(Problem("--like", like, tr("cli.with-node"), tr("cli.leave-out")))

@@ -13,11 +13,11 @@ from capgame.cli.run_options import load_level, parse_seed, real_backend
 from capgame.cli.terminal import has_terminal, open_game
 from capgame.errors import BadInput, Problem
 from capgame.game.config import configure_run, find_offer
+from capgame.game.real import check_supported, choose_offer, find_program
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, name_for_number
 from capgame.levels.edition_fallback import resolve_edition
 from capgame.levels.level import Level
-from capgame.real import check_supported, choose_offer, find_program
 
 SEED = replace(arguments.SEED, help=tr_lazy("usage.play-seed"))
 PLAY_ARGUMENTS = (

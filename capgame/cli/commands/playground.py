@@ -15,10 +15,10 @@ from capgame.cli.run_options import real_backend
 from capgame.cli.terminal import parse_ink, run_on_terminal
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.game.config import find_offer
+from capgame.game.real import check_supported, choose_offer, find_backend, find_program
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.playground import cluster_form
-from capgame.real import check_supported, choose_offer, find_backend, find_program
 from capgame.records.share_code import contains_code
 from capgame.strategies import STRATEGIES
 

@@ -18,8 +18,21 @@ from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
-from capgame.report.ranking_page import ranking_charts, ranking_page
-from capgame.report.spreadsheet import (
+from capgame.records.submissions.copies import is_handed_in
+from capgame.records.submissions.decoding import Decoder, check_encoding
+from capgame.records.submissions.ranking import (
+    Assignment,
+    JudgedRecording,
+    RankingEntry,
+    judge_recordings,
+    rank_class,
+    rank_recordings,
+)
+from capgame.records.submissions.recording import Recording
+from capgame.records.submissions.roster import ClassList, Roster, cell_under, find_heading
+from capgame.records.submissions.roster_file import parse_roster
+from capgame.render.report.ranking_page import ranking_charts, ranking_page
+from capgame.render.report.spreadsheet import (
     RANKING_COLUMNS,
     header_pattern,
     night_label,
@@ -30,19 +43,6 @@ from capgame.report.spreadsheet import (
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_bytes, write_text
 from capgame.runtime.output_guard import check_output
-from capgame.submissions.copies import is_handed_in
-from capgame.submissions.decoding import Decoder, check_encoding
-from capgame.submissions.ranking import (
-    Assignment,
-    JudgedRecording,
-    RankingEntry,
-    judge_recordings,
-    rank_class,
-    rank_recordings,
-)
-from capgame.submissions.recording import Recording
-from capgame.submissions.roster import ClassList, Roster, cell_under, find_heading
-from capgame.submissions.roster_file import parse_roster
 from capgame.values.seed import canonical_seed
 
 RANK_FORMAT = "capgame-ranking-1"

@@ -23,19 +23,19 @@ from capgame.cli.recordings import (
 )
 from capgame.cli.terminal import run_on_terminal
 from capgame.errors import BadInput, CapgameError, Problem, sanitize
+from capgame.game.puzzles.defence import describe_attack
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
 from capgame.i18n import about_another_player, join_names, tr, tr_lazy
 from capgame.levels.level import Level
-from capgame.puzzles.defence import describe_attack
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import clean_code, encode_run_if_it_fits
+from capgame.records.submissions.recording import Recording
 from capgame.records.verification import Unverified, VerifiedRun
 from capgame.render.text import to_printable
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
 from capgame.runtime.output_guard import check_output
-from capgame.submissions.recording import Recording
 
 FORMAT = "capgame-replays-1"
 REPLAY_ARGUMENTS = (
@@ -104,7 +104,7 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
 
 def _print_run(recording: Recording, run: VerifiedRun, options: argparse.Namespace, shared: Level) -> None:
     """Print a verified run's result, the commands to take it on, its digest and any share code, which has `shared`."""
-    from capgame.report.result_text import result_lines  # `--json` doesn't need it
+    from capgame.render.report.result_text import result_lines  # `--json` doesn't need it
 
     replay = recording.replay
     hides_answers = shared is not run.level

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from capgame import week as weeks
+from capgame.checkers.history.formats.etcd_folder import group_reports
 from capgame.cli.arguments import LOAD, CliArgument, CliCommand, parse_arguments
 from capgame.cli.checking.summary import worst_exit_code
 from capgame.cli.commands import check
@@ -19,21 +20,20 @@ from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, protect_other_run, verify_with_progress
 from capgame.cli.week_codes import open_week_code
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
-from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import about_another_player, join_names, tr, tr_lazy
 from capgame.records.replay_file import BYTES_MAX
+from capgame.records.submissions.extraction import find_recordings
+from capgame.records.submissions.recording import Recording
 from capgame.records.verification import Unverified, load_replay_level
-from capgame.report.asciicast import asciicast, parse_size
-from capgame.report.capture import CapturedRun, FrameRecorder
-from capgame.report.card import social_card
-from capgame.report.history_page import history_page
-from capgame.report.markdown import markdown_report
-from capgame.report.playback_page import playback_page
+from capgame.render.report.asciicast import asciicast, parse_size
+from capgame.render.report.capture import CapturedRun, FrameRecorder
+from capgame.render.report.card import social_card
+from capgame.render.report.history_page import history_page
+from capgame.render.report.markdown import markdown_report
+from capgame.render.report.playback_page import playback_page
 from capgame.runtime import file_kinds
 from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import write_text
-from capgame.submissions.extraction import find_recordings
-from capgame.submissions.recording import Recording
 from capgame.tui.terminal.capabilities import configured_site_url
 
 
@@ -108,7 +108,7 @@ def run_report(options: argparse.Namespace) -> int:
 
 
 def _report_week(recording: Recording, options: argparse.Namespace) -> int:
-    from capgame.report.week_report import WEEK_REPORT_FORMATS
+    from capgame.render.report.week_report import WEEK_REPORT_FORMATS
 
     replayed = open_week_code(recording)
     outputs = _output_formats(options, f"week-{weeks.strip_edition(replayed.record.name)}", WEEK_REPORT_FORMATS)

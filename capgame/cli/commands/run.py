@@ -23,15 +23,15 @@ from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.cli.run_options import FAULT, POLICY, RunRequest, check_history_option, resolve_run_request
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun
+from capgame.game.real import SIMULATOR
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr, tr_lazy, tr_reason
 from capgame.levels.validation.claims import claim_warnings
-from capgame.nemesis.descriptions import describe_unmet, fault_label
-from capgame.nemesis.kinds import FaultKind
-from capgame.real import SIMULATOR
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
+from capgame.sim.nemesis.descriptions import describe_unmet, fault_label
+from capgame.sim.nemesis.kinds import FaultKind
 from capgame.values.units import format_seconds, parse_shown_instant
 
 RUN_ARGUMENTS = (
@@ -146,7 +146,7 @@ def _account_json(run: HeadlessRun) -> dict[str, object]:
 
 
 def _debrief_text(run: HeadlessRun, *, all_items: bool) -> str:
-    from capgame.report.text import text_report
+    from capgame.render.report.text import text_report
 
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):
         return text_report(run, all_items=all_items)

@@ -20,8 +20,9 @@ from capgame.runtime import file_kinds
 from capgame.runtime.named_files import write_text
 from capgame.runtime.output_guard import holds_other_kind
 from capgame.runtime.user_errors import print_notice
-from capgame.soak import shrink as shrinking
-from capgame.soak.report import (
+from capgame.strategies import STRATEGIES
+from capgame.tools.soak import shrink as shrinking
+from capgame.tools.soak.report import (
     SavedCase,
     case_file_text,
     case_path,
@@ -31,7 +32,7 @@ from capgame.soak.report import (
     summary_lines,
     violation_document,
 )
-from capgame.soak.runner import (
+from capgame.tools.soak.runner import (
     MAX_SHRUNK_FAILURES,
     FailingCase,
     SoakPlan,
@@ -40,7 +41,6 @@ from capgame.soak.runner import (
     run_soak_plan,
     shrink_failure,
 )
-from capgame.strategies import STRATEGIES
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US, read_integer
 

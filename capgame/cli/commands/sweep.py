@@ -37,7 +37,7 @@ from capgame.levels.catalogue import find_level, pinned_name
 from capgame.levels.edition_fallback import EditionChoice, RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.report.spreadsheet import SweepSummary, csv_line, summarize_sweep, sweep_columns, sweep_row
+from capgame.render.report.spreadsheet import SweepSummary, csv_line, summarize_sweep, sweep_columns, sweep_row
 from capgame.runtime import file_kinds, shell
 from capgame.runtime.named_files import write_text
 from capgame.runtime.user_files import load_arguments

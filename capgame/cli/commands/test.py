@@ -1,4 +1,7 @@
-"""`capgame test`: Maelstrom's `test` command, with its flags and exit codes. The harness is `capgame.maelstrom`."""
+"""`capgame test`: Maelstrom's `test` command, with its flags and exit codes.
+
+The harness is `capgame.tools.maelstrom`.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from capgame import __version__, maelstrom
+from capgame import __version__
 from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand
 from capgame.cli.maelstrom import ignored_flags
@@ -41,11 +44,12 @@ from capgame.cli.output import print_error, print_json, print_log
 from capgame.cli.outputs import check_declared_outputs
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, sanitize
 from capgame.i18n import tr, tr_lazy
-from capgame.maelstrom import MaelstromPlan, MaelstromRecording, MaelstromReport, ReplayScript, VerdictLine
 from capgame.render.text import hanging_indent
 from capgame.runtime import gc
 from capgame.runtime.named_files import write_text
 from capgame.runtime.output_guard import is_stream
+from capgame.tools import maelstrom
+from capgame.tools.maelstrom import MaelstromPlan, MaelstromRecording, MaelstromReport, ReplayScript, VerdictLine
 from capgame.values.seed import pronounceable_seed
 
 if TYPE_CHECKING:
@@ -213,7 +217,7 @@ def _run_with_screen(
     ink = _parse_ink(options)
     with run_in_subprocess(plan, path, script) as (orders, errors):
         with gc.gc_paused():
-            from capgame.maelstrom.viewer.screen import RunnerPipes, watch_test
+            from capgame.tools.maelstrom.viewer.screen import RunnerPipes, watch_test
         report = watch_test(path, RunnerPipes(orders, errors), saves=options.saves, ink=ink)
     return report or maelstrom.analyze_recording(MaelstromRecording(path))
 
@@ -227,7 +231,7 @@ def _view_recording(options: argparse.Namespace, recording: MaelstromRecording) 
         report = maelstrom.analyze_recording(recording)
     if _look_uses_screen(options):
         with gc.gc_paused():
-            from capgame.maelstrom.viewer.screen import inspect_report
+            from capgame.tools.maelstrom.viewer.screen import inspect_report
         inspect_report(report, saves=options.saves, ink=_parse_ink(options))
     return _report_result(options, report, ran=False)
 

@@ -20,9 +20,9 @@ from capgame.errors import sanitize
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.records.share_code import is_playground_code
+from capgame.records.submissions.recording import Recording
 from capgame.records.verification import Unverified, load_replay_level, older_rules_notice
 from capgame.runtime import shell
-from capgame.submissions.recording import Recording
 from capgame.views.race import Opponent
 from capgame.views.rival import describe_race
 from capgame.week.rival import WeekStanding

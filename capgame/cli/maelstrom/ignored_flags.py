@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple
 
 from capgame.i18n import join_names, tr
-from capgame.maelstrom import WORKLOADS, MaelstromPlan
+from capgame.tools.maelstrom import WORKLOADS, MaelstromPlan
 
 JEPSEN_SWITCHES = ("--no-ssh", "--leave-db-running", "--logging-json", "--strict-host-key-checking")
 JEPSEN_VALUE_FLAGS = ("--username", "--password", "--ssh-private-key")

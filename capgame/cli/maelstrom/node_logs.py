@@ -9,10 +9,10 @@ from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
-from capgame.maelstrom.recording import MaelstromRecording
 from capgame.runtime.file_kinds import ANY_FILE, NODE_LOG
 from capgame.runtime.named_files import read_text, write_text
 from capgame.runtime.output_guard import check_output
+from capgame.tools.maelstrom.recording import MaelstromRecording
 
 OPTION = "--logs"
 LIST_FILE = ".capgame-logs"

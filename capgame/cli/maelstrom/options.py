@@ -13,16 +13,16 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from capgame import maelstrom
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, parse_count
 from capgame.cli.maelstrom.ignored_flags import JEPSEN_SWITCHES, JEPSEN_VALUE_FLAGS, PROGRAM_ARGUMENTS
 from capgame.cli.output import print_error
 from capgame.errors import BadInput, CapgameError, Problem, suggest_name
 from capgame.i18n import tr, tr_lazy
-from capgame.maelstrom import MaelstromPlan, MaelstromRecording, ReplayScript
 from capgame.runtime import file_kinds
 from capgame.runtime.named_files import read_text
+from capgame.tools import maelstrom
+from capgame.tools.maelstrom import MaelstromPlan, MaelstromRecording, ReplayScript
 from capgame.values.units import parse_whole_number
 
 DAY_S = 86_400

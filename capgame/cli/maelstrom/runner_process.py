@@ -14,10 +14,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from capgame import maelstrom
 from capgame.errors import CapgameError, Crashed
 from capgame.i18n import current_language, set_language, tr
-from capgame.maelstrom import MaelstromPlan, ReplayScript
+from capgame.tools import maelstrom
+from capgame.tools.maelstrom import MaelstromPlan, ReplayScript
 
 EXIT_REFUSED, EXIT_CRASHED = 2, 70  # the process's exit codes; the reason is sent on its error pipe
 # The module path comes by standard input: PYTHONPATH would reach the programs under test.

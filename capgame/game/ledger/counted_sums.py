@@ -16,15 +16,15 @@ from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import FAIL, INFO, Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.earlier import EarlierHarms, Misbooking
 from capgame.game.ledger.records import ClusterRecords
-from capgame.history.operation import FAIL, INFO, Operation
+from capgame.sim.workloads.copies import CopyReader, SumReader, UpdateReport
+from capgame.sim.workloads.copies.reader import IdsByKey
+from capgame.sim.workloads.copies.sums import one_for_each_update
 from capgame.values.counted_set import count_in
-from capgame.workloads.copies import CopyReader, SumReader, UpdateReport
-from capgame.workloads.copies.reader import IdsByKey
-from capgame.workloads.copies.sums import one_for_each_update
 
 
 def count_imbalances(

@@ -13,15 +13,15 @@ from collections.abc import Collection, Container, Iterator, Sequence
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import NEVER, took_effect
 from capgame.checkers.final_state import FinalState, superseding_promotion
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.register_anomalies import lost_write_message
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.sides import Sides
-from capgame.history.operation import Operation
+from capgame.sim.workloads.copies import CopyReader, UpdateReport
 from capgame.values.sequential import State
 from capgame.values.write_order import WriteOrder
-from capgame.workloads.copies import CopyReader, UpdateReport
 
 
 def find_discarded(reader: CopyReader, records: ClusterRecords, nodes: Collection[str]) -> Iterator[Operation]:

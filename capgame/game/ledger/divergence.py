@@ -10,12 +10,12 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, divergence_anomaly
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.counted_sums import has_same_updates
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.sides import Sides
-from capgame.history.operation import Operation
-from capgame.workloads.copies import CopyReader
+from capgame.sim.workloads.copies import CopyReader
 
 
 def unreadable_updates(

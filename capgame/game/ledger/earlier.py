@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages.timed_text import tr
-from capgame.history.operation import Operation
-from capgame.workloads.copies import CopyReader
+from capgame.sim.workloads.copies import CopyReader
 
 
 class Misbooking(NamedTuple):

@@ -11,9 +11,9 @@ from typing import Self
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.final_state import FinalValues
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.ledger.seats import Booking
-from capgame.history.operation import OK, Operation
-from capgame.workloads.copies.reader import Limit, UpdatesByKey
+from capgame.sim.workloads.copies.reader import Limit, UpdatesByKey
 
 SaleCounts = Mapping[str, int]  # by the value of an `UpdateState`; see `count_sales`
 

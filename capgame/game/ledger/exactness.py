@@ -5,7 +5,7 @@ from __future__ import annotations
 from capgame.checkers.events import took_effect
 from capgame.game.ledger.counted_sums import has_same_updates
 from capgame.game.ledger.records import ClusterRecords
-from capgame.workloads.copies import CopyReader
+from capgame.sim.workloads.copies import CopyReader
 
 
 def is_exact(reader: CopyReader, records: ClusterRecords) -> bool:

@@ -28,6 +28,7 @@ from types import MappingProxyType
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, is_disagreement
+from capgame.checkers.history.operation import Operation
 from capgame.game.ledger.counted_sums import count_imbalances
 from capgame.game.ledger.discards import destroyed_writes, discarded_updates
 from capgame.game.ledger.divergence import divergences, stranded_updates, unreadable_updates
@@ -39,9 +40,8 @@ from capgame.game.ledger.removals import destroyed_removals
 from capgame.game.ledger.seats import Booking, find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
 from capgame.game.ledger.surplus import hidden_surplus
-from capgame.history.operation import Operation
+from capgame.sim.workloads.copies import CopyReader
 from capgame.values.sequential import CONDITIONAL_UPDATES, SequentialSpec, apply_operation
-from capgame.workloads.copies import CopyReader
 
 FINDERS = (unreadable_updates, discarded_updates, destroyed_writes, stranded_updates, divergences, destroyed_removals)
 FinalCheck = Callable[[FinalState], Sequence[Anomaly]]

@@ -11,12 +11,12 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from types import MappingProxyType
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.ledger.discards import find_discarded
 from capgame.game.ledger.entries import NO_REPORT, LiveLedger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.seats import Booking, find_bookings
-from capgame.history.operation import Operation
-from capgame.workloads.copies import CopyReader
+from capgame.sim.workloads.copies import CopyReader
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,11 +11,11 @@ from dataclasses import dataclass, field, replace
 
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, Promotions
+from capgame.checkers.history.operation import Operation
 from capgame.game.ledger.earlier import EarlierHarms
-from capgame.history.operation import Operation
+from capgame.sim.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, UpdateReport, UpdatesByKey
+from capgame.sim.workloads.copies.sums import SumReader
 from capgame.values.sequential import State
-from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, UpdateReport, UpdatesByKey
-from capgame.workloads.copies.sums import SumReader
 
 Reports = Mapping[str, Mapping[str, UpdateReport]]  # by key, then by node
 NodesByKey = Mapping[str, Collection[str]]

@@ -11,12 +11,12 @@ from collections.abc import Container, Iterator, Mapping
 
 from capgame.checkers.anomaly import Anomaly, make_anomaly
 from capgame.checkers.final_state import FinalState
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.earlier import OpenRemoval
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.sides import Sides
-from capgame.history.operation import Operation
-from capgame.workloads.copies import CopyReader
+from capgame.sim.workloads.copies import CopyReader
 
 
 def update_open_removals(removals: dict[int, OpenRemoval], reader: CopyReader, records: ClusterRecords) -> None:

@@ -12,10 +12,10 @@ from typing import NamedTuple
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalValues
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages import phrases, timed_text
-from capgame.history.operation import Operation
+from capgame.sim.workloads.copies.reader import Limit, UpdatesByKey
 from capgame.values.sequential import State
-from capgame.workloads.copies.reader import Limit, UpdatesByKey
 
 
 class Booking(NamedTuple):

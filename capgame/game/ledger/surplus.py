@@ -10,7 +10,7 @@ from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.timed_text import tr
 from capgame.game.ledger.records import ClusterRecords
-from capgame.workloads.copies import CopyReader
+from capgame.sim.workloads.copies import CopyReader
 
 
 def hidden_surplus(

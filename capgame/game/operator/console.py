@@ -28,9 +28,9 @@ from capgame.game.operator.rules import (
 from capgame.game.service import Service
 from capgame.i18n import tr, tr_lazy, tr_reason
 from capgame.levels.paging import console_opens_at
-from capgame.moves import Attention, LegalMoves, Move, MoveKind, MoveStatus
-from capgame.moves.verbs import RepeatEffect, Verb
-from capgame.nemesis.runner import Nemesis
+from capgame.sim.moves import Attention, LegalMoves, Move, MoveKind, MoveStatus
+from capgame.sim.moves.verbs import RepeatEffect, Verb
+from capgame.sim.nemesis.runner import Nemesis
 from capgame.sim.timeline import RANK_MOVE, Timeline
 from capgame.values.units import TENTH_US, format_duration, format_instant, format_seconds
 

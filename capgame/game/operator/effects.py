@@ -13,9 +13,9 @@ from dataclasses import dataclass
 from capgame.game.operator.handlers import HANDLERS, MoveContext, combine_refusals
 from capgame.game.operator.rules import describe_unsupported_verb
 from capgame.i18n import ENGLISH, Reason, ReasonCode, join_names, join_with_and, tr, using_language
-from capgame.moves import Move
-from capgame.moves.verbs import RequiredReach
-from capgame.nemesis.kinds import FaultKind
+from capgame.sim.moves import Move
+from capgame.sim.moves.verbs import RequiredReach
+from capgame.sim.nemesis.kinds import FaultKind
 from capgame.sim.node import Node
 from capgame.values.units import parse_instant
 

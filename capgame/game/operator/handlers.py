@@ -15,12 +15,12 @@ from capgame.game.config import RunConfig
 from capgame.game.refunds import refundable_tickets, refunding_node, send_refunds
 from capgame.game.service import Service
 from capgame.i18n import join_names, tr, tr_term
-from capgame.moves import Move, MoveKind
-from capgame.moves.verbs import HOME, MoveArgument
-from capgame.nemesis.kinds import WIPE
-from capgame.nemesis.runner import Nemesis
 from capgame.sim.group import ClientGroup
 from capgame.sim.machine import Machine
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.verbs import HOME, MoveArgument
+from capgame.sim.nemesis.kinds import WIPE
+from capgame.sim.nemesis.runner import Nemesis
 from capgame.strategies.knob import parse_knob
 from capgame.values.units import PERCENT_PPM, SECOND_US, format_duration, format_ms, format_seconds
 

@@ -13,9 +13,9 @@ from capgame.game.operator.handlers import HANDLERS
 from capgame.game.service import Service
 from capgame.game.settings import initial_stock, max_refunds
 from capgame.i18n import join_with_and, tr
-from capgame.moves import VERBS, LegalMoves, Move, MoveKind
-from capgame.moves.validation import validate_move
-from capgame.moves.verbs import MoveArgument, NodeDuty
+from capgame.sim.moves import VERBS, LegalMoves, Move, MoveKind
+from capgame.sim.moves.validation import validate_move
+from capgame.sim.moves.verbs import MoveArgument, NodeDuty
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch
 
 

@@ -33,7 +33,7 @@ from capgame.game.scoring.meters import OperationCounts
 from capgame.game.scoring.refusals import group_refusals
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.moves import MoveStatus
+from capgame.sim.moves import MoveStatus
 from capgame.values.units import SECOND_US, WHOLE_PPM
 
 

@@ -20,15 +20,15 @@ from copy import copy
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import NEVER, group_by_key, had_no_effect, iter_events, took_effect
+from capgame.checkers.history.operation import FAIL, OK, Operation
 from capgame.checkers.online import replay_anomalies
 from capgame.errors import Undecided
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.results.schema import DirtyRead
 from capgame.game.service import Service
-from capgame.history.operation import FAIL, OK, Operation
+from capgame.sim.workloads.copies.reader import PictureKind
 from capgame.strategies.mechanisms import OLD_ANSWERS
 from capgame.values.sequential import CAS, READ_OPERATIONS, State
-from capgame.workloads.copies.reader import PictureKind
 
 BACKWARD_READS = (AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.WENT_BACK)
 

@@ -21,7 +21,7 @@ from capgame.game.scoring.budgets import ZERO, lookup_amount
 from capgame.game.scoring.judge import Charge, Judge
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.moves import MoveKind
+from capgame.sim.moves import MoveKind
 from capgame.values.sequential import WRITE
 
 

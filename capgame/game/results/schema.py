@@ -13,12 +13,12 @@ from dataclasses import dataclass, field, replace
 from itertools import accumulate
 
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.history.operation import Operation
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.scoring.budgets import RunOutcome, Tally
 from capgame.game.scoring.refusals import RefusalCause
-from capgame.history.operation import Operation
-from capgame.moves import Move, MoveStatus
-from capgame.moves.parser import parse_immediate_move
+from capgame.sim.moves import Move, MoveStatus
+from capgame.sim.moves.parser import parse_immediate_move
 from capgame.values.declined_failover import DeclinedFailover
 from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import UNSTORED, wire

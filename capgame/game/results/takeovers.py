@@ -7,7 +7,7 @@ from itertools import pairwise
 from capgame.game.results.schema import Takeover
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.moves.verbs import VERBS
+from capgame.sim.moves.verbs import VERBS
 from capgame.values.units import SECOND_US
 
 ELECTION_US = 3 * SECOND_US  # how long after a move's effect a change of leader is still put down to it

@@ -32,8 +32,8 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.reachability import NetworkSegment, Reachability, compute_reachability
-from capgame.history.operation import Operation
 from capgame.values.sequential import READ_OPERATIONS
 
 RequestClass = tuple[str, str, int]  # client group, operation name, deadline in microseconds

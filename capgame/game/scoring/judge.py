@@ -33,6 +33,8 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind, gather_anomalies, mak
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS, NO_LOST_WRITES
 from capgame.checkers.events import had_no_effect
 from capgame.checkers.final_state import FinalState, FinalValues, Promotions, is_disagreement
+from capgame.checkers.history.events import History
+from capgame.checkers.history.operation import FAIL, OK, Completion, Operation
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import OnlineChecker
 from capgame.checkers.registers.staleness import outdates
@@ -48,13 +50,11 @@ from capgame.game.scoring.models import create_checker
 from capgame.game.scoring.prices import price_of
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.game.scoring.waiver import HarmedUpdate, find_waivers
-from capgame.history.events import History
-from capgame.history.operation import FAIL, OK, Completion, Operation
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
+from capgame.sim.workloads.base import OUTDATED_READ_KINDS, Workload
 from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS
-from capgame.workloads.base import OUTDATED_READ_KINDS, Workload
 
 STALE_TOKEN_LOG_INTERVAL_US = 5_000_000  # log at most one stale-token refusal per group in this period
 # Anomalies in which acknowledged data is on no replica. Unlike `DATA_LOSS_KINDS`, this excludes diverged replicas.

@@ -15,10 +15,10 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from operator import attrgetter
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.budgets import Tally, lookup_amount
 from capgame.game.scoring.refusals import IN_TIME, LATE, REFUSED, ResponseStatus, response_status
 from capgame.game.scoring.windows import SERVED, BurnRate, GroupWindow, SlidingWindow, WindowEntry
-from capgame.history.operation import Operation
 from capgame.values.units import SECOND_US
 
 GROUP_WINDOW_US = 2 * SECOND_US

@@ -12,7 +12,7 @@ from decimal import Decimal
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.messages.phrases import NodeContext
 from capgame.checkers.online import CombinedChecker, FallbackChecker, OnlineChecker
-from capgame.workloads.base import Workload
+from capgame.sim.workloads.base import Workload
 
 
 def create_checker(

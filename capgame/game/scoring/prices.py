@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.scoring.budgets import lookup_amount
-from capgame.workloads.base import BROKEN_GUARANTEE_KINDS, REAL_TIME_READ_KINDS
+from capgame.sim.workloads.base import BROKEN_GUARANTEE_KINDS, REAL_TIME_READ_KINDS
 
 
 def price_of(prices: Mapping[str, Decimal], kind: AnomalyKind, loss: AnomalyKind | None = None) -> Decimal:

@@ -11,8 +11,8 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
 
+from capgame.checkers.history.operation import FAIL, OK, Operation
 from capgame.game.scoring.bounds import AvailabilityBound
-from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import ReasonCode, join_names, reason_code, tr, tr_reason
 from capgame.values.units import SECOND_US
 from capgame.values.wire import wire

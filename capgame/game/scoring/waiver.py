@@ -35,10 +35,10 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.checkers.events import precedes, took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT
-from capgame.history.operation import Operation
+from capgame.sim.workloads.copies.reader import CopyReader, ReadErrors
 from capgame.values.sequential import CAS, READ_OPERATIONS, State
-from capgame.workloads.copies.reader import CopyReader, ReadErrors
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,8 +21,8 @@ from capgame.levels.placement import HEAD, PLACE, format_placement
 from capgame.levels.schema.json_schema import JsonSchema
 from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, SCORE_SYNONYMS, SWITCH_SPELLINGS
 from capgame.levels.sections.placement import LIMIT_KEY
-from capgame.moves import VERBS
-from capgame.nemesis.kinds import FAULTS
+from capgame.sim.moves import VERBS
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.strategies import STRATEGIES
 
 SYNONYMS = {**FAULT_SYNONYMS, **SCORE_SYNONYMS}

@@ -32,7 +32,7 @@ from capgame.levels.yaml.layout import read_layout
 from capgame.levels.yaml.reader import NODES_MAX, read_yaml
 from capgame.levels.yaml.tree import FILE_BYTES_MAX
 from capgame.levels.yaml.writer import format_block
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.units import format_duration
 
 INDENT_BYTES = 100  # allowed for each step, because the file's own indentation is not known until it is written

@@ -24,7 +24,7 @@ from capgame.levels.schema.models import pydantic_model_for
 from capgame.levels.schema.vocabulary import ANCHOR_KEY_PREFIX, SCORE_SYNONYMS
 from capgame.levels.sections.cluster import ClusterSpec
 from capgame.levels.sections.rules import Lesson, ScoreRules
-from capgame.nemesis.kinds import FAULTS
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.strategies import STRATEGIES
 from capgame.values.wire import wire_name
 

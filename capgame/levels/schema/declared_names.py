@@ -15,13 +15,13 @@ from capgame.levels.placement import PLACE, PlacementRules, declared_knobs
 from capgame.levels.schema.suggestions import suggest_known_key
 from capgame.levels.schema.vocabulary import DURATION_DEFAULT_US, SWITCH_SPELLINGS
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
-from capgame.moves import VERBS
-from capgame.nemesis.partitions.topology import Topology
+from capgame.sim.moves import VERBS
+from capgame.sim.nemesis.partitions.topology import Topology
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Knob
 from capgame.values.sequential import CAS
 from capgame.values.units import parse_duration
-from capgame.workloads import WORKLOADS
 
 
 @dataclass(frozen=True, slots=True)

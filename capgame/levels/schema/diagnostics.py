@@ -35,8 +35,8 @@ from capgame.levels.yaml.tree import (
     scalar_items,
 )
 from capgame.levels.yaml.writer import format_flow
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.wire import wire_name
-from capgame.workloads import WORKLOADS
 
 if TYPE_CHECKING:
     from pydantic import ValidationError

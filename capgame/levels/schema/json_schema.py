@@ -15,8 +15,8 @@ from typing import Any
 from capgame.i18n import tr_lazy
 from capgame.levels.schema.patterns import decimal_pattern, duration_pattern, duration_range_pattern, integer_pattern
 from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, NEVER_PAGE, SWITCH_SPELLINGS, TOLD_KEYS, TOLD_PATTERN
-from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultOption, FaultSpec, OptionKind, TargetKind
-from capgame.nemesis.parser import MAX_RATE_MILLI, MAX_SLOW_FACTOR
+from capgame.sim.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultOption, FaultSpec, OptionKind, TargetKind
+from capgame.sim.nemesis.parser import MAX_RATE_MILLI, MAX_SLOW_FACTOR
 from capgame.strategies.knob import OFF, SWITCH_VALUES, Choice, Count, Duration, Interval, Knob, Shares, Switch
 from capgame.values.units import PER_SECOND_MILLI, format_duration
 

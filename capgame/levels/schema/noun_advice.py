@@ -5,7 +5,7 @@ from __future__ import annotations
 from capgame.i18n import tr
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar
 from capgame.levels.yaml.writer import format_flow
-from capgame.workloads import WORKLOADS
+from capgame.sim.workloads import WORKLOADS
 
 _KEYED_BY_OPERATION = ("people", "others", "things")
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from capgame.checkers import contracts
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.workloads import WORKLOADS
+from capgame.sim.workloads import WORKLOADS
 
 ANOMALY_NAMES = tuple(kind.value for kind in AnomalyKind)
 

@@ -31,10 +31,10 @@ from capgame.levels.schema.value_types import (
     scalar_type_with_names,
 )
 from capgame.levels.yaml.tree import YamlMapping, YamlNode
-from capgame.nemesis.partitions.parser import NAME_PATTERN
-from capgame.nemesis.partitions.topology import OPS, RESERVED_NAMES, Topology
 from capgame.sim.capacity import DEFAULT_QUEUE_US
 from capgame.sim.geography import MonitorConfig
+from capgame.sim.nemesis.partitions.parser import NAME_PATTERN
+from capgame.sim.nemesis.partitions.topology import OPS, RESERVED_NAMES, Topology
 from capgame.strategies import STRATEGIES
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, format_rate, parse_instant, parse_rate
 from capgame.values.wire import wire

@@ -1,6 +1,7 @@
 """The `faults` key: the fault script of a shift.
 
-`capgame.nemesis` declares and parses faults. Its errors name only keys; this module adds their positions in the file.
+`capgame.sim.nemesis` declares and parses faults. Its errors name only keys; this module adds their positions in the
+file.
 """
 
 from __future__ import annotations
@@ -20,10 +21,10 @@ from capgame.levels.schema.value_types import DURATION_MAX_US, declared_names_in
 from capgame.levels.schema.vocabulary import DISPLAY_KEYS, NEVER_PAGE, TOLD_KEYS, TOLD_PATTERN
 from capgame.levels.sections.causes import IF_KEY, read_cause_condition
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence, double_quote, scalar_items
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultSpec, TargetKind
-from capgame.nemesis.parser import EXPECTED_TEXT, parse_variable_fault
-from capgame.nemesis.partitions.parser import NAME_PATTERN
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultSpec, TargetKind
+from capgame.sim.nemesis.parser import EXPECTED_TEXT, parse_variable_fault
+from capgame.sim.nemesis.partitions.parser import NAME_PATTERN
 from capgame.values.units import MINUTE_US, format_duration, parse_instant
 
 if TYPE_CHECKING:

@@ -28,10 +28,10 @@ from capgame.levels.schema.value_types import (
 from capgame.levels.sections.causes import IF_KEY, read_cause, read_cause_condition
 from capgame.levels.sections.offers import check_knobs, knob_values_schema, sorted_knob_texts
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, make_scalar
-from capgame.moves import LegalMoves, Move
-from capgame.moves.parser import parse_timed_move
-from capgame.moves.validation import validate_move
-from capgame.moves.verbs import MoveArgument
+from capgame.sim.moves import LegalMoves, Move
+from capgame.sim.moves.parser import parse_timed_move
+from capgame.sim.moves.validation import validate_move
+from capgame.sim.moves.verbs import MoveArgument
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
 from capgame.values.page_instants import resolve_page_instant

@@ -32,13 +32,13 @@ from capgame.levels.schema.value_types import (
 from capgame.levels.schema.vocabulary import ANOMALY_NAMES, CONTRACT_NAMES
 from capgame.levels.sections.faults import read_fault, try_read_fault
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, make_scalar
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import COMMON_KEYS, TargetKind
-from capgame.nemesis.parser import parse_fault
-from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
-from capgame.nemesis.partitions.resolution import has_placeholders, resolve_links
-from capgame.nemesis.partitions.topology import HOLDER, Topology
-from capgame.nemesis.serialization import fault_to_mapping
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import COMMON_KEYS, TargetKind
+from capgame.sim.nemesis.parser import parse_fault
+from capgame.sim.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
+from capgame.sim.nemesis.partitions.resolution import has_placeholders, resolve_links
+from capgame.sim.nemesis.partitions.topology import HOLDER, Topology
+from capgame.sim.nemesis.serialization import fault_to_mapping
 from capgame.values.wire import wire
 
 if TYPE_CHECKING:

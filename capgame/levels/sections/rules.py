@@ -62,11 +62,11 @@ from capgame.levels.sections.offers import (
 )
 from capgame.levels.sections.placement import PLACE_SCHEMA, read_placement_rules
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
-from capgame.moves import VERBS, MoveKind
-from capgame.nemesis.variation import StartTime, parse_start_time
+from capgame.sim.moves import VERBS, MoveKind
+from capgame.sim.nemesis.variation import StartTime, parse_start_time
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.units import SECOND_US, format_duration
 from capgame.values.wire import wire
-from capgame.workloads import WORKLOADS
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo

@@ -13,8 +13,8 @@ from capgame.levels.schema.keys import FileKey
 from capgame.levels.schema.value_types import choice_type, scalar_type
 from capgame.levels.sections.nouns import NOUN_SCHEMA, read_noun
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlSequence
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.wire import wire
-from capgame.workloads import WORKLOADS
 
 ARTICLES = ("a", "an")
 GENERAL_MEASURE = "个"

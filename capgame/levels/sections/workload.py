@@ -34,10 +34,10 @@ from capgame.levels.schema.value_types import as_inline_code, read_choice, read_
 from capgame.levels.schema.vocabulary import ALL_OPERATIONS
 from capgame.levels.sections.workload_advice import example_shares, intended_key, misplaced_amount, shares_advice
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlSequence
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.base import Workload, WorkloadParameter
 from capgame.values.units import WHOLE_PPM, format_share, parse_duration, parse_rate, parse_share, parse_whole_number
 from capgame.values.wire import wire
-from capgame.workloads import WORKLOADS
-from capgame.workloads.base import Workload, WorkloadParameter
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo

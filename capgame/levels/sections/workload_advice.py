@@ -9,9 +9,9 @@ from decimal import Decimal
 from capgame.i18n import join_names, tr
 from capgame.levels.schema.suggestions import suggest_known_key
 from capgame.levels.yaml.tree import YamlMapping
+from capgame.sim.workloads.base import Workload
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import PERCENT_PPM, WHOLE_PPM, format_share
-from capgame.workloads.base import Workload
 
 _NUMBER = re.compile(r"[0-9]+(?:\.[0-9]+)?")
 _EXAMPLE_READ_PPM = 400_000

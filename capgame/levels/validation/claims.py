@@ -17,7 +17,7 @@ from capgame.levels.level import Level, checks_split_brain
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.sections.plays import read_claim
 from capgame.levels.validation.unused_keys import possible_anomalies
-from capgame.nemesis.partitions.topology import Topology
+from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.strategies import STRATEGIES
 from capgame.values.page_instants import resolve_page_instant
 

@@ -21,15 +21,15 @@ from capgame.levels.sections.display import VALUE_PLACEHOLDER
 from capgame.levels.sections.workload import WorkloadSpec, try_read_workload
 from capgame.levels.validation.relative_times import check_fault_relative_times
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlScalar, YamlSequence
-from capgame.nemesis.partitions.parser import NAME_PATTERN
-from capgame.nemesis.partitions.topology import RESERVED_NAMES
+from capgame.sim.nemesis.partitions.parser import NAME_PATTERN
+from capgame.sim.nemesis.partitions.topology import RESERVED_NAMES
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.base import WorkloadConfig
+from capgame.sim.workloads.lock import LockWorkload
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
 from capgame.values.sequential import SequentialSpec
 from capgame.values.units import format_duration
-from capgame.workloads import WORKLOADS
-from capgame.workloads.base import WorkloadConfig
-from capgame.workloads.lock import LockWorkload
 
 MarkedProblem = tuple[FilePosition, Problem]
 

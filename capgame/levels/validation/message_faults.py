@@ -9,8 +9,8 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.yaml.tree import YamlMapping
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.message_target import CLIENT, MessageTarget, parse_message_target
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.message_target import CLIENT, MessageTarget, parse_message_target
 from capgame.values.units import format_duration
 
 

@@ -13,8 +13,8 @@ from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.schema.suggestions import suggest_word
 from capgame.levels.sections.workload_advice import main_read, main_update
 from capgame.levels.yaml.tree import YamlMapping
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.sequential import READ, WRITE
-from capgame.workloads import WORKLOADS
 
 
 def check_nouns(level: Level, tree: YamlMapping, name: str) -> None:

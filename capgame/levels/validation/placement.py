@@ -26,8 +26,8 @@ from capgame.levels.schema.diagnostics import KeyPath, format_key_path, locate_p
 from capgame.levels.sections.offers import Offer
 from capgame.levels.sections.plays import Play
 from capgame.levels.yaml.tree import YamlMapping
-from capgame.nemesis.kinds import TargetKind
-from capgame.nemesis.targets import target_names
+from capgame.sim.nemesis.kinds import TargetKind
+from capgame.sim.nemesis.targets import target_names
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Shares
 

@@ -13,7 +13,7 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlScalar, YamlSequence
-from capgame.nemesis.variation import StartTime, TimeRange, parse_start_time
+from capgame.sim.nemesis.variation import StartTime, TimeRange, parse_start_time
 from capgame.values.units import format_duration, parse_duration
 
 _MarkedTimeProblem = tuple[FilePosition, Problem]

@@ -12,11 +12,11 @@ from capgame.levels.schema.diagnostics import locate_problem, node_at
 from capgame.levels.sections.requests import ManualRequest, format_request_value
 from capgame.levels.sections.workload import WorkloadSpec
 from capgame.levels.yaml.tree import YamlMapping
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.base import ArgumentKind, Workload, WorkloadConfig
+from capgame.sim.workloads.cart import CART_ITEMS
 from capgame.values.sequential import CART_ADD
 from capgame.values.units import format_duration
-from capgame.workloads import WORKLOADS
-from capgame.workloads.base import ArgumentKind, Workload, WorkloadConfig
-from capgame.workloads.cart import CART_ITEMS
 
 EXAMPLE_VALUES = {
     ArgumentKind.UNIQUE: "12",

@@ -23,7 +23,7 @@ from capgame.levels.level import PRODUCTS_KEY, Level
 from capgame.levels.schema.diagnostics import locate_problem
 from capgame.levels.sections.workload import WorkloadSpec
 from capgame.levels.yaml.tree import YamlMapping, format_position
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.sequential import CANCEL, CART_ADD, REMOVE, RESERVE
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, WHOLE_PPM, format_duration
 

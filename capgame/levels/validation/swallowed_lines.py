@@ -15,7 +15,7 @@ from capgame.levels.schema.vocabulary import DISPLAY_KEYS, FAULT_SYNONYMS, SCORE
 from capgame.levels.sections.causes import IF_KEY
 from capgame.levels.sections.faults import FLAP_KEY
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlScalar, YamlSequence, format_position
-from capgame.nemesis.kinds import COMMON_KEYS, FAULTS
+from capgame.sim.nemesis.kinds import COMMON_KEYS, FAULTS
 
 _STRUCTURE = re.compile(r" *(?P<item>- +\{?)?(?:(?P<key>[a-z][a-z-]*):(?: |$))?")
 

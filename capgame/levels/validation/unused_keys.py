@@ -23,20 +23,20 @@ from capgame.levels.schema.diagnostics import KeyPath, format_key_path
 from capgame.levels.schema.vocabulary import TOLD_KEYS
 from capgame.levels.sections.display import WORKLOADS_BY_VALUE_LABEL
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlSequence, format_position
-from capgame.moves import VERBS, MoveKind
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.partitions.syntax import WILDCARD
-from capgame.nemesis.partitions.topology import ROLE_NAMES
-from capgame.nemesis.targets import hits_nothing, target_names
+from capgame.sim.moves import VERBS, MoveKind
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.partitions.syntax import WILDCARD
+from capgame.sim.nemesis.partitions.topology import ROLE_NAMES
+from capgame.sim.nemesis.targets import hits_nothing, target_names
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.base import BROKEN_GUARANTEE_KINDS, REAL_TIME_READ_KINDS
+from capgame.sim.workloads.lock import LockWorkload
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import find_capped_counts
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import CANCEL
 from capgame.values.units import WHOLE_PPM, format_duration, parse_instant
-from capgame.workloads import WORKLOADS
-from capgame.workloads.base import BROKEN_GUARANTEE_KINDS, REAL_TIME_READ_KINDS
-from capgame.workloads.lock import LockWorkload
 
 
 @dataclass(frozen=True, slots=True)

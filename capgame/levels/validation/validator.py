@@ -11,7 +11,7 @@ from capgame.levels.schema.value_types import title_from_id
 from capgame.levels.sections.plays import Play
 from capgame.levels.validation.cross_checks import check_across_keys, check_play_names
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlSequence, format_position
-from capgame.workloads import WORKLOADS
+from capgame.sim.workloads import WORKLOADS
 
 SECTIONS_USING_NAMES = ("faults", "strategies", "plays", "requests", "causes", "chair")
 

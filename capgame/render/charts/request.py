@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from capgame.checkers.history.operation import FAIL, OK
 from capgame.game.request_path import RequestHop
 from capgame.game.requests import Fate, RequestReport
-from capgame.history.operation import FAIL, OK
 from capgame.i18n import join_sentences, tr, tr_reason
 from capgame.render.canvas import Canvas, Span
 from capgame.render.text import clip, text_width

@@ -8,7 +8,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.i18n import tr, tr_term
-from capgame.nemesis.kinds import FaultKind
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.cells import name_width
 from capgame.render.copies.drawing import count_spans
@@ -28,6 +27,7 @@ from capgame.render.map.layout import FRAMED_CHIP_HEIGHT, MapLayout, chip_inside
 from capgame.render.map.request_rows import draw_request_rows, request_row_count
 from capgame.render.state import RenderState, TargetHint
 from capgame.render.text import clip_middle, first_that_fits, text_width
+from capgame.sim.nemesis.kinds import FaultKind
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import CopyPicture
 from capgame.views.shift.view import NodeState, NodeView, ReplicaStatus, ResyncProgress, ShiftView

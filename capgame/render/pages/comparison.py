@@ -8,14 +8,14 @@ from dataclasses import dataclass
 from capgame.analyses.cap_labels import STRICT_MODELS
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.i18n import join_names, join_sentences, tr
-from capgame.nemesis.descriptions import fault_label
-from capgame.nemesis.faults import Fault
 from capgame.playground.comparison import Candidate, CandidateSource, FaultCost, Latency, Measurement, NotMeasured
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.latency_chart import LatencyPoint, draw_latency_chart
 from capgame.render.charts.promise_chart import NUMBERS, PLAYER_MARKER, ChartPoint, draw_promise_chart
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.indicators import cap_label_text, format_percent
+from capgame.sim.nemesis.descriptions import fault_label
+from capgame.sim.nemesis.faults import Fault
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import MILLISECOND_US, format_amount, format_clock

@@ -11,13 +11,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from capgame.authoring.lint.findings import LintFinding, describe_ending
 from capgame.errors import with_advice
 from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr
 from capgame.levels.editing.completion import CursorHelp
 from capgame.levels.editing.draft_check import DraftProblem
 from capgame.levels.level import Level
-from capgame.lint.findings import LintFinding, describe_ending
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.charts.availability import draw_availability_bar
 from capgame.render.footer import draw_key_hints

@@ -15,10 +15,10 @@ from itertools import groupby, product
 from typing import NamedTuple
 
 from capgame.i18n import tr
-from capgame.nemesis.kinds import FaultStyle
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.text import clip, text_width
 from capgame.render.timeline.axis import TimeAxis
+from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.views.shift.view import FaultSpan
 
 _LABEL_MARGIN = len("╱  ╱")  # what a label needs around it, inside its bar

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.nemesis.descriptions import fault_label, fault_tag
 from capgame.render.canvas import Canvas, Span
 from capgame.render.text import clip
 from capgame.render.timeline.axis import draw_axis, screen_axis
 from capgame.render.timeline.faults import draw_fault_lane, span_bar
 from capgame.render.timeline.forecast import NAME_WIDTH_MAX
 from capgame.render.timeline.load import draw_load_lane, peak_of, steps_until
+from capgame.sim.nemesis.descriptions import fault_label, fault_tag
 from capgame.values.units import format_clock, format_rate
 from capgame.views.shift.view import FaultSpan
 

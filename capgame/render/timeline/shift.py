@@ -14,9 +14,6 @@ from collections.abc import Iterator, Sequence
 
 from capgame.i18n import tr
 from capgame.levels.sections.forecast import CrowdStep
-from capgame.moves.parser import parse_move
-from capgame.moves.plan import switch_ends
-from capgame.nemesis.kinds import FaultStyle
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.map.region_title import brief_region_name
 from capgame.render.palette import Palette
@@ -28,6 +25,9 @@ from capgame.render.timeline.forecast import NAME_WIDTH_MAX, coming_bar, forecas
 from capgame.render.timeline.load import draw_load_lane, peak_of
 from capgame.render.timeline.moves import Mark, draw_move_lane
 from capgame.render.timeline.outcomes import draw_outcome_lane
+from capgame.sim.moves.parser import parse_move
+from capgame.sim.moves.plan import switch_ends
+from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.views.claims import FaultActive
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.shift.plan import MarkerKind, MoveMarker, PlanView

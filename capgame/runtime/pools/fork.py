@@ -1,6 +1,6 @@
 """Forked copies of this process, which start instantly with everything already imported and loaded.
 
-Whether forking is safe is for `capgame.reruns.forking` to say.
+Whether forking is safe is for `capgame.analyses.reruns.forking` to say.
 """
 
 from __future__ import annotations

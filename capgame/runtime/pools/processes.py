@@ -1,7 +1,7 @@
 """A pool of local worker processes, each driven by one thread of this process.
 
 1. A worker is normally a new interpreter with this one's module path. That works on every platform and beside other
-   threads. A command that `capgame.reruns.forking` allows to fork can ask for forks instead.
+   threads. A command that `capgame.analyses.reruns.forking` allows to fork can ask for forks instead.
 2. A task runs in the worker's main thread, so it may set an alarm, and on Linux it may fork.
 3. Workers ignore Ctrl-C. They exit with the parent, even if it is killed, and take their own forks with them.
 

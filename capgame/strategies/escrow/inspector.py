@@ -7,7 +7,7 @@ from collections.abc import Hashable, Iterable, Sequence, Set
 from functools import reduce
 from typing import ClassVar
 
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.i18n import Reason, ReasonCode, reason_code, tr, tr_reason
 from capgame.sim.requests import Write
 from capgame.strategies.escrow.cancellations import CancelSale, CancelSaleReply

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence, Set
 
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.i18n import tr
 from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster

@@ -20,7 +20,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
-from capgame.history.operation import OK, Operation
+from capgame.checkers.history.operation import OK, Operation
 from capgame.i18n import Reason, ReasonCode, tr, tr_lazy
 from capgame.sim.call import NoQuorum
 from capgame.sim.causality import SentMessage

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.i18n import tr
 from capgame.sim.causality import SentMessage
 from capgame.sim.monitor import PING_INTERVAL_US

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from functools import cached_property, partial
 from itertools import combinations
 
-from capgame.history.operation import OK, Operation
+from capgame.checkers.history.operation import OK, Operation
 from capgame.i18n import ReasonCode, reason_code, tr
 from capgame.sim.causality import SentMessage
 from capgame.strategies.exchange import Exchange

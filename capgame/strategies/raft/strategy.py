@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.i18n import tr, tr_lazy
 from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster

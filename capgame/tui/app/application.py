@@ -26,6 +26,7 @@ from textual.screen import Screen
 from textual.theme import Theme
 from textual.widgets import Input
 
+from capgame.analyses.reruns.jobs import job
 from capgame.errors import BadInput, Crashed, sanitize
 from capgame.i18n import ENGLISH, NO_WORDS, current_language, set_language, set_level_words, tr, tr_lazy
 from capgame.levels.catalogue import Catalogue, load_catalogue
@@ -34,7 +35,6 @@ from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME, Palette
 from capgame.render.palette_256 import to_256_colours
-from capgame.reruns.jobs import job
 from capgame.runtime.job_control import suspend_job
 from capgame.tui.app.input_queue import InputQueue
 from capgame.tui.app.navigation import Navigator
@@ -407,7 +407,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             loop.run_in_executor(None, import_module, "capgame.tui.engine.trio_guest")
 
     def warm_up_worker(self) -> None:
-        from capgame.playback.result import warm_up
+        from capgame.views.playback.result import warm_up
 
         self.scheduler.client(Priority.AHEAD).submit(job(warm_up))
 

@@ -55,7 +55,7 @@ def launch_game(
     if level or offer or seed:
         configure_run(chosen, offer=offer, seed=seed)  # reject bad arguments before taking over the terminal
     if chosen.is_puzzle:
-        from capgame.puzzles.attempt import check_scored
+        from capgame.game.puzzles.attempt import check_scored
 
         check_scored(chosen)
     mode = RenderMode(ink) if ink else None

@@ -51,10 +51,10 @@ from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 if TYPE_CHECKING:
     from capgame.game.headless import RunChoices
     from capgame.game.past import RewindableRun
-    from capgame.playback.tutorial.steps import Tutorial
     from capgame.records.achievements import Achievement
     from capgame.records.links import ShareLink
     from capgame.tui.shift.screen import ShiftScreen
+    from capgame.views.playback.tutorial.steps import Tutorial
 
 LINK_ERROR_S = 20  # how long a bad link's error stays; the player may not be looking yet
 BROKEN_FILES_SHOWN = 4
@@ -313,7 +313,7 @@ class Navigator:
 
     def _screen_for_link(self, link: ShareLink) -> Screen[None] | None:
         """Return the briefing, puzzle or week screen for a link; None if it names none or is invalid."""
-        from capgame.puzzles.attempt import check_scored
+        from capgame.game.puzzles.attempt import check_scored
         from capgame.tui.puzzles.screens import PuzzleScreen
 
         if not (link.level or link.puzzle or link.week):
@@ -525,7 +525,7 @@ class Navigator:
         if (message.level.is_puzzle or message.against is not None) and self.has_unsaved_shift:
             self._app.notify(SHIFT_RUNNING_TEXT, markup=False)
         elif message.level.is_puzzle:
-            from capgame.puzzles.attempt import check_scored
+            from capgame.game.puzzles.attempt import check_scored
             from capgame.tui.puzzles.screens import PuzzleScreen
 
             try:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from textual.command import DiscoveryHit, Hit, Hits, Provider
 
 from capgame.i18n import as_sentence, join_sentences, tr
-from capgame.moves.validation import enumerate_moves
+from capgame.sim.moves.validation import enumerate_moves
 from capgame.tui.preferences.keys import FIXED_KEYS, key_label
 from capgame.tui.widgets.game_screen import GameScreen
 

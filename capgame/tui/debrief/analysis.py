@@ -17,16 +17,14 @@ from capgame.analyses.luck import play_other_nights
 from capgame.analyses.measuring import PlayTable, play_job
 from capgame.analyses.mistake import search_for_mistake
 from capgame.analyses.plays import Measurements, PlayPoint, play_point
+from capgame.analyses.reruns.jobs import JobRunner, job
 from capgame.analyses.what_if import WhatIf
 from capgame.game.headless import RunChoices
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_plays
-from capgame.playback.other_causes import rerun_with_each_cause
-from capgame.playback.result import ResultAccount, account_for_result
 from capgame.records.best_known import Distinction
-from capgame.reruns.jobs import JobRunner, job
 from capgame.tui.engine.scheduler import JobClient
 from capgame.views.analysis.luck import describe_luck
 from capgame.views.debrief.ending import weakest_product
@@ -40,6 +38,8 @@ from capgame.views.debrief.view import (
     WinScore,
     debrief_view,
 )
+from capgame.views.playback.other_causes import rerun_with_each_cause
+from capgame.views.playback.result import ResultAccount, account_for_result
 from capgame.views.rival import describe_race, rival_label
 from capgame.views.sequence.view import SequenceView
 from capgame.views.spoilers import is_solved
@@ -308,17 +308,17 @@ class DebriefAnalysis:
 
     async def rivals(self, jobs: JobRunner) -> tuple[CaseOption, ...]:
         """Return the other choices that would have cost a winner something, as examples to watch."""
-        from capgame.playback.cases.example import list_rivals  # imported late, so that the debrief opens at once
+        from capgame.views.playback.cases.example import list_rivals  # imported late, so that the debrief opens at once
 
         unlocked = tuple(sorted(self._unlocked))
         return await jobs.run(job(list_rivals, self.level, self.result, unlocked)) or ()
 
     async def case_steps(self, jobs: JobRunner, source: CaseSource) -> tuple[CaseStep, ...] | None:
-        from capgame.playback.cases.story import build_case
+        from capgame.views.playback.cases.story import build_case
 
         return await jobs.run(job(build_case, self.level, self.result, source))
 
     async def diagram(self, jobs: JobRunner, source: CaseSource) -> SequenceView | None:
-        from capgame.playback.cases.story import build_diagram
+        from capgame.views.playback.cases.story import build_diagram
 
         return await jobs.run(job(build_diagram, self.level, self.result, source))

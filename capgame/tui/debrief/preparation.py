@@ -9,12 +9,12 @@ from dataclasses import replace
 from capgame.analyses.comparison import measure_known_plays
 from capgame.analyses.measuring import PlayTable
 from capgame.analyses.plays import canonical_choices
+from capgame.analyses.reruns.jobs import job
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
-from capgame.playback.result import account_for_result
-from capgame.reruns.jobs import job
 from capgame.tui.engine.scheduler import JobClient
 from capgame.views.debrief.view import alternative_offers
+from capgame.views.playback.result import account_for_result
 
 POLL_S = 0.05  # between two looks for a new move
 

@@ -8,14 +8,13 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 
+from capgame.analyses.reruns.keeper import KeeperRequest, keeper_job
 from capgame.game.config import configure_run
 from capgame.game.headless import finish_run
 from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.levels.level import Level
-from capgame.playback.moments import shift_view_query
 from capgame.render.pages.editor import UnattendedRunView, unattended_run_view
-from capgame.reruns.keeper import KeeperRequest, keeper_job
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory, replay_to
@@ -25,6 +24,7 @@ from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import ResumeRun
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.values.units import SECOND_US
+from capgame.views.playback.moments import shift_view_query
 from capgame.views.race import Race
 from capgame.views.shift.view import ShiftView
 

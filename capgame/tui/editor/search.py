@@ -6,15 +6,15 @@ import asyncio
 import json
 from collections.abc import Callable, Sequence
 
+from capgame.authoring.search.frontier import DEFAULT_RUNS
 from capgame.errors import BadInput, sanitize
 from capgame.i18n import current_language, tr
 from capgame.levels.editing.found_plays import load_without_found_scripts
 from capgame.runtime.user_files import LOADED_FILES
-from capgame.search.frontier import DEFAULT_RUNS
 from capgame.tui.editor.text_area import LevelTextArea
 from capgame.tui.terminal.helper_process import python_output_lines
 
-WORKER_SCRIPT = "import sys; from capgame.search.editor_worker import main; main(*sys.argv[1:])"
+WORKER_SCRIPT = "import sys; from capgame.authoring.search.editor_worker import main; main(*sys.argv[1:])"
 
 
 class BackgroundSearch:

@@ -9,12 +9,12 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 
+from capgame.authoring.lint.findings import LintFinding
 from capgame.errors import sanitize
 from capgame.i18n import current_language, tr
 from capgame.levels.editing.draft_check import DraftCheck, check_draft
 from capgame.levels.editing.open_file import OpenFile
 from capgame.levels.level import Level
-from capgame.lint.findings import LintFinding
 from capgame.render.pages.editor import LintView
 from capgame.runtime.pools.base import Pool, WorkerLost
 from capgame.runtime.pools.processes import ProcessPool

@@ -6,8 +6,8 @@ from collections import defaultdict
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from capgame.analyses.reruns.jobs import Job
 from capgame.i18n import Wording, current_wording
-from capgame.reruns.jobs import Job
 from capgame.strategies.registry import STRATEGIES
 
 MAX_CACHED_ANSWERS = 80

@@ -19,8 +19,8 @@ from capgame.game.past import Moment, RewindableRun, submitted_moves
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.moves import Move
-from capgame.moves.plan import MovePlan
+from capgame.sim.moves import Move
+from capgame.sim.moves.plan import MovePlan
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.engine.live_run import LiveRun

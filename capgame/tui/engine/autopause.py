@@ -28,8 +28,8 @@ from capgame.i18n import join_sentences, tr
 from capgame.levels.forecast import is_foretold
 from capgame.levels.nights import hides_cause
 from capgame.levels.paging import may_hide_fault
-from capgame.moves import MoveKind
-from capgame.moves.verbs import NodeDuty
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.verbs import NodeDuty
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US
 from capgame.views.forecast.builder import forecast_view

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+from capgame.analyses.reruns.keeper import KeeperRequest, keeper_job
+from capgame.analyses.reruns.snapshots import SessionQuery
 from capgame.game.past import Moment, RewindableRun
 from capgame.game.results.projection import RunProjection, project_run
-from capgame.playback.moments import shift_view_query, visible_event_times_query, wrong_answer_times_query
-from capgame.playback.space_time import SpaceTimeView, space_time_query
-from capgame.reruns.keeper import KeeperRequest, keeper_job
-from capgame.reruns.snapshots import SessionQuery
 from capgame.tui.engine.scheduler import JobClient
 from capgame.values.units import SECOND_US
+from capgame.views.playback.moments import shift_view_query, visible_event_times_query, wrong_answer_times_query
+from capgame.views.playback.space_time import SpaceTimeView, space_time_query
 from capgame.views.shift.view import ShiftView
 
 

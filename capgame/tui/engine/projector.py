@@ -10,12 +10,12 @@ import asyncio
 import time
 from collections.abc import Iterator
 
+from capgame.analyses.reruns.keeper import KeeperRequest, keeper_job
 from capgame.game.config import RunConfig
 from capgame.game.past import submitted_moves
 from capgame.game.results.projection import RunProjection, project_run
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
-from capgame.reruns.keeper import KeeperRequest, keeper_job
 from capgame.tui.engine.scheduler import JobClient
 
 MAX_PROJECTIONS = 400  # enough to cover a rewind of about a minute

@@ -12,12 +12,12 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from capgame.analyses.reruns.rerun import Rerun
 from capgame.game.config import RunConfig
 from capgame.game.past import Moment
 from capgame.game.script import TimedMoves
 from capgame.game.session import Session
 from capgame.levels.level import has_traffic
-from capgame.reruns.rerun import Rerun
 from capgame.runtime import gc
 from capgame.tui.engine.autopause import AutoPause
 

@@ -23,7 +23,7 @@ from functools import partial
 from itertools import count
 from typing import TYPE_CHECKING, Any
 
-from capgame.reruns.jobs import Job, Worker
+from capgame.analyses.reruns.jobs import Job, Worker
 from capgame.runtime.pools.base import Pool, WorkerLost
 from capgame.tui.engine.answer_cache import AnswerCache, JobKey
 
@@ -194,7 +194,7 @@ class Scheduler:
         return task.process is None and process.kind in allowed
 
     def _start_turn(self, task: _Task, process: _Process) -> None:
-        from capgame.reruns.turns import take_turn  # imported late: the first screen needs no simulator
+        from capgame.analyses.reruns.turns import take_turn  # imported late: the first screen needs no simulator
 
         if task.process is not None and task.process is not process:  # it starts again instead of waiting
             task.process.dropped.append(task.number)
@@ -232,7 +232,7 @@ class Scheduler:
             asyncio.get_running_loop().call_soon(self._start_turns)
 
     def _handle_reply(self, task: _Task, process: _Process, reply: Any) -> None:
-        from capgame.reruns.turns import Finished, Unfinished
+        from capgame.analyses.reruns.turns import Finished, Unfinished
 
         if isinstance(reply, Finished):
             if task.key.job.worker is not Worker.KEEPER:

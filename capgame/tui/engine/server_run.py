@@ -16,7 +16,7 @@ from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.run_host import RunHost
 
 if TYPE_CHECKING:
-    from capgame.real.session import RealSession
+    from capgame.game.real.session import RealSession
     from capgame.tui.engine.trio_guest import SessionJob
 
 ADVANCE_US = 50_000  # the pager is updated, and a request to finish is noticed, this often
@@ -53,7 +53,7 @@ class ServerRun:
         return _read_tail(self.session.logs[node]) if self._final_logs is None else self._final_logs[node]
 
     async def _host_session(self, run_jobs: SessionJob) -> None:
-        from capgame.real.session import open_real_session  # deferred: it needs trio and Unix
+        from capgame.game.real.session import open_real_session  # deferred: it needs trio and Unix
 
         try:
             async with open_real_session(self.config, self.backend, watched=True) as session:

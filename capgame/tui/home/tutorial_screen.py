@@ -5,7 +5,6 @@ from __future__ import annotations
 from textual.binding import Binding
 
 from capgame.i18n import NO_WORDS, tr, tr_lazy
-from capgame.playback.tutorial.steps import Tutorial
 from capgame.render.actions import GO_ON
 from capgame.render.canvas import Canvas
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
@@ -14,6 +13,7 @@ from capgame.tui.messages import TutorialOver
 from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.animation_player import AnimationPlayer
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
+from capgame.views.playback.tutorial.steps import Tutorial
 from capgame.views.tutorial import TutorialAction
 
 

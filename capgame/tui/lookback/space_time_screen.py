@@ -9,7 +9,6 @@ from textual.binding import Binding
 
 from capgame.game.past import Moment
 from capgame.i18n import tr, tr_lazy
-from capgame.playback.space_time import WINDOW_US, SpaceTimeView
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.space_time import SpaceTimeDiagram, draw_legend
 from capgame.render.footer import draw_footer
@@ -18,6 +17,7 @@ from capgame.tui.engine.past_views import PastViews
 from capgame.tui.preferences.keys import bind_pair
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import SECOND_US
+from capgame.views.playback.space_time import WINDOW_US, SpaceTimeView
 
 DIAGRAM_LOADING_TEXT, DIAGRAM_UNAVAILABLE_TEXT = tr_lazy("game.fetching"), tr_lazy("game.not-fetched")
 

@@ -10,9 +10,9 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.containers import Horizontal
 
+from capgame.analyses.reruns.jobs import job
 from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_lazy
-from capgame.nemesis.descriptions import fault_clause
 from capgame.playground.cluster_form import form_from_level
 from capgame.playground.comparison import (
     Candidate,
@@ -42,7 +42,7 @@ from capgame.render.pages.comparison import (
     table_cells,
 )
 from capgame.render.shift.playground_top import MODEL_KEY
-from capgame.reruns.jobs import job
+from capgame.sim.nemesis.descriptions import fault_clause
 from capgame.strategies import STRATEGIES
 from capgame.tui.debrief.what_if_screen import WhatIfScreen
 from capgame.tui.lookback.played_run import PlayedRun

@@ -10,13 +10,13 @@ from capgame.errors import BadInput
 from capgame.i18n import as_sentence, punctuate, tr, tr_lazy
 from capgame.levels.loader import load_text
 from capgame.levels.schema.vocabulary import DISPLAY_KEYS
-from capgame.nemesis.kinds import FAULTS, FaultOption, FaultSpec, OptionKind, TargetKind
-from capgame.nemesis.message_target import CLIENT
-from capgame.nemesis.partitions.topology import HOLDER, Topology
-from capgame.nemesis.serialization import format_option
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.fault_list import RawKeys, add_fault, raw_faults, replace_fault
 from capgame.render.canvas import ClickTarget
+from capgame.sim.nemesis.kinds import FAULTS, FaultOption, FaultSpec, OptionKind, TargetKind
+from capgame.sim.nemesis.message_target import CLIENT
+from capgame.sim.nemesis.partitions.topology import HOLDER, Topology
+from capgame.sim.nemesis.serialization import format_option
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.playground.form import FormRow
 from capgame.tui.playground.target_text import describe_target

@@ -6,13 +6,13 @@ from dataclasses import replace
 
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.nemesis.descriptions import fault_label, fault_tag
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FAULTS
 from capgame.playground import fault_list
 from capgame.playground.fault_list import raw_faults, replace_fault
 from capgame.playground.message_edits import is_ambiguous
 from capgame.render.state import PlannedFault
+from capgame.sim.nemesis.descriptions import fault_label, fault_tag
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.tui.shift.markers import MARKER_SUGGESTIONS
 from capgame.values.units import SECOND_US, format_clock, format_duration
 from capgame.views.shift.view import Headline

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from capgame.moves import VERBS
 from capgame.playground.free_play import with_longer_duration
 from capgame.playground.state import PlaygroundState
+from capgame.sim.moves import VERBS
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.screen import ShiftScreen
 

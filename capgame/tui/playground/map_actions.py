@@ -8,10 +8,6 @@ from functools import partial
 
 from capgame.errors import BadInput
 from capgame.i18n import as_sentence, tr
-from capgame.moves import VERBS, Verb
-from capgame.moves.verbs import MoveArgument
-from capgame.nemesis.kinds import FAULTS, FaultKind
-from capgame.nemesis.runner import ActiveFault
 from capgame.playground.quick_faults import (
     EndFaults,
     change_for_click,
@@ -24,6 +20,10 @@ from capgame.playground.quick_requests import button_request
 from capgame.playground.step_edits import NewStep
 from capgame.render.actions import INSPECT
 from capgame.render.canvas import ClickTarget
+from capgame.sim.moves import VERBS, Verb
+from capgame.sim.moves.verbs import MoveArgument
+from capgame.sim.nemesis.kinds import FAULTS, FaultKind
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
 from capgame.tui.playground.request_keys import ALL_ACTIONS_KEY, TAKEN_KEYS, nodes_by_digit

@@ -9,9 +9,9 @@ from textual.binding import Binding
 
 from capgame.game.message_selection import identify
 from capgame.i18n import tr, tr_lazy
-from capgame.nemesis.kinds import FaultKind
 from capgame.playground.quick_faults import EndFaults, StartFault, apply_change
 from capgame.render.canvas import ClickTarget
+from capgame.sim.nemesis.kinds import FaultKind
 from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
 from capgame.tui.playground.menus import SHORTCUTS
 from capgame.tui.playground.step_adder import StepAdder

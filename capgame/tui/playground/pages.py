@@ -19,7 +19,7 @@ from capgame.views.debrief.view import WinScore
 
 def playground_survivors_screen(stage: PlaygroundState) -> TextPageScreen:
     """Run the faults against every suitable strategy. Moves are left out, being specific to one strategy."""
-    from capgame.puzzles.puzzle import puzzle_forbidding_all
+    from capgame.game.puzzles.puzzle import puzzle_forbidding_all
     from capgame.tui.playground.survivors import survivors_screen
 
     level = stage.config.level

@@ -15,11 +15,11 @@ from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
 from capgame.playground.quick_requests import default_value, following_client
 from capgame.playground.request_list import with_request
 from capgame.render.canvas import ClickTarget
+from capgame.sim.workloads.base import Workload
 from capgame.tui.playground.form import FormRow
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import TENTH_US, format_duration
 from capgame.views.wording.values import DEFAULT_KEY
-from capgame.workloads.base import Workload
 
 MAX_LISTED_KEYS = 8
 # Rows whose default follows from another row.

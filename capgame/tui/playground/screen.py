@@ -21,8 +21,6 @@ from textual.message import Message
 from capgame.game.past import Moment
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import has_traffic
-from capgame.nemesis.kinds import FAULTS
-from capgame.playback.space_time import WINDOW_US
 from capgame.playground.drafts import DraftStore
 from capgame.playground.free_play import is_free_play
 from capgame.playground.opening import playground_text
@@ -31,6 +29,7 @@ from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
 from capgame.render.shift.step_strip import STEP_TARGET
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.messages import GoHome, ShiftOver
 from capgame.tui.playground.banners import draft_restored_banner, replaying_banner
@@ -61,6 +60,7 @@ from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.values.units import SECOND_US
 from capgame.views.experiment.background import with_background
+from capgame.views.playback.space_time import WINDOW_US
 from capgame.views.requests import MESSAGE_KEY, TRY_KEY
 from capgame.views.shift.view import ShiftView
 

@@ -17,12 +17,12 @@ from capgame.playground.cluster_form import (
     supported_workloads,
 )
 from capgame.render.canvas import ClickTarget
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.lock import LockWorkload
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Count, find_capped_counts
 from capgame.tui.playground.form import FormRow
 from capgame.views.wording.models import describe_model
-from capgame.workloads import WORKLOADS
-from capgame.workloads.lock import LockWorkload
 
 SETUP_CHOICES = {
     "apart": ("10ms", "40ms", "80ms", "150ms", "300ms"),

@@ -5,9 +5,9 @@ from __future__ import annotations
 from textual.app import ComposeResult
 from textual.binding import Binding
 
+from capgame.analyses.reruns.jobs import job
 from capgame.game.requests import RequestReport
 from capgame.i18n import join_names, tr, tr_lazy
-from capgame.nemesis.descriptions import describe_unmet
 from capgame.playground.comparison import (
     NotMeasured,
 )
@@ -17,7 +17,7 @@ from capgame.playground.step_table import StepReports, list_clients, list_closin
 from capgame.render.canvas import Span
 from capgame.render.charts.request import draw_lane_names, draw_messages, explain_answer
 from capgame.render.pages.step_table import fault_labels, step_headings, step_row
-from capgame.reruns.jobs import job
+from capgame.sim.nemesis.descriptions import describe_unmet
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.comparison_screen import CandidatesScreen, ComparisonActions, RunKey
 from capgame.tui.widgets.cell_table import CellTable

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from capgame.analyses.reruns.jobs import job
 from capgame.i18n import tr
 from capgame.playground.pacing import Pacer
 from capgame.playground.quick_requests import following_client, last_client
@@ -11,7 +12,6 @@ from capgame.playground.state import PlaygroundState
 from capgame.playground.step_edits import without_steps
 from capgame.playground.step_messages import trace_step
 from capgame.render.shift.request_panel import ChangeView, RequestView
-from capgame.reruns.jobs import job
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.values.units import TENTH_US

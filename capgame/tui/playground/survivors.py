@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.analyses.reruns.jobs import job
+from capgame.game.puzzles.puzzle import FaultScript, Puzzle
 from capgame.i18n import tr
-from capgame.playback.attacks import StrategyTrial, candidate_strategies, try_script_on
-from capgame.puzzles.puzzle import FaultScript, Puzzle
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, join_styled
-from capgame.reruns.jobs import job
 from capgame.tui.widgets.text_page import TextPageScreen
+from capgame.views.playback.attacks import StrategyTrial, candidate_strategies, try_script_on
 
 
 def survivors_screen(puzzle: Puzzle, script: FaultScript) -> TextPageScreen:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from capgame.errors import BadInput
 from capgame.i18n import join_with_and, tr
-from capgame.nemesis.kinds import TargetKind
-from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
-from capgame.nemesis.partitions.syntax import (
+from capgame.sim.nemesis.kinds import TargetKind
+from capgame.sim.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
+from capgame.sim.nemesis.partitions.syntax import (
     WILDCARD,
     BridgeCut,
     Cut,
@@ -17,7 +17,7 @@ from capgame.nemesis.partitions.syntax import (
     RingCut,
     SymmetricCut,
 )
-from capgame.nemesis.partitions.topology import HOLDER, ROLE_NAMES, Topology
+from capgame.sim.nemesis.partitions.topology import HOLDER, ROLE_NAMES, Topology
 
 
 def describe_target(kind: TargetKind, text: str, topology: Topology) -> str:

@@ -433,7 +433,7 @@ class Campaign:
         return LevelExperience(self.unlocked, lost_with, {name: self.knobs(name) for name in bests})
 
     def chooser(self, picks: Mapping[str, str]) -> ChooserView:
-        from capgame.playback.chooser import chooser_view
+        from capgame.views.playback.chooser import chooser_view
 
         return run_at_once(chooser_view, self.level, picks, self.experience, self._nights.reserve(self.level))
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import asyncio
 
+from capgame.analyses.reruns.jobs import job
+from capgame.game.puzzles.attempt import PuzzleAttempt
 from capgame.levels.level import Level
-from capgame.playback.attacks import view_attack_at
-from capgame.puzzles.attempt import PuzzleAttempt
 from capgame.render.canvas import Canvas
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.map.layout import min_map_height
 from capgame.render.shift.row_sharing import MIN_MAP_HEIGHT
 from capgame.render.state import RenderState
-from capgame.reruns.jobs import job
 from capgame.tui.engine.scheduler import JobClient
 from capgame.tui.widgets.drawing import Drawing
+from capgame.views.playback.attacks import view_attack_at
 from capgame.views.shift.view import ShiftView
 
 

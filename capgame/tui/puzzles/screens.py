@@ -14,14 +14,10 @@ from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 
+from capgame.analyses.reruns.jobs import job
 from capgame.checkers.anomaly import Anomaly
 from capgame.errors import BadInput, sanitize
-from capgame.i18n import NO_WORDS, tr, tr_lazy
-from capgame.levels.campaign import levels_in_campaign
-from capgame.levels.catalogue import load_all_levels, load_all_puzzles
-from capgame.levels.level import ON_CALL_CAMPAIGN, Level
-from capgame.playback.attacks import explain_attack, record_attack_timeline, run_as_level, run_undefended
-from capgame.puzzles.attempt import (
+from capgame.game.puzzles.attempt import (
     EXTRA_NIGHT_SEEDS,
     TIME_GRID_US,
     PuzzleAttempt,
@@ -29,8 +25,12 @@ from capgame.puzzles.attempt import (
     serialize_attempt,
     stars_for_attack,
 )
-from capgame.puzzles.puzzle import FIRST_FAULT_US, build_puzzle, script_to_level_text
-from capgame.puzzles.runner import run_attack
+from capgame.game.puzzles.puzzle import FIRST_FAULT_US, build_puzzle, script_to_level_text
+from capgame.game.puzzles.runner import run_attack
+from capgame.i18n import NO_WORDS, tr, tr_lazy
+from capgame.levels.campaign import levels_in_campaign
+from capgame.levels.catalogue import load_all_levels, load_all_puzzles
+from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.records.puzzle_progress import (
     BEST_SCRIPT_KEY,
     DRAFT_SCRIPT_KEY,
@@ -46,7 +46,6 @@ from capgame.render.flow import COLUMN, StyledText
 from capgame.render.pages import puzzles as parts
 from capgame.render.text import pad, text_width
 from capgame.render.timeline.puzzle import draw_puzzle_timeline, puzzle_axis
-from capgame.reruns.jobs import job
 from capgame.tui.messages import GoHome
 from capgame.tui.playground.survivors import survivors_screen
 from capgame.tui.preferences.keys import bind, bind_pair
@@ -65,6 +64,7 @@ from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import SECOND_US
+from capgame.views.playback.attacks import explain_attack, record_attack_timeline, run_as_level, run_undefended
 from capgame.views.puzzles.view import AttemptStatus, PuzzleListEntry, puzzle_list_entries, puzzle_view
 
 FINE_STEP_US, LENGTH_STEP_US = 2 * TIME_GRID_US, SECOND_US // 2

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.config import RunConfig, configure_run
+from capgame.game.real import BACKENDS, check_supported, choose_offer, find_backend, installed, supported_offers
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.real import BACKENDS, check_supported, choose_offer, find_backend, installed, supported_offers
 from capgame.records.progress import Progress, TemporaryProgress
 from capgame.strategies.user_strategies import is_built_in
 from capgame.tui.progress.campaign import Campaign, KnobValues

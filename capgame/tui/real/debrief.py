@@ -15,6 +15,7 @@ from capgame.analyses.account.investigation import observed_account
 from capgame.analyses.account.items import Account
 from capgame.analyses.measuring import simulate
 from capgame.analyses.plays import play_point
+from capgame.analyses.reruns.jobs import job
 from capgame.api.history_export import product_histories, write_histories
 from capgame.errors import BadInput, sanitize
 from capgame.game.headless import HeadlessRun
@@ -23,7 +24,6 @@ from capgame.game.script import TimedMoves
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
 from capgame.render.actions import DETAILS, RETRY
-from capgame.reruns.jobs import job
 from capgame.runtime import shell
 from capgame.tui.debrief.parts import overview
 from capgame.tui.debrief.result_page import ResultPage

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
+from capgame.game.real import check_supported, find_backend
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import has_traffic
-from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cluster_form import apply_form, form_from_level
 from capgame.playground.state import PlaygroundState, only_adds_future_events
-from capgame.real import check_supported, find_backend
 from capgame.render.canvas import ClickTarget
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.tui.playground.fault_form import FaultForm
 from capgame.tui.playground.form import FormRow
 from capgame.tui.playground.request_form import RequestForm
@@ -22,7 +22,7 @@ from capgame.values.sequential import CAS
 from capgame.values.units import TENTH_US, format_duration
 
 if TYPE_CHECKING:
-    from capgame.real.session import RealSession
+    from capgame.game.real.session import RealSession
 
 NOW_LABEL = tr_lazy("servers.now")
 LEAD_US = 3 * TENTH_US  # "now" is this far ahead, so that loading the changed level does not make the event late

@@ -12,18 +12,18 @@ from textual.screen import Screen
 
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
+from capgame.game.real import BACKENDS, check_supported
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import has_traffic
 from capgame.levels.sections.requests import ManualRequest
-from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.extension import extend_session
 from capgame.playground.reshaping import Reshaping
 from capgame.playground.state import PlaygroundState
 from capgame.playground.step_edits import NewStep, insert_step
-from capgame.real import BACKENDS, check_supported
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.tui.engine.server_run import ServerRun
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.fault_form import fault_form

@@ -13,9 +13,14 @@ from capgame.errors import CapgameError, sanitize
 from capgame.i18n import tr
 from capgame.records.links import find_link_fragment
 from capgame.records.share_code import RUN_CODE_PREFIX, clean_code, contains_code, replay_comes_first
-from capgame.submissions.dropped_files import find_dropped_files, first_as_pasted, looks_like_path, read_dropped_file
-from capgame.submissions.extraction import find_recordings
-from capgame.submissions.recording import Recording, run_identity
+from capgame.records.submissions.dropped_files import (
+    find_dropped_files,
+    first_as_pasted,
+    looks_like_path,
+    read_dropped_file,
+)
+from capgame.records.submissions.extraction import find_recordings
+from capgame.records.submissions.recording import Recording, run_identity
 from capgame.tui.messages import CodePasted, FollowLink
 from capgame.tui.terminal.capabilities import Platform
 

@@ -16,14 +16,12 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.answers import without_answers
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
-from capgame.playback.best_run import replay_best_run
-from capgame.playback.pasted_code import verify_pasted_code
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import without_later_codes
 from capgame.records.share_text import format_outcome
+from capgame.records.submissions.extraction import read_first_recording
 from capgame.records.verification import load_replay_level
 from capgame.render.actions import DETAILS, GO_ON, WATCH
-from capgame.submissions.extraction import read_first_recording
 from capgame.tui.engine.in_process import run_in_thread
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import OpenLevel, ResumeRun
@@ -35,6 +33,8 @@ from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets.clipboard import CopyResult, copy
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import format_clock
+from capgame.views.playback.best_run import replay_best_run
+from capgame.views.playback.pasted_code import verify_pasted_code
 from capgame.views.race import Opponent
 from capgame.views.share_code import CodeState, CodeView, code_verdict_view, own_code_view, pending_code_view
 

@@ -78,7 +78,7 @@ class ShareScreen(CodeScreen):
             self.app.run_worker(self._make_page())  # the app's, so that the file is saved even if this page is closed
 
     async def _make_page(self) -> None:
-        from capgame.report.playback_page import page_of_replay
+        from capgame.render.report.playback_page import page_of_replay
 
         platform = self.game.platform
         task = partial(page_of_replay, self._replay, self._stem + PAGE_SUFFIX, platform.site)

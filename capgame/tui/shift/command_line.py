@@ -10,10 +10,10 @@ from textual.suggester import Suggester
 from textual.widgets import Input
 
 from capgame.i18n import tr, tr_lazy
-from capgame.moves import LegalMoves, Move
-from capgame.moves.parser import split_time
-from capgame.moves.validation import complete_command
-from capgame.moves.verbs import Verb
+from capgame.sim.moves import LegalMoves, Move
+from capgame.sim.moves.parser import split_time
+from capgame.sim.moves.validation import complete_command
+from capgame.sim.moves.verbs import Verb
 from capgame.tui.messages import CodePasted
 
 

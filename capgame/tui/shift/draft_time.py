@@ -10,7 +10,7 @@ import re
 from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput
-from capgame.moves.parser import split_time
+from capgame.sim.moves.parser import split_time
 from capgame.tui.shift.markers import NUDGES_US, SELECTION_COMMANDS
 from capgame.values.units import SECOND_US, TENTH_US, format_duration, parse_instant
 

@@ -11,12 +11,12 @@ from dataclasses import dataclass
 from capgame.game.session import Session
 from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy, tr_prose
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves import Move
-from capgame.moves.verbs import HOME, MoveArgument
 from capgame.render.actions import HINT, RUN_PLAN
 from capgame.render.screen import MIN_WIDTH
 from capgame.render.shift.screen import has_side_panel
 from capgame.render.text import first_sentences, text_width
+from capgame.sim.moves import Move
+from capgame.sim.moves.verbs import HOME, MoveArgument
 from capgame.tui.engine.autopause import PauseReason
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import cannot_be_won, describe_loss

@@ -15,13 +15,13 @@ from capgame.game.config import RunConfig
 from capgame.game.operator.console import MoveRecord
 from capgame.game.operator.rules import check_move
 from capgame.i18n import tr
-from capgame.moves import VERBS, LegalMoves, Move, MoveKind, MoveStatus, parse_move
-from capgame.moves.parser import split_command, split_time
-from capgame.moves.plan import TimedMove
-from capgame.moves.validation import complete_command, parse_legal_move, validate_move
-from capgame.moves.verbs import MoveArgument
 from capgame.render.actions import HINT
 from capgame.render.state import RoutePreview, TargetHint
+from capgame.sim.moves import VERBS, LegalMoves, Move, MoveKind, MoveStatus, parse_move
+from capgame.sim.moves.parser import split_command, split_time
+from capgame.sim.moves.plan import TimedMove
+from capgame.sim.moves.validation import complete_command, parse_legal_move, validate_move
+from capgame.sim.moves.verbs import MoveArgument
 from capgame.tui.shift.draft_time import DraftTime, as_script_line
 from capgame.tui.shift.move_draft import MoveDraft, begin_draft
 from capgame.views.preview.view import MovePreview

@@ -19,9 +19,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from string import ascii_lowercase, digits
 
-from capgame.moves import VERBS, LegalMoves, Move, Verb
-from capgame.moves.validation import is_free_form, suggest_arguments
-from capgame.moves.verbs import HOME, MoveArgument
+from capgame.sim.moves import VERBS, LegalMoves, Move, Verb
+from capgame.sim.moves.validation import is_free_form, suggest_arguments
+from capgame.sim.moves.verbs import HOME, MoveArgument
 
 HOME_KEY = "0"  # a letter could have picked the group a moment ago, as `h` does `hall`
 NUMERIC_ARGUMENTS = (MoveArgument.PERCENT, MoveArgument.COUNT)

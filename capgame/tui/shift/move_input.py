@@ -8,10 +8,10 @@ from functools import partial
 from capgame.errors import BadInput
 from capgame.game.operator.console import TOO_SOON
 from capgame.i18n import as_sentence, tr
-from capgame.moves import VERBS, Move
-from capgame.moves.parser import parse_immediate_move, parse_move, split_command
-from capgame.moves.verbs import MoveArgument, Verb
 from capgame.render.canvas import ClickTarget
+from capgame.sim.moves import VERBS, Move
+from capgame.sim.moves.parser import parse_immediate_move, parse_move, split_command
+from capgame.sim.moves.verbs import MoveArgument, Verb
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.analyses.outlook.answer import Outlook, OutlookQuery
-from capgame.moves import Move
+from capgame.sim.moves import Move
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView

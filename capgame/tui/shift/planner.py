@@ -14,8 +14,8 @@ from capgame.levels.forecast import forecast_at
 from capgame.levels.paging import console_opens_at
 from capgame.levels.sections.display import ScreenDetail
 from capgame.levels.told import player_knowledge
-from capgame.moves.plan import MovePlan, TimedMove, flags_after
-from capgame.moves.verbs import Move, Verb
+from capgame.sim.moves.plan import MovePlan, TimedMove, flags_after
+from capgame.sim.moves.verbs import Move, Verb
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.progress.last_attempts import Retry
 from capgame.tui.shift.draft_time import nearest_time

@@ -38,11 +38,11 @@ from capgame.game.past import Moment
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.levels.nights import hides_cause
-from capgame.moves import VERBS
-from capgame.moves.plan import MovePlan
 from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, PAGER, RETRY, RUN_PLAN, SKIP, STEP
 from capgame.render.canvas import ClickTarget
 from capgame.render.timeline.axis import marker_time
+from capgame.sim.moves import VERBS
+from capgame.sim.moves.plan import MovePlan
 from capgame.tui.compat.common import free_closed_screens
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.attempt import ResumePoint, ShiftAttempt

@@ -6,9 +6,9 @@ from textual.binding import Binding
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.explanation.history_cursor import HistoryCursor, operation_keys
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.specs.model import Model
 from capgame.checkers.verdict import CheckResult
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr, tr_lazy, tr_term
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.sessions import draw_sessions

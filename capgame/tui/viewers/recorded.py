@@ -6,13 +6,12 @@ from dataclasses import replace
 
 from textual.screen import Screen
 
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.specs.model import Model
 from capgame.checkers.verdict import CheckResult
 from capgame.game.results.schema import RunResult
-from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.playback.pasted_code import replayed_code_view
 from capgame.records.progress import Progress
 from capgame.records.replay_file import Replay
 from capgame.runtime.saves_folder import saves_folder
@@ -23,6 +22,7 @@ from capgame.tui.progress.campaign import FIRST_LEVEL_ID
 from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.screens import offer_run, open_replay
 from capgame.tui.viewers.history_screen import HistoryScreen
+from capgame.views.playback.pasted_code import replayed_code_view
 
 
 def replay_screen(replay: Replay, result: RunResult, *, verified: bool = True) -> CodeScreen:

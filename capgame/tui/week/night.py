@@ -11,9 +11,9 @@ from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves import VERBS, Move, MoveKind
 from capgame.render.actions import PAGER, SKIP
 from capgame.render.week.top_bar import NightStatus
+from capgame.sim.moves import VERBS, Move, MoveKind
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.live_view import LiveView

@@ -19,6 +19,7 @@ from textual.binding import Binding
 from textual.screen import Screen
 
 from capgame import week as weeks
+from capgame.analyses.reruns.jobs import job
 from capgame.i18n import NO_WORDS, join_sentences, tr, tr_lazy
 from capgame.records.links import ShareLink
 from capgame.records.progress import Progress
@@ -29,7 +30,6 @@ from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.text import pad
 from capgame.render.week.night_chart import draw_night_chart
 from capgame.render.week.top_bar import draw_night_top_bar
-from capgame.reruns.jobs import job
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.in_process import run_at_once
 from capgame.tui.engine.projector import Projector

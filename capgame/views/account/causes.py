@@ -10,8 +10,8 @@ from typing import NamedTuple
 from capgame.analyses.account.causes import Cause, FaultCause, MoveCause, Omission
 from capgame.analyses.account.items import Basis, Item
 from capgame.i18n import join_names, tr
-from capgame.nemesis.descriptions import describe_link_text, link_effects
-from capgame.nemesis.partitions.topology import Topology
+from capgame.sim.nemesis.descriptions import describe_link_text, link_effects
+from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.wording.cuts import FaultStart, timeline_labels
 from capgame.views.wording.regions import capitalize_regions

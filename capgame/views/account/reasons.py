@@ -9,7 +9,7 @@ from capgame.analyses.account.obstacles import ObstacleKind, Trouble
 from capgame.analyses.account.reasons import Explanation, NoFailover, Reason
 from capgame.game.results.schema import Takeover
 from capgame.i18n import join_clauses, join_names, join_sentences, region_name, tr, tr_reason, tr_term
-from capgame.nemesis.descriptions import describe_link_text
+from capgame.sim.nemesis.descriptions import describe_link_text
 from capgame.values.declined_failover import FailoverObstacle
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import format_clock, format_duration, format_ms, format_seconds

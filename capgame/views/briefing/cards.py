@@ -17,10 +17,10 @@ from capgame.levels.level import Level
 from capgame.levels.offer_names import offer_names_by_product
 from capgame.levels.sections.offers import Offer
 from capgame.sim.geography import Geography
+from capgame.sim.workloads.base import Workload
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US, format_duration
 from capgame.views.wording.knobs import knob_in_words
-from capgame.workloads.base import Workload
 
 RARE_GOSSIP_US = SECOND_US  # with longer intervals, it matters how long a write stays on a single disk
 

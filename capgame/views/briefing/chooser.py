@@ -19,9 +19,9 @@ from capgame.levels.level import Level
 from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
-from capgame.moves import VERBS, MoveKind
-from capgame.nemesis.faults import start_ranges
-from capgame.nemesis.variation import TimeRange
+from capgame.sim.moves import VERBS, MoveKind
+from capgame.sim.nemesis.faults import start_ranges
+from capgame.sim.nemesis.variation import TimeRange
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US, WHOLE_PPM
 from capgame.views.briefing.cards import StrategyCard, find_matching_offer, strategy_card

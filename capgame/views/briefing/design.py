@@ -12,10 +12,10 @@ from capgame.i18n import join_sentences, tr
 from capgame.levels.layouts import with_layout
 from capgame.levels.level import Level
 from capgame.levels.placement import PLACE, Placement
-from capgame.nemesis.kinds import FaultStyle
-from capgame.nemesis.partitions.topology import Topology
 from capgame.sim.cluster import client_endpoint
 from capgame.sim.geography import Geography, replicas_by_distance
+from capgame.sim.nemesis.kinds import FaultStyle
+from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.views.briefing.details import LoadStep, RegionPlan
 from capgame.views.briefing.fault_scenes import Damage, FaultScene, find_damage
 

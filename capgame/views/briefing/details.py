@@ -24,8 +24,9 @@ from capgame.levels.level import Level
 from capgame.levels.nights import as_written
 from capgame.levels.reference_plays import par_moves
 from capgame.levels.sections.forecast import CrowdStep
-from capgame.moves import VERBS
 from capgame.sim.geography import monitor_quorum
+from capgame.sim.moves import VERBS
+from capgame.sim.workloads import WORKLOADS
 from capgame.views.briefing.contract import ContractView, contract_view, rates_by_cause
 from capgame.views.briefing.forecast import FaultForecast, fault_forecasts
 from capgame.views.briefing.plan import (
@@ -38,7 +39,6 @@ from capgame.views.briefing.plan import (
 from capgame.views.forecast.view import ForecastView
 from capgame.views.home import LevelRecord
 from capgame.views.spoilers import is_solved
-from capgame.workloads import WORKLOADS
 
 MAX_NOVELTIES = 3  # a briefing should take 20 s to read
 

@@ -9,12 +9,12 @@ from capgame.game.config import build_topology
 from capgame.levels.forecast import BEFORE_SHIFT, AnnouncedFault
 from capgame.levels.level import Level
 from capgame.levels.told import player_knowledge
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FaultStyle, TargetKind
-from capgame.nemesis.partitions.parser import parse_machines
-from capgame.nemesis.partitions.resolution import DirectedLink, bind_placeholders, resolve_links, resolve_machines
-from capgame.nemesis.partitions.topology import ROLE_NAMES, Topology
-from capgame.nemesis.targets import link_target, target_names
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FaultStyle, TargetKind
+from capgame.sim.nemesis.partitions.parser import parse_machines
+from capgame.sim.nemesis.partitions.resolution import DirectedLink, bind_placeholders, resolve_links, resolve_machines
+from capgame.sim.nemesis.partitions.topology import ROLE_NAMES, Topology
+from capgame.sim.nemesis.targets import link_target, target_names
 from capgame.views.forecast.builder import coming_fault
 from capgame.views.forecast.view import ComingFault
 

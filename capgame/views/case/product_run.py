@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.history.operation import Operation
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.update_holders import Holding, find_holdings
-from capgame.history.operation import Operation
 from capgame.views.case.sides import ClusterLayout
 
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.scoring.refusals import ResponseStatus, response_status
-from capgame.history.operation import OK, Operation
 from capgame.i18n import capitalize, tr, tr_reason
 from capgame.values.sequential import READ_OPERATIONS, RESERVE
 from capgame.values.units import format_ms

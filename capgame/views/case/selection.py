@@ -13,10 +13,10 @@ from capgame.analyses.account.causes import FaultCause
 from capgame.analyses.account.items import Basis, Item, Meter
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.ledger.entries import UpdateState
 from capgame.game.results.schema import DirtyRead
-from capgame.history.operation import OK, Operation
-from capgame.nemesis.runner import ActiveFault
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, REMOVE, SET_ACL
 from capgame.values.units import SECOND_US
 from capgame.views.case.product_run import ProductRun

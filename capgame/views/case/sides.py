@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.service import Service
-from capgame.history.operation import Operation
 from capgame.i18n import as_reason
-from capgame.nemesis.runner import Nemesis
 from capgame.sim.geography import home_replicas
+from capgame.sim.nemesis.runner import Nemesis
+from capgame.sim.workloads.lock import WORK
 from capgame.values.sequential import ACQUIRE
-from capgame.workloads.lock import WORK
 
 
 @dataclass(frozen=True, slots=True)

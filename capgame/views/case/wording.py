@@ -11,8 +11,8 @@ from typing import ClassVar
 
 from capgame.analyses.account.harms import is_lost_after_diverging, is_only_unordered
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.service import Service
-from capgame.history.operation import OK, Operation
 from capgame.i18n import capitalize, level_words, region_name, tr, tr_prose, tr_term
 from capgame.levels.inflection import is_name, looks_plural, without_determiner
 from capgame.values import sequential as spec

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
-from capgame.moves.plan import switch_ends
+from capgame.sim.moves.plan import switch_ends
 
 NAMED_FAILOVERS_MAX = 2  # a cluster that flaps would fill the page with labels
 

@@ -13,6 +13,7 @@ from capgame.game.results.schema import RunResult, product_results, standing_ano
 from capgame.i18n import in_level_words, join_sentences, punctuate, tr
 from capgame.levels.layouts import as_placed
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
+from capgame.sim.workloads import WORKLOADS
 from capgame.strategies.mechanisms import REPEATS
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.views.account.items import ItemView, describe_counts, item_views
@@ -20,7 +21,6 @@ from capgame.views.debrief.ending import describe_weights, level_of_product
 from capgame.views.wording.anomalies import can_quote_checker, describe_incident
 from capgame.views.wording.correctness import describe_free_harm
 from capgame.views.wording.dirty_reads import explain_wrong_answer, summarize_dirty_read
-from capgame.workloads import WORKLOADS
 
 IMBALANCE_KINDS = (*REPEATS, AnomalyKind.LOST_ADD, AnomalyKind.MONEY_LOST)
 

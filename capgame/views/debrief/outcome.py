@@ -10,12 +10,12 @@ from capgame.game.ledger.entries import UpdateState
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.i18n import tr
+from capgame.sim.workloads.copies.reader import PictureKind
 from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark, Part, Scale
 from capgame.views.shift.copies.amounts import add_up, compose, describe_levels, find_blocks
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.sight import Standing
 from capgame.views.wording.values import count_writes, stored_keys
-from capgame.workloads.copies.reader import PictureKind
 
 _CLUSTER = frozenset(("",))  # drawn like a single replica without a name
 _STANDINGS = {  # in the picture's order

@@ -10,10 +10,10 @@ from capgame.checkers.online import replay_anomalies
 from capgame.game.config import build_workload
 from capgame.game.service import Service
 from capgame.i18n import tr
+from capgame.sim.workloads.base import REAL_TIME_MODELS
 from capgame.values.sequential import CAS, READ_OPERATIONS
 from capgame.views.account.items import ItemView, describe_theorem
 from capgame.views.wording.anomalies import STALE_KINDS
-from capgame.workloads.base import REAL_TIME_MODELS
 
 STRICT_MODEL = "linearizable"
 NEGLIGIBLE_SHARE = 0.1  # of the main item's count; so few failed requests don't look like its price

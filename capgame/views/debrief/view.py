@@ -30,10 +30,10 @@ from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night, varies_by_night
 from capgame.levels.offer_names import display_order, offer_names_by_product
 from capgame.levels.sections.offers import Offer
-from capgame.moves import MoveKind
-from capgame.nemesis.descriptions import fault_tag
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.partitions.parser import parse_machines
+from capgame.sim.moves import MoveKind
+from capgame.sim.nemesis.descriptions import fault_tag
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.partitions.parser import parse_machines
 from capgame.values.units import WHOLE_PPM
 from capgame.views.account.items import ItemView
 from capgame.views.briefing.cards import find_matching_offer

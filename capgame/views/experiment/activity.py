@@ -20,8 +20,8 @@ from capgame.game.operator.console import MoveRecord
 from capgame.game.request_path import RequestPath
 from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
-from capgame.nemesis.kinds import FaultKind
 from capgame.sim.causality import SentMessage
+from capgame.sim.nemesis.kinds import FaultKind
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies.progress import ELECTION_KINDS, MessageKind, Timer
 from capgame.values.units import TENTH_US

@@ -7,19 +7,19 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.checkers.history.operation import FAIL, OK, Operation
 from capgame.game.ledger.entries import UpdateState
 from capgame.game.requests import RequestReport
 from capgame.game.service import Service
 from capgame.game.update_holders import find_holdings
-from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import tr
+from capgame.sim.workloads.base import SESSION_ANOMALIES
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE, LockState
 from capgame.views.copy_picture import Mark
 from capgame.views.requests import Answer
 from capgame.views.shift.view import ShiftView
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.workloads.base import SESSION_ANOMALIES
 
 
 def describe_answer(op: Operation, anomaly: Anomaly | None) -> Answer:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.level import has_traffic
+from capgame.sim.workloads.base import ArgumentKind, Workload
 from capgame.values.sequential import READ_OPERATIONS, WITHDRAW
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.answers import current_answer
@@ -26,7 +27,6 @@ from capgame.views.requests import (
 )
 from capgame.views.shift.view import ReplicaStatus, ShiftView
 from capgame.views.wording.operation_labels import operation_verb
-from capgame.workloads.base import ArgumentKind, Workload
 
 
 def with_requests(view: ShiftView, session: Session, target: str, activity: Activity | None = None) -> ShiftView:

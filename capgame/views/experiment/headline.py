@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from itertools import takewhile
 from typing import NamedTuple
 
+from capgame.checkers.history.operation import OK
 from capgame.game.inspection import ask
 from capgame.game.service import Service
-from capgame.history.operation import OK
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose, tr_reason
 from capgame.strategies.knob import FailureMode
 from capgame.values.units import TENTH_US

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from capgame.game.message_selection import target_of
 from capgame.i18n import punctuate, tr
-from capgame.nemesis.descriptions import describe_unmet, fault_tag
+from capgame.sim.nemesis.descriptions import describe_unmet, fault_tag
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies.progress import MessageKind
 from capgame.values.units import SECOND_US

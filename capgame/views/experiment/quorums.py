@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.inspection import ask
 from capgame.game.message_selection import kind_of
 from capgame.game.requests import SentRequest
 from capgame.game.service import Service
-from capgame.history.operation import OK, Operation
 from capgame.i18n import join_names, tr
 from capgame.strategies.progress import MessageKind, Tally
 from capgame.strategies.stored import ReadVersions

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from capgame.checkers.history.operation import OK, Operation
 from capgame.game.inspection import ask
 from capgame.game.requests import SentRequest
 from capgame.game.service import Service
-from capgame.history.operation import OK, Operation
 from capgame.i18n import join_names, tr
 from capgame.strategies.stored import Stamped
 from capgame.values.sequential import WRITE

@@ -7,10 +7,10 @@ from typing import NamedTuple
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest
-from capgame.nemesis.descriptions import fault_label
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.message_target import parse_message_target
+from capgame.sim.nemesis.descriptions import fault_label
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.message_target import parse_message_target
 from capgame.views.wording.operation_labels import operation_label
 from capgame.views.wording.regions import capitalize_regions
 

@@ -10,7 +10,7 @@ from capgame.game.requests import Fate
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.sections.requests import ManualRequest
-from capgame.nemesis.faults import Fault
+from capgame.sim.nemesis.faults import Fault
 from capgame.strategies.knob import FailureMode
 from capgame.values.units import TENTH_US
 from capgame.views.experiment.activity import Activity

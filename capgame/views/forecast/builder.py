@@ -9,14 +9,14 @@ from capgame.i18n import Wording, current_wording, join_names, punctuate, region
 from capgame.levels.forecast import AnnouncedFault, FaultSchedule, Forecast
 from capgame.levels.level import Level
 from capgame.levels.told import Knowledge, player_knowledge
-from capgame.nemesis.descriptions import fault_tag
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.partitions.parser import parse_cut
-from capgame.nemesis.partitions.resolution import expand_sides, has_placeholders
-from capgame.nemesis.partitions.shapes import classify_cut
-from capgame.nemesis.partitions.syntax import SymmetricCut
-from capgame.nemesis.partitions.topology import Topology
 from capgame.runtime.identity_cache import cached_by_identity
+from capgame.sim.nemesis.descriptions import fault_tag
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.partitions.parser import parse_cut
+from capgame.sim.nemesis.partitions.resolution import expand_sides, has_placeholders
+from capgame.sim.nemesis.partitions.shapes import classify_cut
+from capgame.sim.nemesis.partitions.syntax import SymmetricCut
+from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.values.units import WHOLE_PPM
 from capgame.views.forecast.view import ComingFault, ForecastView

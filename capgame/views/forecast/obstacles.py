@@ -7,13 +7,13 @@ from dataclasses import dataclass
 
 from capgame.i18n import tr
 from capgame.levels.forecast import AnnouncedFault
-from capgame.moves.plan import TimedMove
-from capgame.moves.verbs import Move, MoveTrait, NodeDuty, RequiredReach
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.partitions.parser import parse_cut, parse_machines
-from capgame.nemesis.partitions.resolution import DirectedLink, has_placeholders, resolve_links
-from capgame.nemesis.partitions.topology import Topology
 from capgame.sim.cluster import CONSOLE_ENDPOINT
+from capgame.sim.moves.plan import TimedMove
+from capgame.sim.moves.verbs import Move, MoveTrait, NodeDuty, RequiredReach
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.partitions.parser import parse_cut, parse_machines
+from capgame.sim.nemesis.partitions.resolution import DirectedLink, has_placeholders, resolve_links
+from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.values.move_kind import MoveKind
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from capgame.i18n import tr
 from capgame.levels.sections.forecast import CrowdStep
-from capgame.nemesis.variation import TimeRange
+from capgame.sim.nemesis.variation import TimeRange
 from capgame.values.units import format_instant
 
 

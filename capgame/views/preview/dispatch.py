@@ -14,8 +14,8 @@ from collections.abc import Callable
 from capgame.analyses.outlook.answer import Outlook
 from capgame.game.operator.rules import supports_verb
 from capgame.i18n import as_sentence, join_sentences, punctuate, tr, tr_term
-from capgame.moves import Move, MoveKind
-from capgame.moves.verbs import MoveArgument, MoveTrait, RepeatEffect, RequiredReach
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.verbs import MoveArgument, MoveTrait, RepeatEffect, RequiredReach
 from capgame.views.preview.evidence import latest_evidence
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.leadership import (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.history.operation import OK
+from capgame.checkers.history.operation import OK
 from capgame.i18n import region_name, tr
 from capgame.values.units import SECOND_US
 from capgame.views.preview.known import STOPPED_STATES, KnownState

@@ -5,8 +5,8 @@ from __future__ import annotations
 from capgame.game.config import RunConfig
 from capgame.game.operator.rules import offered_moves
 from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy
-from capgame.moves import MoveKind, Verb
-from capgame.moves.verbs import MoveArgument
+from capgame.sim.moves import MoveKind, Verb
+from capgame.sim.moves.verbs import MoveArgument
 from capgame.strategies.knob import ANY_VALUE
 from capgame.views.shift.controls import describe_knob_range, shown_knob_names
 

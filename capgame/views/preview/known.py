@@ -7,7 +7,7 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.paging import hides_faults_until, may_hide_fault
-from capgame.moves import Move, MoveKind
+from capgame.sim.moves import Move, MoveKind
 from capgame.values.sequential import WRITE
 from capgame.views.copy_picture import CopyPicture, Count, Mark
 from capgame.views.shift.view import NodeState, NodeView

@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_term
-from capgame.moves import VERBS, MoveKind
+from capgame.sim.moves import VERBS, MoveKind
 from capgame.values.units import format_duration
 from capgame.views.preview.common import count_behind, format_groups, lag_tag
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs

@@ -8,9 +8,9 @@ from capgame.game.decisions import describe_setting
 from capgame.game.operator.rules import supports_verb
 from capgame.game.service import Service
 from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr, tr_term
-from capgame.moves import MoveKind
-from capgame.moves.verbs import READ_MODES
 from capgame.sim.cluster import client_endpoint
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.verbs import READ_MODES
 from capgame.values.units import MILLISECOND_US, format_seconds
 from capgame.views.preview.claims import QuorumOverlap
 from capgame.views.preview.common import count_behind, format_groups, format_holdings, lag_tag

@@ -8,9 +8,9 @@ from capgame.game.refunds import RefundableSale, customers_cancel, refundable_ti
 from capgame.game.scoring.budgets import lookup_amount
 from capgame.game.service import Service
 from capgame.i18n import join_sentences, tr
-from capgame.moves import MoveKind
-from capgame.moves.verbs import ALL_KEYS
-from capgame.nemesis.kinds import FaultKind
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.verbs import ALL_KEYS
+from capgame.sim.nemesis.kinds import FaultKind
 from capgame.views.claims import AwaitingReplay, SeatsLeft
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview

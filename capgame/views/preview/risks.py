@@ -10,7 +10,7 @@ from collections.abc import Callable
 
 from capgame.game.recovery import can_replay
 from capgame.i18n import join_names, tr
-from capgame.moves import Move, MoveKind
+from capgame.sim.moves import Move, MoveKind
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.shift.view import NodeState
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from capgame.game.distance import latency_at_node_us
 from capgame.i18n import join_names, join_sentences, region_name, tr, tr_term
-from capgame.moves.verbs import HOME
+from capgame.sim.moves.verbs import HOME
 from capgame.values.units import MILLISECOND_US, WHOLE_PPM
 from capgame.views.preview.common import format_groups
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs

@@ -8,15 +8,15 @@ from enum import Enum, auto
 from itertools import pairwise
 from typing import NamedTuple
 
+from capgame.game.puzzles.attempt import EXTRA_NIGHT_SEEDS, PuzzleAttempt, fault_budget
+from capgame.game.puzzles.claims import AttackOutcome, ClaimViolation
 from capgame.i18n import join_sentences, punctuate, tr, tr_prose
 from capgame.levels.level import Level
-from capgame.nemesis.descriptions import describe_fault, fault_clause, fault_label
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.partitions.topology import HOLDER
-from capgame.nemesis.serialization import format_option
-from capgame.puzzles.attempt import EXTRA_NIGHT_SEEDS, PuzzleAttempt, fault_budget
-from capgame.puzzles.claims import AttackOutcome, ClaimViolation
+from capgame.sim.nemesis.descriptions import describe_fault, fault_clause, fault_label
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.partitions.topology import HOLDER
+from capgame.sim.nemesis.serialization import format_option
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies import STRATEGIES
 from capgame.values.units import format_clock, format_duration

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.request_path import find_operation
-from capgame.history.operation import Operation
 from capgame.sim.causality import SentMessage
 
 

@@ -11,13 +11,13 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import MoveResult
-from capgame.history.operation import Operation
 from capgame.i18n import punctuate, tr, tr_capitalized
-from capgame.nemesis.descriptions import describe_past_fault
-from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import client_endpoint
+from capgame.sim.nemesis.descriptions import describe_past_fault
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US, SAMPLE_INTERVAL_US, OperationTrail
 from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView, StepKind

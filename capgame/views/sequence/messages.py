@@ -8,11 +8,11 @@ from dataclasses import replace
 from string import ascii_uppercase
 
 from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.registers.durability import stored_value
 from capgame.game.request_path import RequestPath, names_key
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.sim.auditor import AUDITOR_ENDPOINT
 from capgame.sim.causality import SentMessage
 from capgame.sim.requests import Write

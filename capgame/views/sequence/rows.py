@@ -10,11 +10,11 @@ from capgame.game.inspection import message_kind
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
-from capgame.nemesis.descriptions import describe_fault_end, fault_clause
-from capgame.nemesis.runner import ActiveFault
-from capgame.nemesis.serialization import format_option
 from capgame.sim.auditor import AUDITOR_ENDPOINT
 from capgame.sim.causality import SentMessage
+from capgame.sim.nemesis.descriptions import describe_fault_end, fault_clause
+from capgame.sim.nemesis.runner import ActiveFault
+from capgame.sim.nemesis.serialization import format_option
 from capgame.sim.requests import CLIENT_PREFIX, Refused, Unsure
 from capgame.sim.stream import StreamSegment
 from capgame.views.sequence.attempts import Attempts

@@ -10,9 +10,9 @@ from bisect import bisect_right
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.request_path import RequestHop
 from capgame.game.update_holders import Holding
-from capgame.history.operation import Operation
 from capgame.values.units import SECOND_US
 
 SAMPLE_INTERVAL_US = SECOND_US // 10

@@ -14,8 +14,8 @@ from capgame.game.results.projection import ProjectedLoss
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_sentences, region_name, tr
-from capgame.moves import MoveKind
-from capgame.moves.attention import UNLIMITED_ATTENTION
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
 from capgame.strategies.inspector import DiscardedUpdate
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import RESERVE

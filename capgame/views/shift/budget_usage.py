@@ -15,6 +15,7 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr, tr_term
 from capgame.levels.level import Level
+from capgame.sim.workloads import WORKLOADS
 from capgame.values.units import WHOLE_PPM, format_share
 from capgame.views.shift.view import BudgetUsage, MeterLabel
 from capgame.views.wording.anomalies import anomaly_name
@@ -28,7 +29,6 @@ from capgame.views.wording.correctness import (
     unit_names,
     usage_wordings,
 )
-from capgame.workloads import WORKLOADS
 
 
 def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:

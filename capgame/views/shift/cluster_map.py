@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 from itertools import chain, pairwise, product
 
 from capgame.game.session import Session
-from capgame.nemesis.kinds import TargetKind
-from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import client_endpoint
 from capgame.sim.monitor import SiteMonitor, console_monitor
+from capgame.sim.nemesis.kinds import TargetKind
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.sim.requests import MONITOR_PREFIX
 from capgame.views.claims import CutOff
 from capgame.views.shift.aftermath import can_hide_faults

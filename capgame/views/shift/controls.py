@@ -13,9 +13,9 @@ from capgame.game.session import Session
 from capgame.i18n import join_names, tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.levels.sections.offers import DIRECTORY_REQUIREMENT
-from capgame.moves import MoveKind, Verb
-from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.moves.verbs import READ_MODES
+from capgame.sim.moves import MoveKind, Verb
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
+from capgame.sim.moves.verbs import READ_MODES
 from capgame.strategies.knob import Count, FailureMode, Knob, NodeName, Switch
 from capgame.strategies.strategy import implements
 from capgame.values.sequential import READ

@@ -11,13 +11,14 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.registers.durability import stored_value
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.i18n import punctuate, tr, tr_prose
+from capgame.sim.workloads.copies.reader import PictureKind
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US, format_ms
 from capgame.views.copy_picture import CustomerView, Mark
@@ -25,7 +26,6 @@ from capgame.views.shift.copies.amounts import describe_levels
 from capgame.views.shift.copies.sight import Sight
 from capgame.views.wording.anomalies import anomaly_name, uses_fresh_keys
 from capgame.views.wording.values import displayed_number, format_value, item_names
-from capgame.workloads.copies.reader import PictureKind
 
 TURN_US = 3 * SECOND_US
 HARM_MESSAGES = {

@@ -16,9 +16,9 @@ from capgame.levels.forecast import forecast_at, is_foretold
 from capgame.levels.level import Level
 from capgame.levels.paging import PAGE_DELAY_US, PageCall, fault_page_time, page_times
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves import MoveKind, Verb
-from capgame.moves.verbs import MoveTrait, RepeatEffect
-from capgame.nemesis.faults import Fault
+from capgame.sim.moves import MoveKind, Verb
+from capgame.sim.moves.verbs import MoveTrait, RepeatEffect
+from capgame.sim.nemesis.faults import Fault
 from capgame.values.units import SECOND_US
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.view import ShiftView

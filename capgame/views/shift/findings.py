@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from capgame.game.fog import PROBE_VISIBILITY_US
 from capgame.game.session import Session
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_reason
-from capgame.moves import MoveStatus
-from capgame.nemesis.runner import ActiveFault
+from capgame.sim.moves import MoveStatus
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.views.shift.nodes import node_views
 from capgame.views.shift.pager import describe_discovery
 from capgame.views.shift.resyncs import describe_resyncs

@@ -12,15 +12,15 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from capgame.checkers.events import took_effect
+from capgame.checkers.history.operation import Operation
 from capgame.game.operator.console import MoveRecord
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.i18n import ReasonCode, as_reason, join_sentences, punctuate, tr, tr_term
-from capgame.moves import Move, MoveKind
-from capgame.moves.verbs import MoveTrait
-from capgame.nemesis.runner import ActiveFault
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.verbs import MoveTrait
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import Condition, Leader, MoveMade, NodeImpaired, Refunded, Replayed, ServedInARow, ShareHeld
 from capgame.views.shift.aftermath import can_hide_faults, visible_ledger

@@ -15,8 +15,8 @@ from functools import partial
 from capgame.game.probes import describe_tokens
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.moves import VERBS
 from capgame.sim.machine import Machine
+from capgame.sim.moves import VERBS
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.log import first_divergence
 from capgame.values.units import SECOND_US

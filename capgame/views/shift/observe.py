@@ -28,11 +28,11 @@ from capgame.game.session import Session
 from capgame.i18n import as_sentence, punctuate, region_name, tr, tr_term
 from capgame.levels.nights import with_all_causes
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves import MoveKind
-from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.nemesis.descriptions import describe_cut, fault_clause, fault_label
-from capgame.nemesis.kinds import FaultKind, TargetKind
-from capgame.nemesis.runner import ActiveFault
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
+from capgame.sim.nemesis.descriptions import describe_cut, fault_clause, fault_label
+from capgame.sim.nemesis.kinds import FaultKind, TargetKind
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.sim.workers import LockWorkers
 from capgame.strategies.knob import FailureMode, NodeName
 from capgame.strategies.strategy import NodeStatus, implements

@@ -35,8 +35,8 @@ from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr
 from capgame.levels.level import Level
 from capgame.levels.nights import with_all_causes
-from capgame.moves import Move, MoveKind
-from capgame.moves.plan import TimedMove
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.plan import TimedMove
 from capgame.values.units import WHOLE_PPM, format_clock
 from capgame.views.shift.budget_usage import correctness_label, uptime_label
 from capgame.views.shift.view import MeterLabel

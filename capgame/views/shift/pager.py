@@ -27,8 +27,8 @@ from capgame.i18n import (
     tr_term,
 )
 from capgame.levels.paging import PageCall
-from capgame.nemesis.descriptions import describe_ended_fault, describe_fault, describe_fault_end, fault_label
-from capgame.nemesis.runner import NOBODY, ActiveFault
+from capgame.sim.nemesis.descriptions import describe_ended_fault, describe_fault, describe_fault_end, fault_label
+from capgame.sim.nemesis.runner import NOBODY, ActiveFault
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_clock
 from capgame.views.claims import ErrorReceived, FaultActive, TookOver

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from enum import Enum
 
 from capgame.i18n import join_sentences, tr
-from capgame.moves.attention import Attention
-from capgame.moves.plan import MovePlan
-from capgame.moves.verbs import Move
+from capgame.sim.moves.attention import Attention
+from capgame.sim.moves.plan import MovePlan
+from capgame.sim.moves.verbs import Move
 from capgame.values.units import format_instant
 from capgame.views.forecast.obstacles import PlanObstacle
 

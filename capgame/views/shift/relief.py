@@ -7,7 +7,7 @@ from enum import StrEnum
 from itertools import takewhile
 from typing import NamedTuple
 
-from capgame.history.operation import Operation
+from capgame.checkers.history.operation import Operation
 from capgame.values.sequential import READ_OPERATIONS
 
 MIN_REQUESTS = 2  # failed before, and served since

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice
 
+from capgame.checkers.history.operation import OK
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import OK
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.strategy import Strategy, implements
 from capgame.values.sequential import READ_OPERATIONS, WRITE, State

@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Sequence
 from itertools import takewhile
 
+from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
 from capgame.views.shift.traffic import STALE_KINDS

@@ -7,9 +7,9 @@ from collections.abc import Callable, Sequence
 from capgame.analyses.account.fallbacks import find_fallbacks
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
-from capgame.nemesis.descriptions import fault_tag
-from capgame.nemesis.kinds import FaultStyle
-from capgame.nemesis.runner import ActiveFault
+from capgame.sim.nemesis.descriptions import fault_tag
+from capgame.sim.nemesis.kinds import FaultStyle
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import FaultActive
 from capgame.views.shift.cluster_map import fault_start

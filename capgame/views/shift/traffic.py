@@ -7,11 +7,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import takewhile
 
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.history.operation import Operation
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.scoring.refusals import IN_TIME, ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.i18n import ReasonCode, reason_code
 from capgame.sim.group import SHED_REASON
 from capgame.views.claims import Failure

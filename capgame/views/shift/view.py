@@ -15,9 +15,9 @@ from typing import NamedTuple
 from capgame.checkers.anomaly import Anomaly
 from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves import MoveKind
-from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.nemesis.kinds import FaultStyle
+from capgame.sim.moves import MoveKind
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
+from capgame.sim.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
 from capgame.views.copy_picture import CopyPicture, CustomerView

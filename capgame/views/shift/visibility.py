@@ -25,11 +25,11 @@ from capgame.game.scoring.budgets import Tally
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.game.session import Session
 from capgame.i18n import ReasonCode, as_reason, tr
-from capgame.moves import MoveKind
-from capgame.nemesis.kinds import FaultKind
-from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import CONSOLE_ENDPOINT
 from capgame.sim.monitor import REPORT_TTL_US, PingResult, SiteMonitor, console_monitor
+from capgame.sim.moves import MoveKind
+from capgame.sim.nemesis.kinds import FaultKind
+from capgame.sim.nemesis.runner import ActiveFault
 from capgame.sim.node import Node
 from capgame.strategies.strategy import NodeStatus
 from capgame.views.shift.view import DiskState, FlightView, GroupView, NodeState, NodeView, PagerLine, WorkloadPanel

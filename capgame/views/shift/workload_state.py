@@ -10,11 +10,11 @@ from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
 from capgame.sim.monitor import PingResult
 from capgame.sim.workers import LockWorker
+from capgame.sim.workloads.base import WorkloadVocabulary
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import LockState
 from capgame.values.units import SECOND_US, WHOLE_PPM, format_seconds
 from capgame.views.shift.view import WorkloadPanel, WorkloadRow
-from capgame.workloads.base import WorkloadVocabulary
 
 
 def describe_holdings(service: Service, name: str) -> tuple[str, str]:

@@ -13,19 +13,19 @@ from capgame.analyses.account.harms import is_only_unordered
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import is_disagreement
+from capgame.checkers.history.operation import Operation
 from capgame.game.requests import RequestReport
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import Operation
 from capgame.i18n import capitalize, join_names, level_words, punctuate, region_name, tr, tr_prose, tr_term
 from capgame.levels.inflection import without_determiner
 from capgame.levels.level import Level, WorkloadSpec
+from capgame.sim.workloads import WORKLOADS
+from capgame.sim.workloads.lock import WORK
 from capgame.strategies.mechanisms import OLD_ANSWERS
 from capgame.values import sequential
 from capgame.views.wording.refusals import explain_refusal
 from capgame.views.wording.values import format_value, value_subject
-from capgame.workloads import WORKLOADS
-from capgame.workloads.lock import WORK
 
 STALE_KINDS = (AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION)
 # The kinds whose `incident` tells of a read. That of the others tells of an update.

@@ -14,8 +14,8 @@ from capgame.game.scoring.budgets import ONE, parse_amounts
 from capgame.game.scoring.prices import price_of
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
+from capgame.sim.workloads.base import OUTDATED_READ_KINDS
 from capgame.views.wording.anomalies import anomaly_name
-from capgame.workloads.base import OUTDATED_READ_KINDS
 
 
 def name_unit(usage: CorrectnessUsage) -> str:

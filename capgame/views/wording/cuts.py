@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from capgame.i18n import tr
-from capgame.nemesis.descriptions import fault_labels, list_endpoints
-from capgame.nemesis.faults import Fault
-from capgame.nemesis.partitions.parser import parse_cut
-from capgame.nemesis.partitions.resolution import has_placeholders
-from capgame.nemesis.partitions.shapes import classify_cut
-from capgame.nemesis.partitions.syntax import WILDCARD, SymmetricCut
-from capgame.nemesis.partitions.topology import Topology
+from capgame.sim.nemesis.descriptions import fault_labels, list_endpoints
+from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.partitions.parser import parse_cut
+from capgame.sim.nemesis.partitions.resolution import has_placeholders
+from capgame.sim.nemesis.partitions.shapes import classify_cut
+from capgame.sim.nemesis.partitions.syntax import WILDCARD, SymmetricCut
+from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.views.wording.regions import capitalize_regions
 

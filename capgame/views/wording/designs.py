@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from capgame.game.placement import Design
 from capgame.i18n import join_sentences, region_name, tr
 from capgame.levels.placement import Placement, format_counts, relocated_nodes
-from capgame.moves import Move
+from capgame.sim.moves import Move
 
 
 def design_label(design: Design) -> str:

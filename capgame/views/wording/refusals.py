@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from capgame.checkers.history.operation import FAIL, Operation
 from capgame.game.inspection import ask
 from capgame.game.service import Service
-from capgame.history.operation import FAIL, Operation
 
 
 def explain_refusal(service: Service, op: Operation) -> str:

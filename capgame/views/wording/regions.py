@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Collection
 
+from capgame.checkers.history.operation import Operation
 from capgame.checkers.messages.phrases import session_name
-from capgame.history.operation import Operation
 from capgame.i18n import as_reason, region_name, tr, tr_reason
 
 

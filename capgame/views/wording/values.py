@@ -10,9 +10,9 @@ from collections.abc import Sequence
 
 from capgame.game.service import Service
 from capgame.i18n import join_names, level_words, tr
+from capgame.sim.workloads.cart import CART_ITEMS
 from capgame.values.sequential import POST, SET_ACL, State
 from capgame.values.units import format_clock
-from capgame.workloads.cart import CART_ITEMS
 
 FIRST_PRICE = 100  # the price shown for an unwritten register
 DEFAULT_KEY = "x"  # of the player's requests; customers never use it

@@ -20,11 +20,11 @@ from pathlib import Path
 from socket import socket
 from typing import Any
 
+from capgame.analyses.reruns.jobs import Worker
 from capgame.errors import sanitize
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
-from capgame.reruns.jobs import Worker
 from capgame.runtime.pools.base import Pool, WorkerLost, pack_task, run_packed_task, unpack_result
 from capgame.runtime.user_files import LOADED_FILES, UserFile, match_loaded_files
 from capgame.tui.app.application import CapgameApp

@@ -13,7 +13,7 @@ from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import Any
 
-from capgame.reruns.forking import PLATFORM_CAN_FORK
+from capgame.analyses.reruns.forking import PLATFORM_CAN_FORK
 from capgame.web.server.game_process import GameRequest
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from capgame.records.progress import BestRun, LevelStats, Progress
 from capgame.records.replay_file import ASSISTED_VALUES
 from capgame.records.share_text import format_stars
-from capgame.report.spreadsheet import csv_line
+from capgame.render.report.spreadsheet import csv_line
 from capgame.web.server.access import Player
 from capgame.week import WON_MARK, WeekRecord, load_records
 

@@ -29,18 +29,18 @@ from capgame.levels.discovery import EARLIER_EDITIONS_FOLDER, shipped_folder
 from capgame.levels.disk_cache import write_cached_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
-from capgame.playback.tutorial import recording
 from capgame.runtime import gc as runtime_gc
+from capgame.views.playback.tutorial import recording
 from capgame.web.static.paths import GAME_ROOT, LEVEL_FOLDERS
 
 OUTPUT_FOLDER = Path("/out")
 # Modules and packages that the site never uses.
 EXCLUDED_MODULES = (
-    "capgame.__main__", "capgame.cli", "capgame.maelstrom", "capgame.pytest_plugin",
-    "capgame.sim.live", "capgame.soak", "capgame.tui.app.launch", "capgame.tui.editor",
+    "capgame.__main__", "capgame.cli", "capgame.tools", "capgame.pytest_plugin",
+    "capgame.sim.live", "capgame.tui.app.launch", "capgame.tui.editor",
     "capgame.tui.engine.trio_guest", "capgame.tui.viewers.history_screen",
     "capgame.tui.viewers.recorded", "capgame.web.server", "capgame.tui.compat.socket_driver",
-    "capgame.api", "capgame.real", "capgame.tui.real", "pygments.lexers",
+    "capgame.api", "capgame.game.real", "capgame.tui.real", "pygments.lexers",
 )  # fmt: skip
 # Modules that import these cannot be in the image, and go into the `rest` archive.
 LEVEL_PARSER_MODULES = ("pydantic", "pydantic_core")

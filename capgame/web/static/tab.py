@@ -20,9 +20,9 @@ from capgame.levels.discovery import LEVEL_SUFFIX
 from capgame.levels.loader import load_bytes
 from capgame.playground.archive import describe_contents, export_archive, import_archive, import_level
 from capgame.records.progress import Progress
+from capgame.records.submissions.extraction import find_recordings
 from capgame.runtime import files
 from capgame.runtime.pools.base import run_packed_task
-from capgame.submissions.extraction import find_recordings
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.compat.page_driver import PageTerminal
 from capgame.tui.messages import CodePasted, FollowLink, OpenEditor, SaveImported

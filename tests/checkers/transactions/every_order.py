@@ -3,7 +3,7 @@
 A transaction with an unknown outcome may or may not have happened, and its reads are unknown.
 """
 
-from capgame.history.operation import Completion
+from capgame.checkers.history.operation import Completion
 
 READS = ("r", ":r")
 

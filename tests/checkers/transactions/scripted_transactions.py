@@ -3,8 +3,8 @@
 `wx1` writes 1 and `rx` reads nil. The prefix `!` means failed, `?` an unknown outcome, and `3:` that process 3 ran it.
 """
 
-from capgame.history.operation import TXN, Completion, EdnLiteral, Operation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.operation import TXN, Completion, EdnLiteral, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 
 NAMES = {"a": EdnLiteral(":append"), "r": EdnLiteral(":r"), "w": EdnLiteral(":w")}
 ENDS = {"!": Completion.FAIL, "?": Completion.INFO}

@@ -3,8 +3,8 @@
 import io
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.read import read_history
 from capgame.checkers.models import MODELS
-from capgame.history.read import read_history
 from capgame.i18n import tr
 
 STALE = """\

@@ -4,9 +4,9 @@ import random
 from itertools import product
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import TXN, Operation
 from capgame.checkers.transactions.cycles import find_cycles
 from capgame.checkers.transactions.graph import EDGE_STRIDE, RW, WR, WW, DependencyGraph, strong_components
-from capgame.history.operation import TXN, Operation
 
 TOGETHER = [Operation(number + 1, number, "", TXN, "", (), 0, number) for number in range(6)]
 

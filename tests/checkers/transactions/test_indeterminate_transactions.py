@@ -1,9 +1,9 @@
 """Indeterminate transactions can cause anomalies if others read their writes."""
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.history.operation import TXN, Completion, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 from capgame.checkers.models import MODELS
-from capgame.history.operation import TXN, Completion, Operation
-from capgame.history.recorded import RecordedHistory
 
 
 def test_two_indeterminate_transactions_can_form_a_write_cycle():

@@ -5,10 +5,10 @@ import random
 
 import pytest
 
+from capgame.checkers.history.edn import to_edn
+from capgame.checkers.history.operation import Completion
+from capgame.checkers.history.read import read_history
 from capgame.errors import BadInput
-from capgame.history.edn import to_edn
-from capgame.history.operation import Completion
-from capgame.history.read import read_history
 from tests.checkers.transactions.toy_store import LEVELS, run
 from tests.support.sampling import seeds
 

@@ -5,8 +5,8 @@ Lists are appended to and registers are overwritten, always with unique values. 
 
 import random
 
-from capgame.history.operation import TXN, Completion, EdnLiteral, Operation
-from capgame.history.recorded import RecordedHistory
+from capgame.checkers.history.operation import TXN, Completion, EdnLiteral, Operation
+from capgame.checkers.history.recorded import RecordedHistory
 
 LEVELS = ("strict-serializable", "serializable", "snapshot-isolation", "read-committed", "read-uncommitted")
 READ, APPEND, WRITE = (EdnLiteral(f":{name}") for name in ("r", "append", "w"))

@@ -12,11 +12,11 @@ from typing import NamedTuple
 from capgame.game.holdings import KeyCopies
 from capgame.game.service import Service
 from capgame.i18n import tr
+from capgame.sim.workloads.copies.reader import PictureKind
 from capgame.views.copy_picture import REMOVAL_SIGN, CopyPicture, Count, Mark, Part, Scale
 from capgame.views.shift.copies.counts import count_parts, format_amount, make_count
 from capgame.views.shift.copies.sight import GRACE_US, Sight, Standing, UpdatesByStanding
 from capgame.views.wording.values import describe_total, item_names
-from capgame.workloads.copies.reader import PictureKind
 
 NAMED_ITEMS = 80  # of each part; more than the largest chip has room for
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from capgame.i18n import tr
+from capgame.sim.workloads.copies.reader import PictureKind
 from capgame.views.copy_picture import CopyPicture, Mark, Part
 from capgame.views.shift.copies.amounts import amount_pictures
 from capgame.views.shift.copies.counts import count_parts
@@ -14,7 +15,6 @@ from capgame.views.shift.copies.sight import Sight
 from capgame.views.shift.copies.stale_reads import replicas_with_allowed_stale_reads
 from capgame.views.shift.view import NodeView
 from capgame.views.wording.values import format_value
-from capgame.workloads.copies.reader import PictureKind
 
 MAX_KEY_CELLS = 200  # of more keys, only those that were written are drawn
 NORMAL_LAG_ENTRIES = 5  # this many may simply be in flight

@@ -23,7 +23,7 @@ from capgame.game.recovery import can_replay
 from capgame.game.replica_reports import ReplicaProbe, may_hold_more
 from capgame.game.session import Session
 from capgame.levels.level import has_traffic
-from capgame.moves.attention import UNLIMITED_ATTENTION
+from capgame.sim.moves.attention import UNLIMITED_ATTENTION
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.view import NodeView

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.history.operation import OK, Operation
+from capgame.checkers.history.operation import OK, Operation
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.copies.sight import Sight, Standing

@@ -1,0 +1,228 @@
+"""Derive lint trials from a level: variations of its reference play, and simple scripts that should not win.
+
+The reference is the play named `reference`, the author's proof that the level can be won.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice
+
+from capgame.analyses.reruns.trials import make_trial, trial_of_play
+from capgame.analyses.space import useful_first_moves
+from capgame.errors import BadInput
+from capgame.game.headless import RunChoices
+from capgame.levels.forecast import forecast_at, is_foretold
+from capgame.levels.layouts import night_before_placement
+from capgame.levels.level import Level
+from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, resolve_play, seeds_with_cause
+from capgame.levels.paging import console_opens_at, fault_page_time, page_times
+from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.levels.sections.plays import Play
+from capgame.sim.moves import Move, MoveKind
+from capgame.sim.moves.parser import parse_timed_move
+from capgame.values.page_instants import resolve_page_instant
+from capgame.values.seed import canonical_seed
+from capgame.values.units import SECOND_US, format_duration
+
+PLAN_LESSON = ("plan",)
+
+REACTION_TIME_US = 8 * SECOND_US  # the time that a person needs to read a page, decide and type
+PLANNING_SLACK_US = 3 * SECOND_US
+OTHER_NIGHTS = 10
+
+
+def reference_play(level: Level) -> Play | None:
+    """Return the play named `reference`, or None."""
+    return next((play for play in level.plays if play.name == REFERENCE_PLAY), None)
+
+
+def timed_moves(level: Level, play: Play) -> list[tuple[int, Move]]:
+    """Return a play's moves with their times in microseconds, in time order."""
+    moves = [parse_timed_move(text) for text in trial_of_play(level, play).moves]
+    return [(move.at or 0, move) for move in moves]
+
+
+def latest_page_time(level: Level, at: int, seed: str = "") -> int | None:
+    """Return the time of the night's last page at or before `at`, or None."""
+    return max((page_time for page_time in page_times(draw_night(level, seed)) if page_time <= at), default=None)
+
+
+def is_forewarned(level: Level, at: int, seed: str = "") -> bool:
+    """Return whether the forecast at this time has a fault or a crowd that a move could answer."""
+    forecast = forecast_at(night_before_placement(level, seed), at)
+    return bool(forecast.faults or forecast.crowds)
+
+
+def precedes_surprise(level: Level, at: int, seed: str = "") -> bool:
+    """Return whether an unannounced fault comes next, sooner than any announced fault or change of a crowd."""
+    night = night_before_placement(level, seed)
+    forecast = forecast_at(night, at)
+    expected = [fault.begins.low for fault in forecast.faults]
+    expected += [step.begins for steps in forecast.crowds.values() for step in steps if step.begins > at]
+    hidden = (fault for fault in night.faults if not any(announced.may_be(fault) for announced in forecast.faults))
+    return any(at <= fault.at < min(expected, default=night.duration_us) for fault in hidden)
+
+
+def _can_be_planned(night: Level, page: int, move: Move) -> bool:
+    """Return whether the move's page brought no news, or the move meets the start or end of a foretold fault."""
+    if not night.forecast:
+        return False
+    foretold = [fault for fault in night.faults if is_foretold(night, fault, min(page, fault.at) - 1)]
+    surprises = (fault for fault in night.faults if fault not in foretold)
+    if not any(page - REACTION_TIME_US <= fault.at <= page or fault_page_time(fault) == page for fault in surprises):
+        return True
+    times = (at for fault in foretold for at in (fault.at, fault.at + (fault.for_us or 0)))
+    return any(abs((move.at or 0) + move.row.takes_us - at) <= PLANNING_SLACK_US for at in times)
+
+
+def delayed_moves(level: Level, play: Play, *, plans_ahead: bool = False) -> list[Move]:
+    """Delay each page's moves together, so that the first comes at least `REACTION_TIME_US` after the page.
+
+    Moves before the first page keep their times. A recovery that the delay would push past the end of the shift keeps
+    its time too, and so does an undo: they respond to the heal, which comes no later for a slow player. With
+    `plans_ahead`, so do the moves that answer the forecast.
+    """
+    delays: dict[int | None, int] = {None: 0}
+    moved: list[Move] = []
+    for at, move in timed_moves(level, play):
+        page = latest_page_time(level, at, play.seed)
+        if page is not None and plans_ahead and _can_be_planned(night_before_placement(level, play.seed), page, move):
+            page = None
+        if page is not None:
+            delays.setdefault(page, max(0, page + REACTION_TIME_US - at))
+        follows_heal = (move.row.recovers or move.row.undoes) and bool(moved) and (moved[-1].at or 0) <= at
+        is_too_late = at + delays[page] + move.row.takes_us >= level.duration_us
+        moved.append(replace(move, at=at if follows_heal and is_too_late else at + delays[page]))
+    return sorted(moved, key=lambda move: move.at or 0)
+
+
+def delayed_trial(level: Level, play: Play, *, plans_ahead: bool = False) -> RunChoices:
+    """Return the play as a slow player would play it."""
+    return replace(
+        trial_of_play(level, play),
+        moves=tuple(move.line for move in delayed_moves(level, play, plans_ahead=plans_ahead)),
+    )
+
+
+def other_night_trials(level: Level, play: Play) -> list[RunChoices]:
+    """Return the play on `OTHER_NIGHTS` other seeds, which are the same on every call."""
+    taken = {canonical_seed(level.seed), canonical_seed(play.seed or level.seed)}
+    names = (name for name in _seeds_cycling_causes(level) if name not in taken)
+    return [trial_of_play(level, resolve_play(level, play, seed)) for seed in islice(names, OTHER_NIGHTS)]
+
+
+def _seeds_cycling_causes(level: Level) -> Iterable[str]:
+    """Return seeds that cycle through the causes. The first cause comes last, since the level's own seed has it."""
+    if not level.causes:
+        return NIGHT_SEEDS
+    seeds_per_cause = [seeds_with_cause(level, cause.name) for cause in (*level.causes[1:], level.causes[0])]
+    return (seed for seeds in zip(*seeds_per_cause, strict=False) for seed in seeds)
+
+
+def play_per_cause(level: Level, play: Play) -> dict[str, Play]:
+    """Return the play on one night for each cause, including its own. Without causes, the only key is ""."""
+    if not level.causes:
+        return {"": play}
+    own_cause = cause_for_seed(level, play.seed).name
+    seeds = {cause.name: next(seeds_with_cause(level, cause.name)) for cause in level.causes if cause.name != own_cause}
+    return {own_cause: play, **{name: resolve_play(level, play, seed) for name, seed in seeds.items()}}
+
+
+def fixed_timing_trials(level: Level, play: Play) -> list[RunChoices]:
+    """Return the play on other nights, but with the exact moves and times of its own night."""
+    moves = trial_of_play(level, play).moves
+    return [replace(trial, moves=moves) for trial in other_night_trials(level, play)]
+
+
+def cause_blind_trials(level: Level, play: Play) -> dict[str, list[RunChoices]]:
+    """Return trials of a player who reads the pages but never diagnoses the cause.
+
+    Each cause's name maps to the moves for that cause, tried under every cause. The key "" has all causes' moves
+    combined.
+    """
+    plays = play_per_cause(level, play)
+    scripts = {name: variant.moves for name, variant in plays.items()}
+    scripts[""] = tuple(dict.fromkeys(move for moves in scripts.values() for move in moves))
+    trials = {}
+    for name, moves in scripts.items():
+        plan = plays.get(name, play)
+        blind = (replace(variant, strategy=plan.strategy, knobs=plan.knobs) for variant in plays.values())
+        trials[name] = [_trial_with_playable_moves(level, variant, moves) for variant in blind]
+    return trials
+
+
+def _trial_with_playable_moves(level: Level, play: Play, moves: Sequence[str]) -> RunChoices:
+    """Return the play with these moves, except those whose page does not ring or that fall after the shift."""
+    pages = page_times(draw_night(level, play.seed))
+    playable = []
+    for text in moves:
+        with suppress(BadInput):
+            move = parse_timed_move(resolve_page_instant(text, pages))
+            if (move.at or 0) < level.duration_us:
+                playable.append(text)
+    return trial_of_play(level, replace(play, moves=tuple(playable)))
+
+
+def trial_without_lesson(level: Level, play: Play) -> RunChoices:
+    """Return the play without the verbs, or the plan, that `lesson.without` names."""
+    trial = trial_of_play(level, play)
+    if level.lesson.without == PLAN_LESSON:
+        return replace(trial, knobs=())
+    kept = tuple(text for text in trial.moves if parse_timed_move(text).verb not in level.lesson.without)
+    return replace(trial, moves=kept)
+
+
+def idle_trials(level: Level) -> list[RunChoices]:
+    """Return one trial without moves for each offer."""
+    return [make_trial(level, offer=offer.name) for offer in level.offers]
+
+
+def route_all_to_one_node_trials(level: Level) -> Iterator[RunChoices]:
+    """Yield, for each offer and node, a trial that routes all clients to that node as soon as the console opens."""
+    if MoveKind.ROUTE not in level.moves.allow:
+        return
+    groups = [region.name for region in level.cluster.regions if region.clients]
+    at = format_duration(console_opens_at(level))
+    for idle in idle_trials(level):
+        for node in level.cluster.nodes:
+            yield replace(idle, moves=tuple(f"{at} route {group} {node}" for group in groups))
+
+
+def single_move_trials(level: Level) -> Iterator[RunChoices]:
+    """Yield each single move at each page, for every offer, except the moves of the lesson.
+
+    With several products only the reference's offer is tried, because the offers are all combinations.
+    """
+    play = reference_play(level)
+    bases = (
+        idle_trials(level) if not level.products or play is None else [replace(trial_of_play(level, play), moves=())]
+    )
+    for idle in bases:
+        moves = [move for move in useful_first_moves(level, idle.offer) if move.verb not in level.lesson.without]
+        for page_time in page_times(level):
+            for move in moves:
+                yield replace(idle, moves=(replace(move, at=page_time).line,))
+
+
+def opening_move_trials(level: Level) -> Iterator[RunChoices]:
+    """Yield trials that act at time 0, before any page: each single move, and all of the reference's moves.
+
+    Yields nothing if the console opens only at the first page.
+    """
+    if console_opens_at(level):
+        return
+    yield from route_all_to_one_node_trials(level)
+    for offer in level.offers:
+        for move in useful_first_moves(level, offer.name):
+            yield replace(make_trial(level, offer=offer.name), moves=(replace(move, at=0).line,))
+    play = reference_play(level)
+    if play is not None and play.moves:
+        trial = trial_of_play(level, play)
+        yield replace(trial, moves=tuple(replace(parse_timed_move(text), at=0).line for text in trial.moves))
+
+
+def uses_lesson(level: Level, trial: RunChoices) -> bool:
+    return any(parse_timed_move(text).verb in level.lesson.without for text in trial.moves)

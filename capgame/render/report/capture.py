@@ -1,0 +1,148 @@
+"""Recording of a run's frames, from which the reports are made."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from capgame.analyses.comparison import compare_run
+from capgame.analyses.measuring import PlayTable
+from capgame.analyses.plays import play_point
+from capgame.analyses.reruns.inline import run_inline
+from capgame.analyses.reruns.jobs import JobRunner
+from capgame.errors import sanitize
+from capgame.game.headless import HeadlessRun
+from capgame.game.rerun import command_for_recipient, rerun_command_for_run
+from capgame.game.results.schema import RunResult
+from capgame.game.script import SessionHook
+from capgame.game.session import Session
+from capgame.i18n import LevelWords, in_level_words, tr
+from capgame.levels.catalogue import pinned_name
+from capgame.levels.level import Level
+from capgame.records.share_code import encode_run_if_it_fits
+from capgame.render.report.summary import DebriefSummary, summarize_run
+from capgame.render.report.text import report_without_command, text_report
+from capgame.runtime import shell
+from capgame.views.account.items import ItemView
+from capgame.views.debrief.notes import result_items
+from capgame.views.debrief.trade_off import TradeOffView
+from capgame.views.debrief.view import offer_views
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.view import ShiftView
+
+FRAME_INTERVAL_US = 250_000  # widened if there would be more than MAX_FRAMES
+MAX_FRAMES = 1_200
+
+
+@dataclass(frozen=True)
+class CapturedRun:
+    """A finished run together with its recorded frames."""
+
+    run: HeadlessRun
+    views: tuple[tuple[ShiftView, ...], ...]  # frames per product
+    went_back: bool | None = None  # as in `Replay`
+
+    @property
+    def result(self) -> RunResult:
+        return self.run.result
+
+    @property
+    def level(self) -> Level:
+        return self.run.config.level
+
+    @property
+    def words(self) -> LevelWords:
+        return self.level.words
+
+    @cached_property
+    def summary(self) -> DebriefSummary:
+        """The debrief summary. Computing it takes additional runs."""
+        return summarize_run(self.level, self.run, self.trade_off.advice)
+
+    @property
+    def items(self) -> tuple[ItemView, ...]:
+        """The run's account in words."""
+        return result_items(self.level, self.result, self.summary.account)
+
+    @cached_property
+    @in_level_words
+    def trade_off(self) -> TradeOffView:
+        """The plays that the game's result compares the run with. Computing it takes a run for each."""
+        return run_inline(self._compare)
+
+    async def _compare(self, runner: JobRunner) -> TradeOffView:
+        config = self.run.service.config
+        yours = play_point(self.level, self.result, config.product)
+        table = PlayTable(runner, self.level, config.product)
+        comparison = await compare_run(table, yours, [offer.offer for offer in offer_views(self.level, self.result)])
+        points = (table.points[choices] for choices in comparison.known)
+        others = tuple(point for point in points if point and point is not yours)
+        return TradeOffView(self.level, config, yours, others, without_moves=comparison.without_moves)
+
+    @property
+    @in_level_words
+    def text(self) -> str:
+        """The report that `capgame run` prints, with any help marked, and without the better play that it may name.
+
+        Its command would need a custom level's file.
+        """
+        report = text_report if self.level.shipped else report_without_command
+        text = report(self.run, replace(self.summary, advice=""))
+        return f"{text.replace('★', '✧')}\n\n{tr('overview.assisted')}" if self.went_back else text
+
+    @cached_property
+    def code(self) -> str:
+        """The share code, or "" if the level is too large to encode."""
+        return encode_run_if_it_fits(self.result, self.level, self.went_back)
+
+    @property
+    def play_arguments(self) -> str:
+        """What follows `capgame` to play the same night, or "" if the reader doesn't have the level."""
+        if not self.level.shipped:
+            return ""
+        return shell.join(["play", pinned_name(self.level), "--seed", self.result.seed.strip()])
+
+    @property
+    def commands(self) -> list[str]:
+        """Shell commands that reproduce the run.
+
+        A level that is not shipped is reproduced from the share code alone, since it may not exist as a file.
+        """
+        run = [sanitize(rerun_command_for_run(self.run))] if self.level.shipped else []
+        return [*run, *([command_for_recipient("try", self.code, self.level)] if self.code else [])]
+
+
+class FrameRecorder:
+    """Records frames during a run. Pass `hooks` and `on_session_start` to `run_level`."""
+
+    def __init__(self, level: Level) -> None:
+        self.words = level.words
+        self._sessions: list[Session] = []
+        self._views: dict[int, list[ShiftView]] = {}  # by product
+        interval_us = max(FRAME_INTERVAL_US, -(-level.duration_us // MAX_FRAMES))
+        self.hooks: list[tuple[int, SessionHook]] = [
+            (at, self._capture_frame) for at in range(0, level.duration_us, interval_us)
+        ]
+
+    def on_session_start(self, session: Session) -> None:
+        """Register a session. A run that was stopped early has two; the second is settled and judged."""
+        if not self._sessions:
+            for service in session.services:
+                service.watch()
+        self._sessions.append(session)
+
+    @in_level_words
+    def _capture_frame(self, session: Session) -> None:
+        for index in range(len(session.services)):
+            session.shown = index
+            self._views.setdefault(index, []).append(build_shift_view(session))
+        session.shown = 0
+
+    def finish(self, result: RunResult, went_back: bool | None = None) -> CapturedRun:
+        """Return the recorded run with its `result`."""
+        first = self._sessions[0]
+        judged = self._sessions[-1]
+        moves = tuple(record.move for record in first.operator.records)
+        return CapturedRun(
+            HeadlessRun(first.config, moves, first, result, judged), tuple(map(tuple, self._views.values())), went_back
+        )

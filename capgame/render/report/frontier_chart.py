@@ -1,0 +1,79 @@
+"""A level's frontier as SVG or text: uptime against correctness for each run, on one seed."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from capgame.authoring.search.frontier import SearchResult
+from capgame.game.frontier import Frontier
+from capgame.i18n import in_level_words, tr, tr_prose
+from capgame.levels.level import Level
+from capgame.levels.nights import draw_night
+from capgame.render.canvas import Canvas, Rect
+from capgame.render.charts.promise_chart import NUMBERS, ChartPoint, draw_promise_chart
+from capgame.render.glyphs import RenderMode
+from capgame.render.palette import DARK_PALETTE, DARK_THEME
+from capgame.render.report.svg import canvas_to_svg
+from capgame.render.text import wrap
+from capgame.values.units import WHOLE_PPM
+from capgame.views.debrief.trade_off import ChartAxes
+
+CHART_WIDTH = 72
+SVG_CHART_HEIGHT = 24
+TEXT_CHART_HEIGHT = 18  # rows; leaves space for a table above
+
+
+@in_level_words
+def frontier_svg(level: Level, frontier: Frontier) -> str:
+    return _to_svg(_draw_unattended(level, frontier, SVG_CHART_HEIGHT, RenderMode.FULL))
+
+
+@in_level_words
+def frontier_text(level: Level, frontier: Frontier, *, ascii_only: bool = False) -> str:
+    mode = RenderMode.ASCII if ascii_only else RenderMode.LINE
+    return _draw_unattended(level, frontier, TEXT_CHART_HEIGHT, mode).text()
+
+
+@in_level_words
+def searched_frontier_svg(level: Level, result: SearchResult) -> str:
+    """Draw the reported plays by name, and the frontier as a line."""
+    named = [(play.name, play.nights[0].uptime, play.nights[0].correctness) for play in result.plays]
+    line = [_to_ppm(play.result.uptime, play.result.correctness) for play in result.frontier]
+    canvas = Canvas(CHART_WIDTH, SVG_CHART_HEIGHT, DARK_PALETTE, RenderMode.FULL)
+    seed = result.seeds[0]
+    _draw_chart(canvas, draw_night(level, seed), tr("search.chart-subtitle", seed=seed), named, line)
+    return _to_svg(canvas)
+
+
+def _to_ppm(uptime: float, correctness: float) -> tuple[int, int]:
+    return round(uptime * WHOLE_PPM), round(correctness * WHOLE_PPM)
+
+
+def _to_svg(canvas: Canvas) -> str:
+    return canvas_to_svg(canvas, DARK_THEME["foreground"], DARK_THEME["background"])
+
+
+def _draw_unattended(level: Level, frontier: Frontier, height: int, mode: RenderMode) -> Canvas:
+    canvas = Canvas(CHART_WIDTH, height, DARK_PALETTE, mode)
+    points = [(offer.offer, offer.uptime.value, offer.truth.value) for offer in frontier.offers]
+    _draw_chart(canvas, draw_night(level, frontier.seed), tr("pages.left-alone", seed=frontier.seed), points)
+    return canvas
+
+
+def _draw_chart(
+    canvas: Canvas,
+    night: Level,
+    note: str,
+    runs: Sequence[tuple[str, float, float]],
+    line: Sequence[tuple[int, int]] | None = None,
+) -> None:
+    """Draw runs, given as (name, uptime, correctness), and below them a key to their numbers."""
+    canvas.heading(1, 0, CHART_WIDTH - 2, tr_prose(night.title).upper(), note)
+    points = [
+        ChartPoint(marker, name, *_to_ppm(*shares)) for marker, (name, *shares) in zip(NUMBERS, runs, strict=False)
+    ]
+    key = wrap(" · ".join(f"{point.marker} {point.label}" for point in points), CHART_WIDTH - 2, canvas.height // 3)
+    chart = Rect(1, 2, CHART_WIDTH - 2, canvas.height - 2 - len(key))
+    draw_promise_chart(canvas, chart, points, ChartAxes(night.score.uptime_ppm, night.score.truth_ppm), line)
+    for y, text in enumerate(key, chart.bottom):
+        canvas.put(1, y, text, canvas.palette.muted)

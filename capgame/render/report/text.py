@@ -1,0 +1,134 @@
+"""What `capgame run` prints: the result, a few notes, the digest and the command that repeats the run."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from capgame.checkers.budget import CheckBudget
+from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.checkers.history.recorded import RecordedHistory
+from capgame.errors import sanitize
+from capgame.game.headless import HeadlessRun
+from capgame.game.rerun import rerun_command_for_run
+from capgame.game.results.schema import RunResult
+from capgame.game.scoring.judge import LASTING_KINDS, Judge
+from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
+from capgame.levels.level import Level
+from capgame.render.report.result_text import (
+    MAX_ITEMS,
+    PAGE_WIDTH,
+    join_paragraphs,
+    result_lines,
+    title_lines,
+    wrap_text,
+)
+from capgame.render.report.summary import DebriefSummary, summarize_run
+from capgame.render.text import text_width
+from capgame.sim.moves.parser import MOVE_SEPARATOR
+from capgame.views.debrief.lesson import find_ending
+from capgame.views.debrief.notes import describe_hidden_costs
+from capgame.views.playback.weaker_model import describe_weaker_model
+
+
+def text_report(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False) -> str:
+    """Return the full report. The `summary` is computed if not given."""
+    return f"{report_without_command(run, summary, all_items=all_items)}\n{sanitize(rerun_command_for_run(run))}"
+
+
+def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False) -> str:
+    judge = run.service.judge
+    level = run.config.level
+    fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
+    if summary is None:
+        summary = summarize_run(level, run)
+        # This is for the author who ran the level, and so is not in the reports that players share.
+        summary = replace(summary, advice=summary.advice or describe_weaker_model(run, summary.account))
+    return debrief_text(run.result, level, summary, fewest, all_items=all_items)
+
+
+def debrief_text(
+    result: RunResult, level: Level, summary: DebriefSummary, fewest: str = "", *, all_items: bool = False
+) -> str:
+    """Return the report without the rerun command. `fewest` is the line on the minimum number of wrong answers."""
+    max_items = len(summary.account.items) if all_items else MAX_ITEMS
+    return join_paragraphs(
+        [*title_lines(level, result), *result_lines(level, result, summary.account, max_items)],
+        [*_move_lines(result), *_note_lines(level, result, summary, fewest)],
+        [tr("cli.digest", digest=result.digest)] if result.digest else [],  # a run on real servers has none
+    )
+
+
+@in_level_words
+def _note_lines(level: Level, result: RunResult, summary: DebriefSummary, fewest: str) -> list[str]:
+    """Return the notes on this run's stale reads, hidden costs, luck and ending, and any advice, but no lesson."""
+    ending = find_ending(level, result)
+    stale_reads = summary.allowed_stale_reads
+    notes = (
+        tr("account.stale-allowed", count=stale_reads) if stale_reads else "",
+        join_sentences(describe_hidden_costs(level, result), fewest),
+        join_sentences(summary.luck, tr_prose(ending.say).strip() if ending else ""),
+        summary.advice,
+    )
+    return [line for note in notes for line in wrap_text(note)]
+
+
+def _move_lines(result: RunResult) -> list[str]:
+    """List the moves. Those that were refused come with their reasons, and are never cut off."""
+    lines = _wrap_moves([move.line for move in result.moves if not move.refused])
+    refused = [tr("pages.move-refused", text=move.display_text, why=move.why) for move in result.moves if move.refused]
+    for text in dict.fromkeys(refused):
+        lines += wrap_text(text)
+    return lines
+
+
+def _wrap_moves(moves: Sequence[str]) -> list[str]:
+    """Return lines of whole moves with their exact times, so that `--moves` repeats the run from them."""
+    if not moves:
+        return []
+    lines = [tr("pages.moves", done=moves[0])]
+    for move in moves[1:]:
+        longer = lines[-1] + MOVE_SEPARATOR + move
+        if text_width(longer) <= PAGE_WIDTH:
+            lines[-1] = longer
+        else:
+            lines.append(f"  {move}")
+    return [sanitize(line) for line in lines]
+
+
+_REGISTER_CHECKERS = {"linearizable": "cas-register", "causal": "causal", "sessions": "sessions"}
+_WORKLOAD_CHECKERS = {"counter": "counter", "cart": "set"}
+_INITIAL_VALUES = {"cart": ()}
+
+
+def min_wrong_answers(judge: Judge) -> int | None:
+    """Return the fewest answers that must be wrong to explain the history, or None if that cannot be computed.
+
+    A run is charged greedily as it happens, so it may be charged for more. The minimum is available for registers,
+    counters and carts. It says nothing of use if the protocol's order has shown which reads were the wrong ones.
+    """
+    order = judge.workload.write_order
+    if judge.model == "linearizable" and order is not None and not order.is_empty:
+        return None
+    workload = judge.workload.id
+    checker = (
+        _REGISTER_CHECKERS.get(judge.model) if workload in ("register", "config") else _WORKLOAD_CHECKERS.get(workload)
+    )
+    weaker = workload in _WORKLOAD_CHECKERS and judge.model in ("sessions", "eventual")  # than `checker`
+    # The minimum counts responses, refunded or not, so it cannot be compared with a count that includes lost data.
+    only_responses = not any(charge.anomaly.kind in (*LASTING_KINDS, *DATA_LOSS_KINDS) for charge in judge.charges)
+    if checker is None or weaker or not judge.charges or not only_responses:
+        return None
+    from capgame.checkers.explanation.minimum_anomalies import minimum_anomaly_count
+    from capgame.checkers.models import MODELS  # deferred: this imports every checker
+
+    recorded = RecordedHistory(judge.history.operations, initial=_INITIAL_VALUES.get(workload, 0))
+    model = MODELS[checker]
+    return minimum_anomaly_count(recorded, model.judge, model.judge(recorded, CheckBudget()))
+
+
+def min_wrong_answers_line(charged: int, fewest: int | None) -> str:
+    """Return the line that states the minimum, or "" unless it is lower than the number charged."""
+    if not fewest or fewest >= charged:  # 0: all were found in the final state, which this count does not cover
+        return ""
+    return tr("pages.fewest", count=fewest)

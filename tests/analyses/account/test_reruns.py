@@ -1,0 +1,165 @@
+"""Reruns give the same account with and without snapshots, and in turns."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from dataclasses import replace
+
+import pytest
+
+from capgame.analyses.account.investigation import account_of
+from capgame.analyses.account.items import Basis
+from capgame.analyses.reruns import checkpoints
+from capgame.analyses.reruns.forking import PLATFORM_CAN_FORK
+from capgame.analyses.reruns.steps import finish
+from capgame.game.headless import RunChoices, run_level
+from capgame.game.session import Session
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.sim.stepped import run_stepped
+from capgame.views.playback.result import account_for_result
+from tests.analyses.account.reading import items_of
+
+TEXT = """
+capgame: 1
+id: three-sites
+cluster:
+  regions:
+    a: {nodes: [n1, n2], clients: 6/s}
+    b: {nodes: [n3, n4], clients: 3/s}
+    c: {nodes: n5, clients: 9/s}
+strategies: {raft: {leader: n1}}
+workload: {kind: register, keys: 4, reads: 50%}
+duration: 16s
+moves: {budget: 2, allow: [shed, fence]}
+score: {uptime: 80%}
+faults:
+"""
+LEVEL = load_text(TEXT + "  - {at: 3s, cut: c | *, for: 3s}\n  - {at: 9s, cut: halves, for: 4s}")
+# There is no attention left for the fence, unless the shedding is left out.
+CHOICES = RunChoices("raft", "KIWI", moves=("7s shed a 50", "7.1s fence n1"))
+
+
+@pytest.fixture(scope="module")
+def run():
+    return CHOICES.run(LEVEL)
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
+@pytest.mark.parametrize("events", [20_000, 250_000])
+def test_snapshots_change_no_account_and_leave_no_process(run, monkeypatch, events):
+    monkeypatch.setattr(checkpoints, "can_fork", lambda: False)
+    from_the_start = account_of(run, events)
+    snapshots = []
+    fork_snapshot = checkpoints.fork_first_snapshot
+    monkeypatch.setattr(checkpoints, "can_fork", lambda: True)
+    monkeypatch.setattr(
+        checkpoints, "fork_first_snapshot", lambda at: snapshots.append(fork_snapshot(at)) or snapshots[-1]
+    )
+    assert account_of(run, events) == from_the_start
+    assert snapshots
+    for snapshot in snapshots:
+        with pytest.raises(ProcessLookupError):
+            os.kill(snapshot.pid, 0)
+
+
+@pytest.mark.slow
+def test_a_refused_move_stays_out_of_the_reruns(run):
+    assert [move.done for move in run.result.moves] == [True, False]
+    assert account_of(run) == account_of(replace(CHOICES, moves=CHOICES.moves[:1]).run(LEVEL))
+
+
+@pytest.mark.slow
+def test_steps_give_the_same_account_even_between_those_of_another_run(run):
+    steps = account_for_result(LEVEL, CHOICES, None)
+    other = account_for_result(LEVEL, RunChoices("raft", "FIG"), None)
+    while (preliminary := next(steps)) is None:
+        next(other, None)
+    assert not any(item.causes for item in preliminary.account.items)
+    next(steps)
+    finish(other)
+    final = finish(steps)
+    assert final.account == account_of(run)
+    assert final.history_digest == run.result.history_digest
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", ["KIWI", "FIG", "PEAR"])
+def test_leaving_a_fault_out_does_not_redraw_the_sides_of_a_later_one(seed):
+    run = run_level(LEVEL, seed=seed)
+    session = Session(run.config)
+    session.nemesis.left_out = run.config.level.faults[:1]
+    run_stepped(session.advance(session.duration))
+    assert [active.target for active in session.nemesis.begun] == [run.session.nemesis.begun[1].target]
+
+
+@pytest.mark.slow
+def test_a_stopped_run_is_accounted_for_as_far_as_it_went():
+    run = CHOICES.run(LEVEL, until_us=5_000_000)
+    [item] = account_of(run).items
+    assert item.cost == run.result.uptime.spent
+    assert [cause.at_us for cause in item.causes] == [3_000_000]
+
+
+@pytest.mark.slow
+def test_causes_are_found_although_a_hook_of_the_strategy_raises(run, monkeypatch, capsys):
+    expected = [item.causes for item in account_of(run).items]
+    monkeypatch.setattr(run.config.strategy, "leader_word", lambda: 1 / 0)
+    monkeypatch.setattr(run.config.strategy, "asked", lambda *_: 1 / 0)
+    assert [item.causes for item in account_of(run).items] == expected
+    assert "ZeroDivisionError" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not PLATFORM_CAN_FORK, reason="needs fork")
+def test_strategy_that_writes_to_an_open_file_gets_the_same_account(run, monkeypatch, tmp_path):
+    expected = account_of(run)
+    send = run.config.strategy.send
+    with (tmp_path / "log").open("wb", buffering=0) as log:
+
+        def log_and_send(*args, **named):
+            log.write(b".")
+            return send(*args, **named)
+
+        monkeypatch.setattr(checkpoints, "can_fork", lambda: True)
+        monkeypatch.setattr(run.config.strategy, "send", log_and_send)
+        assert account_of(run) == expected
+        assert log.tell()
+
+
+def test_a_run_that_can_not_be_repeated_gets_no_causes():
+    run = CHOICES.run(LEVEL, hooks=[(2_000_000, lambda session: session.nemesis.restart("n1"))])
+    items = account_of(run).items
+    assert {item.basis for item in items} <= {Basis.UNKNOWN, Basis.POOLED}
+    assert sum(item.cost for item in items) == run.result.uptime.spent
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        ["-c", "import capgame; capgame.run('sold-out', strategy='raft')"],
+        ["-m", "capgame", "run", "sold-out", "--strategy", "raft", "--json"],
+    ],
+)
+def test_scripts_do_not_even_import_the_investigation(arguments):
+    imports = subprocess.run(
+        [sys.executable, "-X", "importtime", *arguments], capture_output=True, text=True, check=True
+    )
+    assert "capgame.game.session" in imports.stderr
+    assert "capgame.analyses.account.investigation" not in imports.stderr
+
+
+@pytest.mark.slow
+def test_broken_contract_does_not_leave_the_other_meter_unmeasured():
+    assert all(view.item.basis is not Basis.UNKNOWN for view in items_of("keep-the-receipt", strategy="async"))
+
+
+@pytest.mark.slow
+def test_a_budget_of_about_one_rerun_goes_to_the_node_that_was_in_the_way():
+    run = run_level(find_level("the-undead-leader"), strategy="raft", seed="OWL")
+    main = account_of(run).items[0]
+    assert [cause.target for cause in main.causes] == ["r1"]

@@ -1,0 +1,220 @@
+"""Mail, file names and IDs are read as the programs that wrote them would show them."""
+
+import quopri
+import struct
+import zipfile
+import zlib
+from base64 import b64encode, encodebytes
+from email.utils import formataddr
+from urllib.parse import quote
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from capgame.records.submissions.mail import read_mails
+from capgame.records.submissions.mail_text import header_text, join_flowed_lines
+from capgame.records.submissions.senders import split_address
+from capgame.records.submissions.tables import without_number_format
+from tests.records.submissions.inbox import ADA, code, in_empty_folder, names, owners, rank, replay, rows, write, zipped  # noqa: F401
+
+
+def message(body, content_type="text/plain", encoding="7bit", sender="Ada"):
+    headers = f"Content-Type: {content_type}\nContent-Transfer-Encoding: {encoding}"
+    return f"From: {sender} <student@example.org>\n{headers}\n\n{body}\n"
+
+
+def in_base64(data, content_type="text/plain", encoding="base64", sender="Ada"):
+    return message(encodebytes(data).decode(), content_type, encoding, sender)
+
+
+def encoded_word(data, charset):
+    return f"=?{charset}?B?{b64encode(data).decode()}?="
+
+
+def ranked(file, *students):
+    write({"roster.csv": "\n".join(("Name", *students))})
+    return [row["who"] for row in rows(file, "--roster=roster.csv") if row["rank"]]
+
+
+@pytest.mark.parametrize(
+    ("name", "charset", "encoding"),
+    [
+        ("王玥", "gb2312", "gbk"), ("王玥", "x-gbk", "gbk"), ("王䶮", "GBK", "gb18030"), ("陳恒", "big5", "cp950"),
+        ("김똠", "ks_c_5601-1987", "cp949"), ("髙橋", "Shift_JIS", "cp932"), ("山田", "iso-2022-jp", "iso2022_jp"),
+        ("Šárka", "latin1", "cp1252"), ("สมชาย", "windows-874", "cp874"), ("דנה", "iso-8859-8-i", "iso8859-8"),
+        ("Zoë", "us-ascii", "utf-8"), ("Zoë", "unknown-8bit", "utf-8"),
+    ],
+)  # fmt: skip
+def test_headers_bodies_and_file_names_share_their_charsets(name, charset, encoding):
+    data = name.encode(encoding)
+    (mail,) = read_mails(in_base64(data, f"text/plain; charset={charset}", sender=encoded_word(data, charset)))
+    assert (mail.sender, mail.texts[0]) == (name, name)
+    (mail,) = read_mails(message("", f"text/plain; name*={charset}''{quote(data)}.txt"))
+    assert mail.attachments[0][0] == f"{name}.txt"
+
+
+@pytest.mark.parametrize(
+    ("header", "text"),
+    [
+        ("=?utf-8?q?Zo=C3?=\n =?UTF-8?q?=AB?= Reed", "Zoë Reed"),
+        ("王 =?iso-8859-1*fr?q?Zo=EB?=", "王 Zoë"),
+        ("=?gb2312?q?=CD=F5=AB?=", "王\ufffd"),
+        ("=?utf-8?b?A?= and =?utf-8?b?QQ?=", "=?utf-8?b?A?= and A"),
+    ],
+)
+def test_encoded_words_may_be_split_mixed_or_damaged(header, text):
+    assert header_text(header) == text
+
+
+@pytest.mark.parametrize("name", ['Ada "A" Quill', 'Quill, "Ada"', "Ada (2b)", "lab\\ada", "O'Quill, Ada"])
+def test_a_quoted_name_is_read_as_it_was_before_quoting(name):
+    assert split_address(formataddr((name, "a@example.org"))) == (name, "a@example.org")
+
+
+def test_backslashes_escape_only_inside_quotes_and_comments():
+    assert split_address(r"a@example.org (Ada \(2b\))")[0] == "Ada (2b)"
+    assert split_address(r"lab\ada <a@example.org>")[0] == r"lab\ada"
+
+
+@pytest.mark.parametrize("last_quoted", ["> ", "> good luck ", ">> "])
+def test_a_flowed_quotation_does_not_swallow_the_reply(last_quoted):
+    body = f"> {code('LIME')}\n{last_quoted}\n{code()}"
+    assert owners({"a.eml": message(body, "text/plain; format=flowed", sender="Ada Quill")}) == {ADA: "KIWI"}
+
+
+@pytest.mark.slow
+@settings(max_examples=40)
+@given(st.lists(st.tuples(st.integers(0, 2), st.lists(st.text("ab>", min_size=1), min_size=1))), st.booleans())
+def test_flowed_paragraphs_are_restored(paragraphs, deletes_space):
+    sent = (" \r\n".join(f"{'>' * depth} {word}" for word in words) for depth, words in paragraphs)
+    shown = (f"{'>' * depth} {('' if deletes_space else ' ').join(words)}" for depth, words in paragraphs)
+    assert join_flowed_lines("\r\n".join(sent), deletes_space=deletes_space) == "\n".join(shown)
+
+
+def test_flowed_parameters_ignore_case_and_a_signature_stays_apart():
+    (mail,) = read_mails(message("a \nb \n-- \nAda", 'text/plain; Format="Flowed"; DelSp=Yes'))
+    assert mail.texts[0] == "ab \n-- \nAda\n"
+
+
+@pytest.mark.parametrize("encoding", ["base64 ", "\n\tBASE64", "base64 (MIME)", '"base64";'])
+def test_a_padded_transfer_encoding_is_decoded(encoding):
+    write({"a.eml": in_base64(code().encode(), encoding=encoding)})
+    assert rank("a.eml") == ([("Ada", "KIWI")], [])
+
+
+@pytest.mark.parametrize("content_type", ["application/octet-stream", "text/plain"])
+@pytest.mark.parametrize(
+    ("form", "charset"),
+    [("zip", "ISO-8859-1"), ("zip", "koi8-r"), ("utf-8", "ISO-8859-1"), ("utf-16", "koi8-r"), ("cp850", "cp850")],
+)
+def test_an_attached_file_survives_its_charset(content_type, form, charset):
+    data = zipped({"r.capreplay": replay()}) if form == "zip" else replay().encode(form)
+    write({"a.eml": in_base64(data, f"{content_type}; charset={charset}; name=run")})
+    assert rank("a.eml") == ([("Ada", "KIWI")], [])
+
+
+@pytest.mark.parametrize("content_type", ["message/rfc822", "message/global; charset=utf-8"])
+@pytest.mark.parametrize(
+    ("encoding", "encode"),
+    [("base64", encodebytes), ("quoted-printable", quopri.encodestring), ("8bit", bytes), ("base64", bytes)],
+)
+def test_an_attached_mail_keeps_its_sender_in_any_encoding(content_type, encoding, encode):
+    inner = in_base64(code().encode(), sender="Zoë").encode()
+    write({"a.eml": message(encode(inner).decode(), content_type, encoding, sender="Tutor")})
+    assert names("a.eml") == ["Zoë"]
+
+
+def windows_zip(path, extra=b""):
+    info = zipfile.ZipInfo("#" * len(path))
+    info.extra = extra
+    return zipped({info: code()}).replace(b"#" * len(path), path)
+
+
+STUDENTS = {
+    "王玥": "gbk", "王芳": "gbk", "郑伟": "gbk", "許功": "big5", "김민": "cp949", "Jiří Novák": "cp852",
+    "Søren Dahl": "cp850", "陳恒": "cp950", "李娜": "utf-8",
+}  # fmt: skip
+
+
+@pytest.mark.sampled
+@pytest.mark.parametrize(("name", "encoding"), STUDENTS.items())
+def test_the_roster_decides_the_code_page_of_a_zip(name, encoding):
+    """In their code pages, 郑伟 is valid UTF-8, and 許功 has backslashes."""
+    write({"a.zip": windows_zip(f"lab_{name}/run.txt".encode(encoding))})
+    assert ranked("a.zip", *STUDENTS) == [name]
+
+
+def names_in_zip(encodings):
+    """Rank a zip whose names declare no encoding. `encodings` has each student's."""
+    raw_names = [f"{student}.txt".encode(encoding) for student, encoding in encodings.items()]
+    archive = zipped({seed * len(raw): code(seed) for seed, raw in zip("ABCDE", raw_names, strict=False)})
+    for seed, raw in zip("ABCDE", raw_names, strict=False):
+        archive = archive.replace(seed.encode() * len(raw), raw)
+    write({"a.zip": archive})
+    return sorted(names("a.zip"))
+
+
+@pytest.mark.parametrize("encoding", ["gbk", "utf-8"])
+def test_all_names_of_a_zip_have_one_encoding(encoding):
+    """In GBK, 郑伟 alone would pass for UTF-8."""
+    encodings = dict.fromkeys(["王芳", "李娜", "张敏", "郑伟"], encoding)
+    assert names_in_zip(encodings) == sorted(encodings)
+
+
+@pytest.mark.parametrize("name", ["Lab毛伟", "谢小平学"])
+def test_a_name_in_gbk_is_not_taken_for_a_mix_of_alphabets(name):
+    encodings = dict.fromkeys(["王芳", "李娜", "张敏", name], "gbk")
+    assert names_in_zip(encodings) == sorted(encodings)
+
+
+@pytest.mark.parametrize("added", ["陈静", "Zoë", "Émile", "Иван"])
+def test_a_name_in_utf8_stays_whole_among_names_in_gbk(added):
+    encodings = dict.fromkeys(["王芳", "李娜", "张敏", "郑伟"], "gbk") | {added: "utf-8"}
+    assert names_in_zip(encodings) == sorted(encodings)
+
+
+def test_the_roster_does_not_claim_a_strangers_file():
+    write({"a.zip": windows_zip("王明.txt".encode("gbk"))})
+    assert ranked("a.zip", *STUDENTS) == []
+
+
+def test_the_roster_decides_the_code_page_of_a_table():
+    write({"a.csv": f"Jiří Novák,{code()}".encode("cp1250")})
+    assert ranked("a.csv", *STUDENTS) == ["Jiří Novák"]
+
+
+def test_a_zips_own_unicode_path_needs_no_roster():
+    path = "郑伟.txt".encode("gbk")
+    field = struct.pack("<BL", 1, zlib.crc32(path)) + "郑伟.txt".encode()
+    write({"a.zip": windows_zip(path, struct.pack("<HH", 0x7075, len(field)) + field)})
+    assert names("a.zip") == ["郑伟"]
+
+
+@pytest.mark.parametrize("saved", ["51001.0", "51001,00", "5.1001E+04"])
+def test_an_id_that_was_saved_as_a_number_matches(saved):
+    assert owners({"lab-3-51001/run.txt": code()}, f"Student ID;Name\n{saved};Ada") == {"Ada": "KIWI"}
+    table = {"form.csv": f"Student ID;Code\n{saved};{code()}"}
+    for column in ("", "Student ID"):
+        assert owners(table, "Student ID;Name\n51001;Ada", column) == {"Ada": "KIWI"}
+
+
+@pytest.mark.parametrize("cell", ["51001.5", "51.000", "5.1E+04", "ada.0", "51000"])
+def test_no_digits_of_an_id_are_dropped_or_invented(cell):
+    assert without_number_format(cell) == cell
+
+
+@pytest.mark.parametrize(("heading", "column"), [("Account", "account"), ("Login", "")])
+def test_an_id_in_a_column_matches_in_any_case(heading, column):
+    table = {"form.csv": f"{heading},Code\nAQuill,{code()}"}
+    assert owners(table, "Name,Login\nAda,aquiLL\nBo,breed", column) == {"Ada": "KIWI"}
+
+
+def test_an_attachment_in_utf_32_is_not_taken_for_utf_16():
+    (mail,) = read_mails(in_base64("Zoë".encode("utf-32"), "text/plain; charset=utf-32; name=a.txt"))
+    assert [content for _, content in mail.attachments] == ["Zoë"]
+
+
+def test_an_attached_mail_that_is_wrongly_labelled_quoted_printable_keeps_its_sender():
+    write({"a.eml": message(message(code(), sender="=?utf-8?q?Zo=C3=AB?="), "message/rfc822", "quoted-printable")})
+    assert ranked("a.eml", "Zoë") == ["Zoë"]
