@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from capgame.api.observation import Observation, Page
     from capgame.api.policy import Desk
     from capgame.api.request_result import RequestResult
-    from capgame.api.result import Result, UnknownNameWarning
+    from capgame.api.result import Result
     from capgame.api.runs import LevelWarning, run, start, verify
     from capgame.api.strategies import load_strategies, register
     from capgame.errors import BadInput, CapgameError, NotVerified, SimulationError, Undecided
@@ -35,7 +35,7 @@ else:
             "capgame.api.observation": "Observation Page",
             "capgame.api.policy": "Desk",
             "capgame.api.request_result": "RequestResult",
-            "capgame.api.result": "Result UnknownNameWarning",
+            "capgame.api.result": "Result",
             "capgame.api.runs": "LevelWarning run start verify",
             "capgame.api.strategies": "load_strategies register",
             "capgame.errors": "BadInput CapgameError NotVerified SimulationError Undecided",
@@ -64,7 +64,6 @@ __all__ = [
     "SimulationError",
     "StartFixture",
     "Undecided",
-    "UnknownNameWarning",
     "check_history",
     "load_level",
     "load_strategies",

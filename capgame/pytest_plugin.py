@@ -27,11 +27,10 @@ from __future__ import annotations
 import os
 import re
 import sys
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 from dataclasses import replace
 from difflib import get_close_matches
 from enum import Enum, auto
-from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -45,7 +44,6 @@ if TYPE_CHECKING:
     from capgame.api.result import Result
     from capgame.levels.expectations import ClaimFailed
     from capgame.levels.level import Level
-    from capgame.levels.playtest import Playtest
     from capgame.levels.sections.plays import Play
 
 PLAYTEST = (".playtest.yaml", ".playtest.yml")  # the suffixes of playtest files
@@ -429,8 +427,6 @@ class PlayFile(pytest.File):
 
     inside = False  # the plays are in the level's own file, so `capgame run --play` can name them
     confidence = Confidence.YES
-    notice = ""  # why the plays run on an earlier edition of the level, if they do
-    pin_advice: Callable[[], str] = str  # returns advice, for a failed play, to pin an edition on which it passes
 
     def plays(self) -> tuple[Level, tuple[Play, ...]]:
         """Load the file, and return its level and plays. Raises BadInput if it is invalid."""
@@ -493,17 +489,10 @@ class PlaytestFile(PlayFile):
         self.confidence = confidence
 
     def plays(self) -> tuple[Level, tuple[Play, ...]]:
-        from capgame.levels.playtest import resolve_playtest
+        from capgame.levels.playtest import load_playtest
 
-        resolved = resolve_playtest(self.path, _all_pass)
-        self.notice, self.pin_advice = resolved.notice, cache(resolved.pin_advice)
-        return resolved.level, resolved.value.plays
-
-
-def _all_pass(playtest: Playtest) -> bool:
-    from capgame.analyses.reruns.trials import run_play
-
-    return not any(run_play(playtest.level, play).failed for play in playtest.plays)
+        playtest = load_playtest(self.path)
+        return playtest.level, playtest.plays
 
 
 class PlayFailed(Exception):
@@ -549,7 +538,6 @@ class PlayItem(pytest.Item):
         from capgame.levels.validation.claims import claim_warnings
 
         notices = [f"{self.play.where}: {warning}" for warning in claim_warnings(self.level, self.play.expect)]
-        notices += [f"{self.path}: {self._file.notice}"] if self._file.notice else []
         self.user_properties += [(NOTICE, notice) for notice in notices]
         outcome = run_play(self.level, self.play)
         if self.config.getoption(UPDATE):
@@ -582,7 +570,7 @@ class PlayItem(pytest.Item):
                 *explain_run(outcome.run),
                 "",
                 f"again: {self._rerun_command(outcome)}",
-                *filter(None, [self._file.pin_advice(), self._save_replay(outcome)]),
+                *filter(None, [self._save_replay(outcome)]),
             ]
         )
 
@@ -597,13 +585,13 @@ class PlayItem(pytest.Item):
 
     def _rerun_command(self, outcome: PlayOutcome) -> str:
         """Return the command that repeats the play. A playtest's play has no name there, so it is spelled out."""
-        from capgame.game.rerun import rerun_command, rerun_command_for_play
+        from capgame.game.shell_commands import command_for_play, command_for_result
         from capgame.runtime import shell
 
         if self._file.inside:
-            return rerun_command_for_play(self.level, self.play.name)
+            return command_for_play(self.level, self.play.name)
         claims = [word for failed in outcome.failed for word in ("--expect", failed.expected)]
-        return f"{rerun_command(outcome.run.result, self.level)} {shell.join(claims)}"
+        return f"{command_for_result(outcome.run.result, self.level)} {shell.join(claims)}"
 
 
 def _describe_instant(failed: ClaimFailed, outcome: PlayOutcome) -> str:

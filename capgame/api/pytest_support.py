@@ -18,7 +18,7 @@ from capgame.api.game import Game
 from capgame.api.policy import load_policy
 from capgame.api.result import Result
 from capgame.errors import CapgameError, describe_os_error
-from capgame.game.rerun import load_arguments_for
+from capgame.game.shell_commands import load_arguments_for
 from capgame.i18n import tr
 from capgame.records.replay_file import REPLAY_SUFFIX
 from capgame.runtime import shell

@@ -32,10 +32,6 @@ if TYPE_CHECKING:
     from capgame.api.account import AccountItem
 
 
-class UnknownNameWarning(UserWarning):
-    """Never issued. Warning filters that were written for version 0.3.0 name it."""
-
-
 @dataclass(frozen=True, slots=True, repr=False)
 class Result(RunResult):
     """A judged run. Its fields are those of `capgame run --json`."""

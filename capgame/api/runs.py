@@ -21,7 +21,6 @@ from capgame.errors import Notice
 from capgame.game.config import capped_knobs
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.real import SIMULATOR, choose_offer
-from capgame.levels.edition_fallback import RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.levels.nights import resolve_play
 from capgame.runtime.gc import gc_paused
@@ -38,7 +37,7 @@ type Knobs = Mapping[str, str | int | bool | Mapping[str, int]]
 
 
 class LevelWarning(UserWarning):
-    """A key has no effect, or an earlier edition was played because the current one could not be."""
+    """A key of the level has no effect."""
 
 
 def run(
@@ -124,7 +123,7 @@ def _prepare(
     play: str | None,
     backend: str = SIMULATOR,
 ) -> tuple[Level, RunChoices]:
-    """Validate the arguments, and return the edition that accepts them with the added faults and strategy."""
+    """Validate the arguments, and return the level with the added faults and strategy, and the choices."""
     strategy, seed = ("" if strategy is None else strategy), ("" if seed is None else seed)
     require_type(seed, str | int, "seed", '"KIWI"')
     require_type(play, str | None, "play", '"reference"')
@@ -135,31 +134,29 @@ def _prepare(
     offer = strategy if isinstance(strategy, str) else register_strategy(strategy)
     knob_texts = tuple((name, _format_knob(value)) for name, value in (knobs or {}).items())
     choices = RunChoices(offer, str(seed), knob_texts, moves)
-    current = load_level(source)
-    adds_strategy = not isinstance(strategy, str) or _is_unoffered_user_strategy(offer, current)
+    loaded = load_level(source)
+    adds_strategy = not isinstance(strategy, str) or _is_unoffered_user_strategy(offer, loaded)
     user_strategies = (offer,) if adds_strategy else ()
-
-    def accept(edition: Level) -> tuple[Level, RunChoices]:
-        level = add_faults(with_user_strategies(edition, user_strategies), faults)
-        if play is None:
-            chosen = replace(choices, offer=offer or choose_offer(level, backend, choices.seed))
-        else:
-            found = find_play(edition, play, {"strategy": offer, "knobs": knobs, "moves": moves}, "play")
-            chosen = RunChoices.of_play(resolve_play(edition, found, choices.seed))
-        build_move_script(chosen.config(level), chosen.moves)
-        return level, chosen
-
-    script = RunArguments(play=play, offer="" if user_strategies else offer, seed=choices.seed, moves=choices.moves)
-    resolved = resolve_edition(source if isinstance(source, str) else "", current, [script], accept)
-    level, chosen = resolved.value
-    for problem in filter(None, (resolved.notice, *(() if current.shipped else current.warnings))):
-        if isinstance(problem, Notice):
-            print_notice(str(problem))
-        else:
-            warnings.warn(str(problem), LevelWarning, stacklevel=3)
+    level = add_faults(with_user_strategies(loaded, user_strategies), faults)
+    if play is None:
+        chosen = replace(choices, offer=offer or choose_offer(level, backend, choices.seed))
+    else:
+        found = find_play(loaded, play, {"strategy": offer, "knobs": knobs, "moves": moves}, "play")
+        chosen = RunChoices.of_play(resolve_play(loaded, found, choices.seed))
+    build_move_script(chosen.config(level), chosen.moves)
+    if not loaded.shipped:
+        _warn_about_unused_keys(loaded)
     for problem in capped_knobs(level, chosen.offer, dict(chosen.knobs)):
         print_notice(str(problem))
     return level, chosen
+
+
+def _warn_about_unused_keys(level: Level) -> None:
+    for problem in level.warnings:
+        if isinstance(problem, Notice):
+            print_notice(str(problem))
+        else:
+            warnings.warn(str(problem), LevelWarning, stacklevel=4)
 
 
 def _is_unoffered_user_strategy(name: str, level: Level) -> bool:

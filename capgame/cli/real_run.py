@@ -16,8 +16,8 @@ from capgame.cli.run_options import check_history_option, resolve_run_request
 from capgame.errors import Undecided, sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.real.headless import RealRun
-from capgame.game.rerun import rerun_command
 from capgame.game.results.serialization import as_json
+from capgame.game.shell_commands import command_for_result
 from capgame.i18n import tr
 from capgame.levels.validation.claims import claim_warnings
 from capgame.render.report.result_text import PAGE_WIDTH
@@ -31,11 +31,10 @@ SIMULATOR_OPTIONS = ("policy", "until", "save", "trace")
 def run_on_real_servers(options: argparse.Namespace) -> int:
     """Play a level on a real database and print the result. Return 1 if a claim fails. Raises Undecided."""
     reject_simulator_options(options.backend, {f"--{name}": getattr(options, name) for name in SIMULATOR_OPTIONS})
-    resolved = resolve_run_request(options, lambda _: True)
-    request = resolved.value
+    request = resolve_run_request(options)
     check_history_option(options, request.level)
     claims = request.claims()
-    for message in filter(None, (resolved.notice, *claim_warnings(request.level, request.expect, stopped=False))):
+    for message in claim_warnings(request.level, request.expect, stopped=False):
         print_error(message)
     started = time.perf_counter()
     progress = RunProgress()
@@ -47,11 +46,11 @@ def run_on_real_servers(options: argparse.Namespace) -> int:
         write_histories(product_histories(run.session), options.history, "--history")
     if options.json:
         result = _document(run, with_account=options.account)
-        edition = resolved.edition_document()
-        print_json({**result, "backend": run.describe(), **({"edition": edition} if edition else {}), "wall_s": wall_s})
+        edition = {"edition": request.edition} if request.edition else {}
+        print_json({**result, "backend": run.describe(), **edition, "wall_s": wall_s})
     if run.result is None:
         raise Undecided(run.session.lag.explain(run.session.server))
-    command = sanitize(rerun_command(run.result, request.level, request.level_arguments))
+    command = sanitize(command_for_result(run.result, request.level, request.level_arguments))
     command += f" --backend {options.backend}"
     if not options.json:
         print(_report(run, all_items=options.account), command, sep="\n")

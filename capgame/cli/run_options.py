@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
@@ -23,10 +23,9 @@ from capgame.game.config import capped_knobs
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.real import SIMULATOR, choose_offer
-from capgame.game.rerun import arguments_with_faults
+from capgame.game.shell_commands import arguments_with_faults
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.catalogue import STDIN, find_level
-from capgame.levels.edition_fallback import EditionChoice, RunArguments, resolve_edition
+from capgame.levels.catalogue import STDIN, earlier_edition_of, find_level
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night, resolve_play
 from capgame.levels.paging import page_times
@@ -51,6 +50,7 @@ class RunRequest:
     expect: tuple[str, ...] = ()
     policy: str | None = None  # a file
     level_arguments: tuple[str, ...] = ()  # see `HeadlessRun`
+    edition: dict[str, object] | None = None  # see `edition_json`
 
     def claims(self) -> ExpectationChecker:
         return ExpectationChecker(self.expect, page_times(draw_night(self.level, self.choices.seed)))
@@ -74,26 +74,21 @@ def warn_about_unused_keys(level: Level) -> Level:
     return level
 
 
-def resolve_run_request(options: argparse.Namespace, passes: Callable[[RunRequest], bool]) -> EditionChoice[RunRequest]:
-    """Return the run that the options describe, on the edition that accepts it. For `passes`, see `resolve_edition`."""
-    level = load_level(options)
-    # Read once, whatever the number of editions that are tried: it may be standard input.
-    moves_text = read_text(options.moves, "--moves") if options.moves and options.play is None else ""
-    script = RunArguments(
-        play=options.play,
-        offer="" if options.strategy in options.user_strategies else options.strategy or "",
-        seed=parse_seed(options),
-        moves=(*(move for _, move in split_script(moves_text)), *split_inline_moves(options.move)),
-        claims=tuple(options.expect),
-    )
+def resolve_run_request(options: argparse.Namespace) -> RunRequest:
+    """Return the run that the options describe, and warn about those that will have no effect. Raises BadInput."""
+    request = _build_request(load_level(options), options)
+    _warn_about_missing_leader(request, options.fault)
+    warn_about_capped_knobs(request.level, [request.choices])
+    return request
 
-    def accept(edition: Level) -> RunRequest:
-        return _build_request(edition, options, moves_text)
 
-    resolved = resolve_edition(options.level, level, [script], accept, passes)
-    _warn_about_missing_leader(resolved.value, options.fault)
-    warn_about_capped_knobs(resolved.value.level, [resolved.value.choices])
-    return resolved
+def edition_json(level: Level) -> dict[str, object] | None:
+    """Return the `edition` of `--json` for a level that is pinned to an earlier one, and otherwise None."""
+    edition = earlier_edition_of(level)
+    if edition is None:
+        return None
+    # `fallback` and `notice` never vary, but a JSON key is never taken away.
+    return {"name": edition.name, "number": edition.number, "hash": edition.hash, "fallback": False, "notice": None}
 
 
 def warn_about_capped_knobs(level: Level, runs: Iterable[RunChoices]) -> None:
@@ -110,7 +105,7 @@ def _warn_about_missing_leader(request: RunRequest, faults: Sequence[str]) -> No
             print_error(tr("unused.warning", problem=Problem("--fault", fault, reason, missing=True)))
 
 
-def _build_request(edition: Level, options: argparse.Namespace, moves_text: str) -> RunRequest:
+def _build_request(edition: Level, options: argparse.Namespace) -> RunRequest:
     """Raises BadInput for anything that the level would refuse during the run."""
     loads = (word for path in options.load or () for word in ("--load", path))
     level_arguments = (*arguments_with_faults(edition, options.fault), *loads)
@@ -123,13 +118,15 @@ def _build_request(edition: Level, options: argparse.Namespace, moves_text: str)
         level = add_faults(level, options.fault)
         seed = parse_seed(options)
         knobs = tuple(parse_knobs(options.knob).items())
+        moves_text = read_text(options.moves, "--moves") if options.moves else ""
         moves = _parse_moves(options.move, moves_text, options.moves, page_times(draw_night(level, seed)))
         offer = options.strategy or choose_offer(level, options.backend or SIMULATOR, seed)
         choices, play_claims = RunChoices(offer, seed, knobs, moves), ()
     config = choices.config(level)
     build_move_script(config, choices.moves)
     check_claims(config.level, options.expect, page_times(config.level), "--expect")
-    return RunRequest(level, choices, (*play_claims, *options.expect), options.policy, level_arguments)
+    expect = (*play_claims, *options.expect)
+    return RunRequest(level, choices, expect, options.policy, level_arguments, edition_json(edition))
 
 
 FAULT = CliArgument("--fault", tr_lazy("api.help-fault"), "FAULT", repeatable=True)

@@ -8,7 +8,7 @@ from functools import partial
 
 from capgame.errors import CapgameError, SimulationError
 from capgame.game.headless import ChoicesNote, RunChoices
-from capgame.game.rerun import rerun_command_for_choices, self_contained_command
+from capgame.game.shell_commands import command_for_choices, self_contained_command
 from capgame.i18n import tr
 from capgame.levels.level import Level
 
@@ -38,7 +38,7 @@ def describe_crash(level: Level, choices: RunChoices, error: Exception, argument
     """Describe the run that raised `error`, or raise it again if it is no crash. `arguments` name the level."""
     if not is_crash(error):
         raise error
-    build = partial(rerun_command_for_choices, choices, level)
+    build = partial(command_for_choices, choices, level)
     command = build(arguments) if arguments else self_contained_command(level, build)
     return RunCrash(choices.offer or level.offers[0].name, crash_reason(error), command)
 

@@ -9,8 +9,8 @@ line and column.
 - `schema/` has the machinery for declaring keys, and `sections/` has the declarations.
 - `validation/` validates a tree and checks keys against each other. `parser` runs the steps; `hashing` names the
   result.
-- `discovery`, `loader`, `disk_cache` and `catalogue` find and load files. `editions` and `edition_fallback` deal with
-  earlier versions of shipped levels.
+- `discovery`, `loader`, `disk_cache` and `catalogue` find and load files. `editions` lists the earlier versions of
+  shipped levels.
 - `packs` reads the manifests that make folders campaigns, and `index` lists packs and files without loading them.
 - `nights` applies a seed to a level, and `paging` works out when the pager rings.
 - `expectations` is the language of claims (`stars is 3`); `playtest` loads plays from a separate file.

@@ -187,9 +187,15 @@ def load_edition(edition: Edition) -> Level:
 
 def pinned_name(level: Level) -> str:
     """Return the id, with `@EDITION` if the level is an earlier edition."""
+    edition = earlier_edition_of(level)
+    return edition.name if edition else level.id
+
+
+def earlier_edition_of(level: Level) -> Edition | None:
+    """Return the edition that a shipped level is, if a later one has replaced it."""
     if not is_earlier_edition(level):
-        return level.id
-    return next(edition.name for edition in _released_editions(level.id) if edition.hash == level.hash)
+        return None
+    return next(edition for edition in _released_editions(level.id) if edition.hash == level.hash)
 
 
 def _released_editions(name: str) -> tuple[Edition, ...]:

@@ -7,9 +7,7 @@
 The plays have the same keys as those in a level, and are validated against the level in the same way.
 """
 
-from collections.abc import Callable
 from dataclasses import dataclass, replace
-from functools import partial
 from pathlib import Path
 from typing import Annotated
 
@@ -17,7 +15,6 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.levels.discovery import LEVEL_SUFFIX
-from capgame.levels.edition_fallback import EditionChoice, RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
 from capgame.levels.nights import resolve_play
@@ -29,7 +26,7 @@ from capgame.levels.spellings import normalize_plays, read_level_tree
 from capgame.levels.validation.plays import check_plays
 from capgame.levels.validation.validator import duplicate_play_problems, locate_plays, validate_tree
 from capgame.levels.yaml.reader import reject_no_break_spaces
-from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence, format_position
+from capgame.levels.yaml.tree import YamlMapping, YamlScalar, format_position
 from capgame.values.wire import wire
 
 
@@ -51,17 +48,11 @@ class Playtest:
 
 def load_playtest(path: Path) -> Playtest:
     """Load a playtest file. Raises BadInput with all of its problems."""
-    return resolve_playtest(path).value
-
-
-def resolve_playtest(path: Path, passes: Callable[[Playtest], bool] = lambda _: True) -> EditionChoice[Playtest]:
-    """Load a playtest and choose its level's edition. `passes` runs the plays on other editions, for pinning advice."""
     name = str(path)
     data = read_file_bytes(path, "playtest")
     try:
         tree = read_level_tree(data, name)
-        level, read = _find_target_level(tree, path), partial(_read_playtest, tree, name)
-        return resolve_edition(str(tree["level"]), level, _run_arguments(tree), read, passes)
+        return _read_playtest(tree, name, _find_target_level(tree, path))
     except BadInput as error:
         reject_no_break_spaces(data, name, error)
         raise
@@ -92,26 +83,3 @@ def _find_target_level(tree: YamlMapping, path: Path) -> Level:
         where = format_position(str(path), node.mark)
         # Problems inside the level file keep their own positions.
         raise BadInput(*(replace(problem, where=problem.where or where) for problem in error.problems)) from None
-
-
-def _run_arguments(tree: YamlMapping) -> list[RunArguments]:
-    """Return the arguments of each play before validation. A value of the wrong type is treated as absent."""
-    return [
-        RunArguments(
-            offer=_as_string(play.get("strategy")),
-            seed=_as_string(play.get("seed")),
-            cause=_as_string(play.get("cause")),
-            moves=tuple(map(_as_string, _as_list(play.get("moves")))),
-            claims=tuple(map(_as_string, _as_list(play.get("expect")))),
-        )
-        for play in _as_list(tree.get("plays"))
-        if isinstance(play, YamlMapping)
-    ]
-
-
-def _as_list(node: YamlNode | None) -> list[YamlNode]:
-    return node if isinstance(node, YamlSequence) else []
-
-
-def _as_string(node: YamlNode | None) -> str:
-    return str(node) if isinstance(node, YamlScalar) else ""

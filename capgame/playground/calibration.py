@@ -11,7 +11,7 @@ from capgame.authoring.search.ownership import TargetOwners
 from capgame.authoring.search.targets import SearchObstacle
 from capgame.authoring.search.tuning import Tuner, score_keys
 from capgame.game.headless import RunChoices, run_level
-from capgame.game.rerun import quoted_file_arguments
+from capgame.game.shell_commands import quoted_file_arguments
 from capgame.game.sweep import sweep_seeds
 from capgame.i18n import tr
 from capgame.levels.editing.found_targets import STARS, with_targets_marked

@@ -21,9 +21,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from capgame.errors import NotVerified, sanitize
-from capgame.game.rerun import command_for_recipient
 from capgame.game.results.schema import RunResult, budget_burn_series
 from capgame.game.scoring.budgets import RunOutcome
+from capgame.game.shell_commands import command_for_recipient
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.records.best_known import BEST_KNOWN_MARK

@@ -294,21 +294,11 @@ def test_playtest_is_recognized_in_any_encoding_or_yaml_style(other_project: pyt
 
 
 @pytest.mark.slow
-def test_editions_are_reported_in_the_summary_and_in_a_failure(other_project: pytest.Pytester) -> None:
-    other_project.makefile(
-        ".playtest.yaml",
-        late="level: first-cut\nplays: [{name: a, moves: [50s route eu home], expect: [score >= 0]}]",
-        long="level: first-cut\nplays: [{name: a, expect: [virtual_s > 55]}]",
-    )
+def test_a_claim_that_cannot_fail_is_reported_in_the_summary(other_project: pytest.Pytester) -> None:
+    other_project.makefile(".playtest.yaml", idle="level: first-cut\nplays: [{name: a, expect: [score >= 0]}]")
     found = other_project.runpytest_inprocess(*PLUGIN, "-W", "error")
-    found.assert_outcomes(passed=2, failed=1)
-    found.stdout.fnmatch_lines(
-        [
-            tr("editions.passes-earlier", level="first-cut", name="first-cut@2", date="*"),
-            "*late.playtest.yaml:2:9: " + tr("claims.cannot-fail", text="score >= 0"),
-            "*late.playtest.yaml: " + tr("editions.fallback", level="first-cut", missing="*", name="*@2", date="*"),
-        ]
-    )
+    found.assert_outcomes(passed=2)
+    found.stdout.fnmatch_lines(["*idle.playtest.yaml:2:9: " + tr("claims.cannot-fail", text="score >= 0")])
 
 
 @pytest.mark.slow

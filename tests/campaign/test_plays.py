@@ -12,7 +12,7 @@ import pytest
 from capgame.analyses.reruns.branching import run_trials
 from capgame.analyses.reruns.trials import claims_by_trial, trial_of_play
 from capgame.game.headless import RunChoices
-from capgame.game.rerun import rerun_command_for_play
+from capgame.game.shell_commands import command_for_play
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.sections.plays import Play
@@ -51,7 +51,7 @@ def hold(level: Level, plays: Sequence[Play]) -> None:
         found |= run_trials(level, dict.fromkeys(trials, True), claimed)
     assert set(found) == set(claimed)
     lines = [
-        f"{play.name}: {failure}\nagain: {rerun_command_for_play(level, play.name)}"
+        f"{play.name}: {failure}\nagain: {command_for_play(level, play.name)}"
         for play in plays
         for failure in found[trial_of_play(level, play)].failed
     ]

@@ -1,4 +1,4 @@
-"""`LEVEL@EDITION`, the fallback to an earlier edition, and the advice to pin one."""
+"""`LEVEL@EDITION`: an earlier edition runs only if it is pinned."""
 
 import json
 import shlex
@@ -8,14 +8,13 @@ import pytest
 from capgame.errors import BadInput
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.levels.playtest import resolve_playtest
+from capgame.levels.playtest import load_playtest
 from capgame.levels.template import new_level_text
 from tests.support.command import capgame
 
 SECOND, CURRENT = "03a82c2ada17e0a3", "f5dcde007c517ef8"  # of first-cut: a shift of 60 s, and one of 46 s
 LATE = ("--move", "50s route eu home")
 BRIEF = ("--until", "1s", "--json")
-CART = "the-cart-that-came-back"
 
 
 @pytest.mark.parametrize("edition", ["2", SECOND, "03a8", "03A82C", "3483796", "3483796a" + "0" * 32, "e7d93b11"])
@@ -80,74 +79,26 @@ def test_a_pinned_run_is_silent_and_its_printed_command_stays_pinned():
     [
         (("first-cut", *LATE), "first-cut@2"),
         (("first-cut", "--move", "page 1 + 40s route eu n1"), "first-cut@2"),
-        (("first-cut", "--expect", "55s alive(n1) is yes"), "first-cut@2"),
         (("first-cut", "--moves", "-"), "first-cut@2"),
         (("r-plus-w", "--strategy", "one-and-three"), "r-plus-w@3"),
         (("r-plus-w", "--play", "there and back"), "r-plus-w@3"),
     ],
 )
-def test_an_earlier_time_offer_or_play_falls_back_with_a_notice(words, name):
-    ran = capgame("run", *words, *BRIEF, given="# late\r\n50s route eu home\r\n")
-    result = json.loads(ran.stdout)
-    assert (result["edition"]["name"], result["edition"]["fallback"]) == (name, True)
-    assert result["level"]["hash"] == find_level(name).hash
-    assert ran.stderr.splitlines()[0] == result["edition"]["notice"]
-    assert name in result["edition"]["notice"]
-
-
-@pytest.mark.parametrize(
-    "words",
-    [
-        ("first-cut@3", *LATE),
-        (find_level("first-cut").path, *LATE),
-        ("first-cut", *LATE, "--move", "16s route eu n9"),
-        ("first-cut", *LATE, "--expect", "outcome is not lose"),
-        ("first-cut", "--move", "5m route eu home"),
-    ],
-    ids=["pinned", "file", "unknown node", "bad claim", "in no edition"],
-)
-def test_there_is_no_fallback_unless_a_bare_id_has_an_edition_for_the_whole_script(words):
-    ran = capgame("run", *words)
-    assert (ran.returncode, ran.stdout) == (2, "")
-    assert "first-cut@2" not in ran.stderr
-
-
-def test_a_users_level_with_a_shipped_id_does_not_fall_back(tmp_path):
-    (tmp_path / "first-cut.yaml").write_text(find_level("first-cut").source, encoding="utf-8")
-    assert capgame("run", "first-cut", *LATE, "--levels", str(tmp_path)).returncode == 2
-
-
-def test_a_node_of_an_earlier_edition_is_refused_with_a_pin_that_works():
-    words = ("--move", "5s repair n5", *BRIEF)
-    refused = capgame("run", CART, *words)
-    assert refused.returncode == 2
-    pin = next(word for word in refused.stderr.split() if word.startswith(f"{CART}@"))
-    assert capgame("run", pin, *words).returncode == 0
+def test_a_time_offer_or_play_of_an_earlier_edition_needs_a_pin(words, name):
+    bare, *script = words
+    moves = "# late\r\n50s route eu home\r\n"
+    refused = capgame("run", bare, *script, *BRIEF, given=moves)
+    assert (refused.returncode, refused.stdout) == (2, "")
+    pinned = capgame("run", name, *script, *BRIEF, given=moves)
+    assert json.loads(pinned.stdout)["level"]["hash"] == find_level(name).hash
 
 
 @pytest.mark.slow
-def test_a_failed_expectation_names_the_edition_on_which_it_holds_unless_pinned():
-    words = ("--expect", "virtual_s > 55", "--json")
-    failed = capgame("run", "first-cut", *words)
-    assert failed.returncode == 1
-    advice = tr("editions.passes-earlier", level="first-cut", name="first-cut@2", date="2026-12-19")
-    assert failed.stderr.splitlines()[-1] == advice
-    assert "@" not in capgame("run", "first-cut@3", *words).stderr
-
-
-def test_a_level_with_one_edition_has_no_advice():
-    failed = capgame("run", "43-seconds", "--expect", "stars is 1", *BRIEF)
-    assert failed.returncode == 1
-    assert "@" not in failed.stderr
-
-
-@pytest.mark.slow
-def test_a_sweep_keeps_editions_apart_and_falls_back():
-    ran = capgame("sweep", "first-cut", "first-cut@1", *LATE, "--strategies", "raft", "--seeds=1", "--jobs=1", "--json")
+def test_a_sweep_keeps_editions_apart():
+    ran = capgame("sweep", "first-cut", "first-cut@1", "--strategies", "raft", "--seeds=1", "--jobs=1", "--json")
     swept = json.loads(ran.stdout)
-    assert [run["level"] for run in swept["runs"]] == ["first-cut@2", "first-cut@1"]
-    assert [edition["fallback"] for edition in swept["editions"]] == [True, False]
-    assert swept["editions"][0]["notice"] in ran.stderr
+    assert [run["level"] for run in swept["runs"]] == ["first-cut", "first-cut@1"]
+    assert [edition["name"] for edition in swept["editions"]] == ["first-cut@1"]
 
 
 def test_a_site_refuses_an_earlier_edition_instead_of_linking_to_the_current_one(tmp_path):
@@ -156,36 +107,17 @@ def test_a_site_refuses_an_earlier_edition_instead_of_linking_to_the_current_one
     assert "--like first-cut@2" in ran.stderr
 
 
-def test_play_names_the_edition_that_has_an_offer(monkeypatch):
-    monkeypatch.setattr("capgame.cli.commands.play.has_terminal", lambda: True)
-    ran = capgame("play", "r-plus-w", "--strategy", "one-and-three")
-    assert ran.returncode == 2
-    assert "r-plus-w@3" in ran.stderr
-
-
 def test_lint_and_new_take_an_edition(tmp_path):
     assert capgame("lint", "first-cut@2", "--fast").returncode == 0
     assert capgame("new", str(tmp_path / "mine.yaml"), "--like", "first-cut@2").returncode == 0
     assert find_level(str(tmp_path / "mine.yaml")).duration_us == 60_000_000
 
 
-@pytest.mark.parametrize(
-    ("level", "move", "level_hash", "falls_back"),
-    [
-        ("first-cut", "16s route eu n1", CURRENT, False),
-        ("first-cut", "50s route eu home", SECOND, True),
-        ("first-cut@2", "16s route eu n1", SECOND, False),
-    ],
-)
-def test_a_playtest_chooses_its_edition_like_a_run(tmp_path, level, move, level_hash, falls_back):
+def test_a_playtest_needs_a_pin_for_a_time_of_an_earlier_edition(tmp_path):
     path = tmp_path / "a.playtest.yaml"
-    path.write_text(f"level: {level}\nplays: [{{name: idle}}, {{name: b, moves: [{move}]}}]\n", encoding="utf-8")
-    resolved = resolve_playtest(path)
-    assert (resolved.value.level.hash, bool(resolved.notice)) == (level_hash, falls_back)
-
-
-def test_a_playtest_that_no_edition_accepts_gets_the_current_editions_errors(tmp_path):
-    path = tmp_path / "a.playtest.yaml"
-    path.write_text("level: first-cut\nplays: [{name: a, moves: [50s route eu home, [x]]}]\n", encoding="utf-8")
+    plays = "plays: [{name: late, moves: [50s route eu home]}]"
+    path.write_text(f"level: first-cut@2\n{plays}\n", encoding="utf-8")
+    assert load_playtest(path).level.hash == SECOND
+    path.write_text(f"level: first-cut\n{plays}\n", encoding="utf-8")
     with pytest.raises(BadInput, match="46s"):
-        resolve_playtest(path)
+        load_playtest(path)

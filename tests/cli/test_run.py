@@ -76,7 +76,6 @@ def test_failed_expectation_exits_1_and_prints_the_command_to_reproduce_it(capsy
         tr("claims.unfinished", text="truth is 100%"),
         tr("loader.expected-got", expected="13s leader is n3", got="n1"),
         "  capgame run first-cut --until 14s",
-        tr("editions.passes-nowhere", level="first-cut", name="first-cut@2"),
     ]
 
 

@@ -87,7 +87,7 @@ def test_fault_added_mid_run_gives_the_same_result_as_one_from_the_start() -> No
     whole, later = Session(PlaygroundState(add_fault(text, CUT)).config), Session(PlaygroundState(text).config)
     run_stepped(later.advance(2 * SECOND_US))
     assert only_adds_future_events(later.config, whole.config, later.now)
-    later.expect(whole.config)
+    later.extend(whole.config)
     for run in (whole, later):
         run_stepped(run.advance(run.duration))
         run_stepped(run.settle())

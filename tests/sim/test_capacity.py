@@ -231,12 +231,12 @@ def test_crash_empties_the_queue() -> None:
 
 def test_full_disk_refuses_writes_and_serves_reads() -> None:
     made = desk(0)
-    call(made, 0, "fill", True)
+    call(made, 0, "set_disk_full", True)
     made.ask(MS, 1, Write)
     made.ask(2 * MS, 2, Read)
     made.tell(3 * MS, Batch((1,)))
     made.tell(3 * MS, Batch(()))
-    call(made, 10 * MS, "fill", False)
+    call(made, 10 * MS, "set_disk_full", False)
     made.ask(11 * MS, 3, Write)
     drive(made.line, S)
     assert made.refused == ["the disk of n1 is full"]

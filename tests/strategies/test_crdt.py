@@ -582,20 +582,20 @@ def test_a_replica_with_a_full_disk_catches_up_once_there_is_room(type_: str) ->
 def test_repair_is_retried_until_a_full_disk_has_room() -> None:
     lab = Lab("crdt", nodes={"n1": "us", "n2": "us"}, sequential=Counter())
     disk = lab.cluster.machines["n2"]
-    disk.forget_syncs(True)
+    disk.set_disk_lies(True)
     lab.update("n1", "add", 1)
     while not lab.node("n1").gossip.acknowledged["n2"].upto:
         lab.advance(1 * MS)
     lab.crash("n2", "lose")
-    disk.forget_syncs(False)
+    disk.set_disk_lies(False)
     lab.boot("n2")
     lab.advance(2 * S)
     assert shown(lab, nodes=("n1", "n2")) == [1, 0]
-    disk.fill(True)
+    disk.set_disk_full(True)
     lab.operate("repair", "n2")
     lab.advance(2 * S)
     assert shown(lab, nodes=("n1", "n2")) == [1, 0]
-    disk.fill(False)
+    disk.set_disk_full(False)
     lab.advance(2 * S)
     assert shown(lab, nodes=("n1", "n2")) == [1, 1]
 

@@ -58,6 +58,6 @@ def test_other_product_is_flagged_for_stale_reads_only_if_they_are_costly(price:
     text = (TEXT % ("", "")).replace("n2 n3}", "n2 n3, clients: 30/s}")
     session = run_until(load_text(f"{text}products:\n{rest}"), 7 * S)
     seen = build_shift_view(session)
-    assert session.services[1].charged("a")
+    assert session.services[1].recent_charges("a")
     assert seen.products[1].hurt is hurt
     assert (seen.headline.tag == tr("headline.tag-trouble-in", product="CART")) is hurt

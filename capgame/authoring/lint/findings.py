@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 
 from capgame.analyses.reruns.outcome import TrialOutcome, TrialOutcomes
 from capgame.errors import BadInput, with_advice
-from capgame.game.rerun import rerun_command
 from capgame.game.results.schema import RunResult, SloResult
+from capgame.game.shell_commands import command_for_result
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.values.units import PERCENT_PPM, format_share
@@ -59,7 +59,7 @@ def finding_for_run(
     if outcome.crash is not None:
         happened = tr("crashes.happened", reason=outcome.crash.reason)
         return LintFinding(rule, where or level.path, tried, happened, outcome.crash.command, note, CRASH_ADVICE)
-    command = rerun_command(outcome.result, level)
+    command = command_for_result(outcome.result, level)
     return LintFinding(rule, where or level.path, tried, describe_ending(outcome.result), command, note, advice)
 
 

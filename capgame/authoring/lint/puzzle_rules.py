@@ -15,7 +15,7 @@ from capgame.game.puzzles.attempt import EXTRA_NIGHT_SEEDS, ROBUST_NIGHTS_MIN, f
 from capgame.game.puzzles.puzzle import FIRST_FAULT_US, FaultScript, Puzzle, build_puzzle
 from capgame.game.puzzles.runner import run_attack
 from capgame.game.puzzles.search import AttackSearch
-from capgame.game.rerun import quoted_file_arguments
+from capgame.game.shell_commands import quoted_file_arguments
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text

@@ -44,7 +44,7 @@ from capgame.errors import BadInput, with_advice
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices
 from capgame.game.operator.rules import check_move
-from capgame.game.rerun import quoted_file_arguments
+from capgame.game.shell_commands import quoted_file_arguments
 from capgame.i18n import join_with_and, tr, tr_lazy
 from capgame.levels.editing.found_plays import found_play_names
 from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night

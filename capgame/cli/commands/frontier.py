@@ -17,8 +17,8 @@ from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.cli.run_options import DASK, load_level, warn_about_unused_keys
 from capgame.errors import BadInput, Problem, SimulationError
 from capgame.game.frontier import UnattendedResult, compute_frontier
-from capgame.game.rerun import arguments_with_faults
 from capgame.game.results.serialization import as_json
+from capgame.game.shell_commands import arguments_with_faults
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.discovery import LEVEL_SUFFIX, is_shipped
 from capgame.levels.editing.found_plays import load_without_found_scripts

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import argparse
 from dataclasses import replace
-from functools import partial
 
 from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
 from capgame.cli.arguments import CliCommand, level_folders
 from capgame.cli.run_options import load_level, parse_seed, real_backend
-from capgame.cli.terminal import has_terminal, open_game
+from capgame.cli.terminal import open_game
 from capgame.errors import BadInput, Problem
-from capgame.game.config import configure_run, find_offer
+from capgame.game.config import configure_run
 from capgame.game.real import check_supported, choose_offer, find_program
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, name_for_number
-from capgame.levels.edition_fallback import resolve_edition
 from capgame.levels.level import Level
 
 SEED = replace(arguments.SEED, help=tr_lazy("usage.play-seed"))
@@ -43,10 +41,6 @@ def run_play(options: argparse.Namespace) -> int:
     if backend := real_backend(options):
         level = level if isinstance(level, Level) else load_level(options)
         return _play_on_servers(options, backend, level, options.strategy or "", parse_seed(options))
-    if options.strategy and not user_strategies and has_terminal():
-        # No fallback: the screen would cover its notice. Without scripts, the refusal names the edition to pin.
-        accept = partial(find_offer, name=options.strategy)
-        level = resolve_edition(options.level, load_level(options), (), accept).level
     return open_game(options, level=level, offer=options.strategy or "", seed=parse_seed(options))
 
 

@@ -11,7 +11,6 @@ import json
 import time
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
 
 from capgame.api.headless import play
@@ -24,8 +23,8 @@ from capgame.cli.run_options import FAULT, POLICY, RunRequest, check_history_opt
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun
 from capgame.game.real import SIMULATOR
-from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.serialization import as_json
+from capgame.game.shell_commands import command_for_run
 from capgame.i18n import tr, tr_lazy, tr_reason
 from capgame.levels.validation.claims import claim_warnings
 from capgame.runtime import file_kinds
@@ -68,21 +67,20 @@ def run_headless(options: argparse.Namespace) -> int:
         from capgame.cli.real_run import run_on_real_servers  # imports trio
 
         return run_on_real_servers(options)
-    resolved = resolve_run_request(options, partial(_meets_expectations, until_us=until_us))
-    request = resolved.value
+    request = resolve_run_request(options)
     check_history_option(options, request.level)
     claims = request.claims()
     stopped = until_us is not None and until_us < request.level.duration_us
-    for message in filter(None, (resolved.notice, *claim_warnings(request.level, request.expect, stopped=stopped))):
+    for message in claim_warnings(request.level, request.expect, stopped=stopped):
         print_error(message)
     started = time.perf_counter()
     run = _run_with_progress(request, claims, until_us, keep_trace=options.trace is not None)
     wall_s = round(time.perf_counter() - started, 3)
     _write_outputs(options, run)
     if options.json:
-        edition = resolved.edition_document()
+        edition = {"edition": request.edition} if request.edition else {}
         document = _result_json(run, with_account=options.account)
-        print_json({**document, **({"edition": edition} if edition else {}), "wall_s": wall_s})
+        print_json({**document, **edition, "wall_s": wall_s})
     else:
         print(_debrief_text(run, all_items=options.account))
         if options.save is not None:
@@ -93,9 +91,7 @@ def run_headless(options: argparse.Namespace) -> int:
         print_error(notice)
     failed = claims.failed(run.result)
     for judgement in failed:
-        print_error(f"{judgement}\n  {rerun_command_for_run(run)}")
-    if failed and (advice := resolved.pin_advice()):
-        print_error(advice)
+        print_error(f"{judgement}\n  {command_for_run(run)}")
     return 1 if failed else 0
 
 
@@ -121,13 +117,6 @@ def _run_with_progress(
             begun=runs.begin,
         )
     return replace(run, level_arguments=request.level_arguments)
-
-
-def _meets_expectations(request: RunRequest, until_us: int | None) -> bool:
-    claims = request.claims()
-    return not request.expect or not claims.failed(
-        _run_with_progress(request, claims, until_us, keep_trace=False).result
-    )
 
 
 def _result_json(run: HeadlessRun, *, with_account: bool) -> dict[str, object]:

@@ -21,6 +21,7 @@ from capgame.cli.run_options import (
     FAULT,
     POLICY,
     allow_partial_results,
+    edition_json,
     make_pool,
     parse_knobs,
     split_inline_moves,
@@ -30,11 +31,10 @@ from capgame.cli.run_options import (
 from capgame.errors import BadInput, Problem, Undecided
 from capgame.game import sweep
 from capgame.game.config import find_offer
-from capgame.game.rerun import arguments_with_faults, rerun_command_for_choices
+from capgame.game.shell_commands import arguments_with_faults, command_for_choices
 from capgame.game.sweep import SweepPoint, SweepResult, enumerate_points
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, pinned_name
-from capgame.levels.edition_fallback import EditionChoice, RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.render.report.spreadsheet import SweepSummary, csv_line, summarize_sweep, sweep_columns, sweep_row
@@ -76,9 +76,8 @@ def run_sweep(options: argparse.Namespace) -> int:
     Return 3 if any run has no result. Ctrl-C reports and writes the runs that are done.
     """
     options.move = list(split_inline_moves(options.move))
-    levels = _resolve_levels(options)
-    points = [point for level in levels for point in level.value]
-    _print_warnings(levels)
+    levels = _find_levels(options)
+    points = _list_points(levels, options)
     names = parse_knobs(options.knob)
     policy = _read_policy(options.policy)
     player = partial(play, policy=policy)
@@ -106,23 +105,11 @@ def run_sweep(options: argparse.Namespace) -> int:
     return 0 if all(run.result for run in results) else Undecided.exit_code
 
 
-def _print_warnings(levels: Sequence[EditionChoice[list[SweepPoint]]]) -> None:
-    """Warn about levels that run in an earlier edition, and then about capped knobs."""
-    for level in levels:
-        if level.notice:
-            print_error(level.notice)
-    for level in levels:
-        if points := level.value:
-            warn_about_capped_knobs(points[0].level, (point.choices for point in points))
-
-
-def _sweep_json(
-    levels: Sequence[EditionChoice[list[SweepPoint]]], results: Sequence[SweepResult], knobs: Sequence[str]
-) -> dict[str, object]:
+def _sweep_json(levels: Sequence[Level], results: Sequence[SweepResult], knobs: Sequence[str]) -> dict[str, object]:
     columns = sweep_columns(knobs)
     runs = [dict(zip(columns, sweep_row(run), strict=True)) for run in results]
     document: dict[str, object] = {"format": FORMAT, "runs": runs}
-    editions = [edition for level in levels if (edition := level.edition_document())]
+    editions = [edition for level in levels if (edition := edition_json(level))]
     if editions:
         document["editions"] = editions
     return document
@@ -190,7 +177,7 @@ def _repeat_command(point: SweepPoint, options: argparse.Namespace) -> str:
         *(("--policy", options.policy) if options.policy else ()),
     ]
     if point.chosen.keys() <= set(load_text(level.source, level.path).plan_knobs):
-        return rerun_command_for_choices(point.choices, level, shared)
+        return command_for_choices(point.choices, level, shared)
     seeds = sweep.sweep_seeds(level, _seed_count(options)).index(point.seed) + 1
     knobs = (word for name, value in point.chosen.items() for word in ("--knob", f"{name}={value}"))
     moves = (word for move in point.moves for word in ("--move", move))
@@ -220,36 +207,31 @@ def _summary_row(summary: SweepSummary) -> tuple[str, ...]:
     )
 
 
-def _resolve_levels(options: argparse.Namespace) -> list[EditionChoice[list[SweepPoint]]]:
-    """Return the runs of each level."""
+def _find_levels(options: argparse.Namespace) -> list[Level]:
     if not options.level:
         raise BadInput(Problem("LEVEL", "", tr("cli.given"), tr("cli.level-advice"), missing=True))
+    folders = level_folders(options)
+    return [warn_about_unused_keys(find_level(name, folders)) for name in dict.fromkeys(options.level)]
+
+
+def _list_points(levels: Sequence[Level], options: argparse.Namespace) -> list[SweepPoint]:
+    """Return the runs of all levels, and warn about capped knobs. Raises BadInput if there are too many."""
     seeds = _seed_count(options)
-    user_strategies = options.user_strategies
-    offers = [offer for text in options.strategies for offer in text.split(",") if offer not in user_strategies]
-    scripts = [*(RunArguments(offer=offer) for offer in offers), RunArguments(moves=tuple(options.move))]
-    scripts += [RunArguments(play=options.play)] if options.play else []
-    resolved: list[EditionChoice[list[SweepPoint]]] = []
-    for name in dict.fromkeys(options.level):
-        resolved.append(
-            resolve_edition(
-                name,
-                warn_about_unused_keys(find_level(name, level_folders(options))),
-                scripts,
-                partial(_level_points, options, user_strategies, seeds),
-            )
-        )
-        if sum(len(level.value) for level in resolved) > MAX_POINTS:
+    points: list[SweepPoint] = []
+    for level in levels:
+        level_points = _level_points(options, seeds, level)
+        points += level_points
+        if len(points) > MAX_POINTS:
             expected = tr("cli.sweep-most", points_most=MAX_POINTS)
             raise BadInput(Problem("sweep", "", expected, tr("cli.sweep-advice")))
-    return resolved
+        if level_points:
+            warn_about_capped_knobs(level_points[0].level, (point.choices for point in level_points))
+    return points
 
 
-def _level_points(
-    options: argparse.Namespace, user_strategies: Sequence[str], seeds: int, edition: Level
-) -> list[SweepPoint]:
+def _level_points(options: argparse.Namespace, seeds: int, edition: Level) -> list[SweepPoint]:
     """Return the runs of one level, at most one more than a sweep may have."""
-    offered = with_user_strategies(edition, user_strategies)
+    offered = with_user_strategies(edition, options.user_strategies)
     level = add_faults(offered, options.fault)
     knobs = parse_knobs(options.knob)
     if options.play:

@@ -12,10 +12,10 @@ from capgame.analyses.reruns.inline import run_inline
 from capgame.analyses.reruns.jobs import JobRunner
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
-from capgame.game.rerun import command_for_recipient, rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.script import SessionHook
 from capgame.game.session import Session
+from capgame.game.shell_commands import command_for_recipient, command_for_run
 from capgame.i18n import LevelWords, in_level_words, tr
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
@@ -108,7 +108,7 @@ class CapturedRun:
 
         A level that is not shipped is reproduced from the share code alone, since it may not exist as a file.
         """
-        run = [sanitize(rerun_command_for_run(self.run))] if self.level.shipped else []
+        run = [sanitize(command_for_run(self.run))] if self.level.shipped else []
         return [*run, *([command_for_recipient("try", self.code, self.level)] if self.code else [])]
 
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from capgame.analyses.correctness import result_correctness
 from capgame.game.config import RunConfig
 from capgame.game.decisions import describe_plan
-from capgame.game.rerun import command_for_recipient, load_arguments_for
 from capgame.game.results.schema import RunResult
+from capgame.game.shell_commands import command_for_recipient, load_arguments_for
 from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose, tr_term
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink

@@ -10,9 +10,9 @@ from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.checkers.history.recorded import RecordedHistory
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
-from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.judge import LASTING_KINDS, Judge
+from capgame.game.shell_commands import command_for_run
 from capgame.i18n import in_level_words, join_sentences, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.render.report.result_text import (
@@ -33,7 +33,7 @@ from capgame.views.playback.weaker_model import describe_weaker_model
 
 def text_report(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False) -> str:
     """Return the full report. The `summary` is computed if not given."""
-    return f"{report_without_command(run, summary, all_items=all_items)}\n{sanitize(rerun_command_for_run(run))}"
+    return f"{report_without_command(run, summary, all_items=all_items)}\n{sanitize(command_for_run(run))}"
 
 
 def report_without_command(run: HeadlessRun, summary: DebriefSummary | None = None, *, all_items: bool = False) -> str:

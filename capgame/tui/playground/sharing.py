@@ -6,7 +6,7 @@ import asyncio
 from dataclasses import replace
 
 from capgame.errors import BadInput, CapgameError
-from capgame.game.rerun import command_for_recipient
+from capgame.game.shell_commands import command_for_recipient
 from capgame.i18n import join_sentences, tr
 from capgame.playground.codes import decode_playground, encode_playground
 from capgame.playground.pasted_code import replay_pasted_playground

@@ -43,16 +43,16 @@ def replay_command(session: Session | None) -> str:
     """Return the shell command that replays a session up to its current time; empty if there is none."""
     if session is None:  # before the imports, which may fail after an update
         return ""
-    from capgame.game.rerun import rerun_command, self_contained_command
     from capgame.game.results.builder import build_result
     from capgame.game.scoring.budgets import RunOutcome
+    from capgame.game.shell_commands import command_for_result, self_contained_command
     from capgame.week import WeekSession
 
     if isinstance(session, WeekSession):
         return "capgame week"  # a week resumes from the save file
     with suppress(Exception):  # a broken session may be unable to describe itself
         result = dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING)
-        return self_contained_command(session.level, partial(rerun_command, result, session.level))
+        return self_contained_command(session.level, partial(command_for_result, result, session.level))
     return ""
 
 

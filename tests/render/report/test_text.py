@@ -9,8 +9,8 @@ import pytest
 
 from capgame.analyses.account.items import Account
 from capgame.game.headless import run_level
-from capgame.game.rerun import rerun_command
 from capgame.game.results.schema import RunResult
+from capgame.game.shell_commands import command_for_result
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.rules import Debrief
@@ -101,12 +101,12 @@ def test_terminal_escapes_are_removed(level: Level) -> None:
 
 
 def test_rerun_command_has_only_what_differs_from_the_level(level: Level) -> None:
-    assert rerun_command(result(), level) == "capgame run small-cut --knob reads=index"
+    assert command_for_result(result(), level) == "capgame run small-cut --knob reads=index"
     other = result(offer="pb-async", seed="MANGO", knobs={}, moves=[{"at_us": 16_500_000, "text": "route eu n1"}])
     stopped = result(knobs={}, outcome="pending", virtual_s=12.5)
-    assert rerun_command(stopped, level) == "capgame run small-cut --until 12.5s"
+    assert command_for_result(stopped, level) == "capgame run small-cut --until 12.5s"
     assert (
-        rerun_command(other, level)
+        command_for_result(other, level)
         == 'capgame run small-cut --strategy pb-async --seed MANGO --move "16.5s route eu n1"'
     )
 

@@ -6,13 +6,11 @@ import io
 import subprocess
 import sys
 from pathlib import Path
-from unittest import mock
 
 import pytest
 from ruamel.yaml import YAML
 
 import capgame
-from capgame.strategies.raft.server import RaftServer
 
 HERE = Path(__file__).parent
 LEVEL = {
@@ -59,10 +57,3 @@ def test_an_odd_level_runs(keys):
 def test_a_loaded_strategy_runs(name):
     words = ["run", HERE / "tiny.yaml", "--load", HERE / "strategies" / f"{name}.py"]
     assert subprocess.run([sys.executable, "-W", "error", "-m", "capgame", *words]).returncode == 0
-
-
-def test_nobody_is_elected_if_nobody_is_electable():
-    level = LEVEL | {"strategies": {"raft": {"leader": "n1"}}, "faults": [{"at": "1s", "crash": "n1"}]}
-    with mock.patch.object(RaftServer, "electable", return_value=False):
-        assert not capgame.run(level).won
-    assert capgame.run(level).won

@@ -7,7 +7,6 @@ from capgame.strategies.primary_backup import PrimaryBackup
 from capgame.strategies.raft import Raft
 
 
-@pytest.mark.filterwarnings("error::capgame.UnknownNameWarning")
 def test_booleans(capgame_run, capgame_start):
     result = capgame_run("sold-out", strategy="crdt")
     assert (result.finished, result.had("oversold"), result.kept("no-oversell")) == (True, True, False)

@@ -18,10 +18,10 @@ from capgame.strategies.user_strategies import defining_file
 from capgame.values.units import format_duration
 
 
-def rerun_command(result: RunResult, level: Level, level_arguments: Sequence[str] = ()) -> str:
+def command_for_result(result: RunResult, level: Level, level_arguments: Sequence[str] = ()) -> str:
     """Return the `capgame run ...` command for a result, omitting an offer or seed that is the level's default."""
     knobs, moves = tuple(plan_knob_values(result, level).items()), tuple(move.line for move in result.moves)
-    command = rerun_command_for_choices(RunChoices(result.offer, result.seed, knobs, moves), level, level_arguments)
+    command = command_for_choices(RunChoices(result.offer, result.seed, knobs, moves), level, level_arguments)
     return command if result.stopped_us is None else f"{command} --until {format_duration(result.stopped_us)}"
 
 
@@ -33,7 +33,7 @@ def self_contained_command(level: Level, build: Callable[[Sequence[str]], str]) 
     return f"echo {encoded} | base64 -d | {build(['-', *load_arguments_for(level)])}"
 
 
-def rerun_command_for_choices(choices: RunChoices, level: Level, level_arguments: Sequence[str] = ()) -> str:
+def command_for_choices(choices: RunChoices, level: Level, level_arguments: Sequence[str] = ()) -> str:
     """Return the command for a run that may have no result."""
     argv = ["capgame", "run", *(level_arguments or [_level_argument(level), *load_arguments_for(level)])]
     if choices.offer not in ("", level.offers[0].name):
@@ -47,14 +47,14 @@ def rerun_command_for_choices(choices: RunChoices, level: Level, level_arguments
     return shell.join(argv)
 
 
-def rerun_command_for_run(run: HeadlessRun) -> str:
-    """Return `rerun_command` without the moves that were refused immediately, which had no effect."""
+def command_for_run(run: HeadlessRun) -> str:
+    """Return `command_for_result` without the moves that were refused immediately, which had no effect."""
     submitted = zip(run.result.moves, run.session.operator.records, strict=True)
     accepted = tuple(move for move, record in submitted if record.accepted)
-    return rerun_command(replace(run.result, moves=accepted), run.config.level, run.level_arguments)
+    return command_for_result(replace(run.result, moves=accepted), run.config.level, run.level_arguments)
 
 
-def rerun_command_for_play(level: Level, name: str) -> str:
+def command_for_play(level: Level, name: str) -> str:
     """Return the command that runs one of the level's plays and checks its expectations."""
     return shell.join(["capgame", "run", _level_argument(level), *load_arguments_for(level), "--play", name])
 
