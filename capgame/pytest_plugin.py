@@ -18,7 +18,7 @@ at the end, in the reporting process, because xdist runs several. Claims about t
 never rewritten.
 
 A play's node id is its file and its name. This module is loaded in every pytest run of every project, so it imports
-nothing of ours until it collects a file or a test asks for a fixture, and every name that it adds starts with
+nothing of ours until it opens a YAML file or a test asks for a fixture, and every name that it adds starts with
 `capgame`. `-p no:capgame.pytest_plugin` turns it off.
 """
 
@@ -60,7 +60,6 @@ REPORTER = "capgame-plays"  # the plugin name of the `PlayReporter`
 REOPENED_FOLDERS = pytest.StashKey[set[Path]]()  # ignored folders that are entered only on the way to named levels
 BEGINNING = 10_000  # bytes read to recognize a playtest
 LEVEL_BYTES_MAX = 1_000_000  # the loader's limit; a level may have its `capgame` key anywhere
-BYTE_ORDER_MARK = re.compile(rb"\A(\xef\xbb\xbf|\xff\xfe|\xfe\xff)")
 # Patterns instead of a parser: a file of ours with broken YAML has to be reported, and other projects import nothing.
 # `A_LEVEL` matches the line `capgame: 1`, which marks a level file.
 A_LEVEL = re.compile(r"""^["']?capgame["']? *: *["']?\d+["']?\s*(#.*)?$""", re.MULTILINE)
@@ -353,6 +352,8 @@ def _shipped_ids() -> list[str]:
 
 def _read_start(path: Path, size: int) -> str:
     """Return the start of a regular file, or an empty string if there is none that can be read."""
+    from capgame.runtime.text_encoding import decode_text
+
     try:
         if not path.is_file():
             return ""
@@ -360,8 +361,7 @@ def _read_start(path: Path, size: int) -> str:
             data = file.read(size)
     except OSError, ValueError:
         return ""
-    # UTF-16 has a NUL in every ASCII letter.
-    return BYTE_ORDER_MARK.sub(b"", data).replace(b"\0", b"").decode("utf-8", "replace")
+    return decode_text(data, errors="replace")
 
 
 @pytest.hookimpl(hookwrapper=True, trylast=True)

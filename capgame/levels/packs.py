@@ -19,7 +19,7 @@ from typing import Any
 
 from capgame.errors import Problem, describe_os_error, sanitize, suggest_name
 from capgame.i18n import tr, tr_lazy
-from capgame.runtime.files import decode_text
+from capgame.runtime.text_encoding import decode_text
 
 MANIFEST_FILE = "pack.toml"
 MANIFEST_BYTES_MAX = 64_000

@@ -24,7 +24,7 @@ from capgame.levels.validation.unused_keys import find_unused_keys
 from capgame.levels.validation.validator import validate_level
 from capgame.levels.yaml.reader import read_yaml, reject_no_break_spaces
 from capgame.levels.yaml.tree import YamlDocument, YamlMapping
-from capgame.runtime.files import decode_text
+from capgame.runtime.text_encoding import decode_text
 
 
 def parse_level(data: bytes, name: str) -> Level:

@@ -37,6 +37,7 @@ from capgame.records.save_file import (
     read_save_bytes,
 )
 from capgame.runtime import files, path_checks
+from capgame.runtime.text_encoding import decode_text
 
 ARCHIVE_LEVELS_KEY = "level_files"  # each level's name, title, text and path digest; an empty title hides it
 ARCHIVE_EDITS_KEY = "editor_drafts"  # each draft's name and text, and the path digest of its level
@@ -232,7 +233,7 @@ def _read(path: Path) -> bytes:
 
 def _as_utf8(data: bytes) -> bytes:
     try:
-        return files.decode_text(data).encode()
+        return decode_text(data).encode()
     except UnicodeDecodeError:  # the error in a level may be its encoding
         return data
 

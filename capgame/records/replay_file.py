@@ -33,6 +33,7 @@ from capgame.game.results.schema import RULES_VERSION, RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.levels.schema.vocabulary import ANOMALY_NAMES, CONTRACT_NAMES
+from capgame.runtime.text_encoding import BYTE_ORDER_MARK
 from capgame.sim.moves.parser import parse_timed_move
 from capgame.values.seed import canonical_seed
 from capgame.values.units import format_duration, parse_instant
@@ -199,7 +200,7 @@ def _count_replay_lines(lines: list[str]) -> int:
 
 def strip_leading_blanks(text: str) -> str:
     """Remove the byte order mark, spaces and empty lines that editors and chats put before a text."""
-    return text.lstrip("\ufeff\u00a0 \t\r\n")
+    return text.lstrip(f"{BYTE_ORDER_MARK}\u00a0 \t\r\n")
 
 
 def _normalize_line_ends(text: str) -> str:

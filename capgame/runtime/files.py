@@ -14,7 +14,6 @@ second capgame holds a file for milliseconds only, so these operations are retri
 
 from __future__ import annotations
 
-import codecs
 import errno
 import os
 import re
@@ -120,15 +119,6 @@ def unused_path(path: Path) -> Path:
         number += 1
         candidate = path.with_name(f"{path.name}.{number}")
     return candidate
-
-
-def decode_text(data: bytes) -> str:
-    """Decode UTF-8, or UTF-16 with a byte order mark, dropping the mark. Raise UnicodeDecodeError otherwise."""
-    return data.decode(encoding_of(data)).removeprefix("\ufeff")
-
-
-def encoding_of(data: bytes) -> str:
-    return "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8"
 
 
 def _must_write_in_place(path: Path) -> bool:

@@ -9,7 +9,8 @@ from pathlib import Path
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.runtime.files import decode_text, write_atomically
+from capgame.runtime.files import write_atomically
+from capgame.runtime.text_encoding import decode_text
 
 ZIP_MAGIC = b"PK"  # the start of an .xlsx or .ods file
 

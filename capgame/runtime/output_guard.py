@@ -15,7 +15,8 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.runtime import shell
 from capgame.runtime.file_kinds import FOLDER, FileKind
-from capgame.runtime.files import STREAM_PREFIXES, encoding_of, resolve_link
+from capgame.runtime.files import STREAM_PREFIXES, resolve_link
+from capgame.runtime.text_encoding import decode_text
 
 RECOGNIZED_BYTES = 50_000_000  # how much of an existing file is read to tell its kind; a checksum needs all of it
 STDIN_DESCRIPTOR = 0
@@ -92,4 +93,4 @@ def _read_start(path: str, argument: str) -> str:
             data = file.read(RECOGNIZED_BYTES)
     except OSError as error:
         raise BadInput(Problem(argument, path, tr("errors.a-readable-file"), error.strerror or "")) from None
-    return data.decode(encoding_of(data), "replace").removeprefix("\ufeff")
+    return decode_text(data, errors="replace")

@@ -9,6 +9,7 @@ import traceback
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import lru_cache
+from importlib.util import decode_source
 
 from capgame.errors import CapgameError, SimulationError, sanitize
 from capgame.i18n import tr
@@ -107,4 +108,4 @@ def _written_numbers(source: str) -> frozenset[str]:
 
 def _read_source(path: str) -> str:
     loaded = LOADED_FILES.get(path)
-    return loaded.source.decode("utf-8-sig", errors="replace") if loaded else "".join(linecache.getlines(path))
+    return decode_source(loaded.source) if loaded else "".join(linecache.getlines(path))

@@ -22,7 +22,7 @@ def test_saving_unedited_text_returns_the_same_bytes(data: bytes) -> None:
 @pytest.mark.parametrize(
     ("mark", "encoding"),
     [(b"", "utf-8"), (codecs.BOM_UTF8, "utf-8"), (codecs.BOM_UTF16_LE, "utf-16-le"), (codecs.BOM_UTF16_BE, "utf-16-be"),
-     (b"", "latin-1")],
+     (b"", "utf-16-le"), (b"", "latin-1")],
 )  # fmt: skip
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
 def test_edit_keeps_the_encoding_and_line_endings_of_the_file(mark: bytes, encoding: str, end: str) -> None:

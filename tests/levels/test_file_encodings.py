@@ -13,11 +13,17 @@ from tests.support.quotes import is_not, quote, refusal
 FIRST = find_level("first-cut")
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-16-le"])
-def test_level_with_a_byte_order_mark_loads_the_same(encoding: str) -> None:
-    mark = "\ufeff" if encoding[-3:] in ("-be", "-le") else ""
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-be", "utf-16-le"])
+@pytest.mark.parametrize("mark", ["", "\ufeff"])
+def test_level_loads_the_same_with_and_without_a_byte_order_mark(mark: str, encoding: str) -> None:
     level = load_bytes(f"{mark}{FIRST.source}".encode(encoding), "mine.yaml")
     assert (level.hash, level.source) == (FIRST.hash, FIRST.source)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_invalid_byte_is_reported_at_its_column(encoding: str) -> None:
+    with refusal("mine:2:5: …"):
+        load_bytes("capgame: 1\nid: \ud800x".encode(encoding, "surrogatepass"), "mine")
 
 
 def test_file_extension_is_case_insensitive(tmp_path: Path) -> None:

@@ -23,6 +23,7 @@ from capgame.checkers.history.entry import EVENT_TYPES, FINAL_READ, KNOSSOS_DIAL
 from capgame.checkers.history.skipped import AffectedVerdicts, SkipLog, SkippedKind
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
+from capgame.runtime.text_encoding import BYTE_ORDER_MARK, START_BYTES, encoding_of
 
 CHUNK_BYTES = 1 << 18
 SNIFF_LENGTH = 1 << 16  # characters used to detect the format
@@ -57,7 +58,7 @@ class HistorySource:
         self._file, encoding = self._catch_gzip_errors(lambda: open_decompressed(file))
         self._decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder(encoding)(), translate=True)
         self.more()
-        self.text = self.text.removeprefix("\ufeff")
+        self.text = self.text.removeprefix(BYTE_ORDER_MARK)
 
     def more(self) -> bool:
         """Read another chunk and drop the text before `mark`. Return False if the file had already ended."""
@@ -181,8 +182,6 @@ class HistorySource:
 
 
 GZIP_MAGIC = b"\x1f\x8b"
-SNIFF_BYTES = 4  # enough to detect gzip and the encoding
-BYTE_ORDER_MARKS = ((codecs.BOM_UTF16_LE, "utf-16"), (codecs.BOM_UTF16_BE, "utf-16"))
 
 
 class Readable(Protocol):
@@ -208,20 +207,9 @@ def open_decompressed(file: BinaryIO) -> tuple[Readable, str]:
 
     Reading it may raise OSError, EOFError or zlib.error.
     """
-    begin = file.read(SNIFF_BYTES)
+    begin = file.read(START_BYTES)
     if not begin.startswith(GZIP_MAGIC):
-        return _PrefixedReader(begin, file), detect_encoding(begin)
+        return _PrefixedReader(begin, file), encoding_of(begin)
     decompressed = gzip.GzipFile(fileobj=_PrefixedReader(begin, file), mode="rb")
-    begin = decompressed.read(SNIFF_BYTES)
-    return _PrefixedReader(begin, decompressed), detect_encoding(begin)
-
-
-def detect_encoding(begin: bytes) -> str:
-    """Detect the encoding from a byte order mark, or from the zero bytes that ASCII characters have in UTF-16."""
-    for mark, name in BYTE_ORDER_MARKS:
-        if begin.startswith(mark):
-            return name
-    zeros = [byte == 0 for byte in begin]
-    if zeros == [False, True, False, True]:
-        return "utf-16-le"
-    return "utf-16-be" if zeros == [True, False, True, False] else "utf-8"
+    begin = decompressed.read(START_BYTES)
+    return _PrefixedReader(begin, decompressed), encoding_of(begin)

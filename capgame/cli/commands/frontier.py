@@ -26,8 +26,8 @@ from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
 from capgame.render.report.frontier_chart import frontier_svg, frontier_text
 from capgame.runtime import file_kinds
-from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import write_text
+from capgame.runtime.text_encoding import decode_text
 from capgame.runtime.user_files import load_arguments
 from capgame.values.units import format_fraction
 

@@ -32,8 +32,8 @@ from capgame.levels.editing.found_plays import load_without_found_scripts, repla
 from capgame.levels.index import index_levels
 from capgame.levels.level import Level
 from capgame.levels.loader import read_file_bytes
-from capgame.runtime.files import decode_text
 from capgame.runtime.pools.base import Pool
+from capgame.runtime.text_encoding import decode_text
 from capgame.strategies.user_strategies import load_strategies
 
 LINT_ARGUMENTS = (

@@ -32,8 +32,8 @@ from capgame.render.report.history_page import history_page
 from capgame.render.report.markdown import markdown_report
 from capgame.render.report.playback_page import playback_page
 from capgame.runtime import file_kinds
-from capgame.runtime.files import decode_text
 from capgame.runtime.named_files import write_text
+from capgame.runtime.text_encoding import decode_text
 from capgame.tui.terminal.capabilities import configured_site_url
 
 

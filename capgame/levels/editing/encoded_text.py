@@ -9,14 +9,14 @@ r"""Decode a file for editing, and encode it again without changing the bytes of
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 
-BYTE_ORDER_MARKS = ((codecs.BOM_UTF8, "utf-8"), (codecs.BOM_UTF16_LE, "utf-16-le"), (codecs.BOM_UTF16_BE, "utf-16-be"))
+from capgame.runtime.text_encoding import BYTE_ORDER_MARK, decode_text, encoding_of
+
 FALLBACK_ENCODING = "latin-1"
 _LINE_END = re.compile("\r\n|\n|\r")
 _OTHER_LINE_BREAKS = "\v\f\x1c\x1d\x1e\x85\u2028\u2029"
@@ -37,15 +37,17 @@ class EncodedText:
     @classmethod
     def of(cls, data: bytes) -> EncodedText:
         """Decode a file's bytes."""
-        mark, encoding = next((bom for bom in BYTE_ORDER_MARKS if data.startswith(bom[0])), (b"", "utf-8"))
         try:
-            decoded = data[len(mark) :].decode(encoding)
+            decoded = decode_text(data)
+            encoding = encoding_of(data)
         except UnicodeDecodeError:
-            mark, encoding, decoded = b"", FALLBACK_ENCODING, data.decode(FALLBACK_ENCODING)
+            decoded = data.decode(FALLBACK_ENCODING)
+            encoding = FALLBACK_ENCODING
+        mark = BYTE_ORDER_MARK.encode(encoding, "ignore")  # Latin-1 has none
         return cls(
             _LINE_END.sub("\n", decoded).translate(LINE_BREAK_PLACEHOLDERS),
             encoding,
-            mark,
+            mark if data.startswith(mark) else b"",
             tuple(_LINE_END.findall(decoded)),
         )
 

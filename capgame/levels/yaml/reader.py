@@ -48,7 +48,7 @@ from capgame.levels.yaml.tree import (
     make_scalar,
     make_sequence,
 )
-from capgame.runtime.files import decode_text
+from capgame.runtime.text_encoding import decode_text
 
 NO_BREAK_SPACE = "[\u00a0\u202f]"  # these look like spaces, but YAML treats them as text
 MISPLACED_NO_BREAK_SPACE = LOOKALIKE_BESIDE_KEY  # its released name
@@ -359,7 +359,7 @@ def _decode(data: bytes, name: str) -> str:
     try:
         text = decode_text(data)
     except UnicodeDecodeError as error:
-        mark = _position_after(data[: error.start].decode("utf-8", "replace"))
+        mark = _position_after(decode_text(data[: error.start]))
         bad = f"byte 0x{data[error.start]:02x}"
         raise BadInput(Problem("text", bad, "UTF-8", tr("loader.utf-8-advice"), format_position(name, mark))) from None
     text = text.replace("\r\n", "\n").replace("\r", "\n")

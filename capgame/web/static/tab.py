@@ -21,8 +21,8 @@ from capgame.levels.loader import load_bytes
 from capgame.playground.archive import describe_contents, export_archive, import_archive, import_level
 from capgame.records.progress import Progress
 from capgame.records.submissions.extraction import find_recordings
-from capgame.runtime import files
 from capgame.runtime.pools.base import run_packed_task
+from capgame.runtime.text_encoding import decode_text
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.compat.page_driver import PageTerminal
 from capgame.tui.messages import CodePasted, FollowLink, OpenEditor, SaveImported
@@ -132,7 +132,7 @@ class BrowserTab:
             self._add_level(name, bytes(data))
             return
         try:
-            text = files.decode_text(bytes(data))
+            text = decode_text(bytes(data))
         except UnicodeDecodeError:
             text = ""
         if name.lower().endswith(".json"):
