@@ -22,7 +22,7 @@ def test_level_loads_the_same_with_and_without_a_byte_order_mark(mark: str, enco
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_invalid_byte_is_reported_at_its_column(encoding: str) -> None:
-    with refusal("mine:2:5: …"):
+    with refusal("mine:2:5: text: …" + quote("loader.utf-8-advice")):
         load_bytes("capgame: 1\nid: \ud800x".encode(encoding, "surrogatepass"), "mine")
 
 
