@@ -133,7 +133,7 @@ def _run_reporting_errors(argv: Sequence[str], language: str) -> int:
         set_language(language or chosen)
         return _dispatch(argv)
     except CapgameError as error:
-        print_error(str(error), (*error.subjects, *argv))
+        print_error(str(error))
         return error.exit_code
     except KeyboardInterrupt:
         print_error(tr("cli.interrupted"))

@@ -19,7 +19,7 @@ def load_and_warn(folders: Sequence[Path]) -> Catalogue:
     if problems and all(level.shipped for level in (*catalogue.levels, *puzzles.levels)):
         raise BadInput(*problems)
     for path, (first, *others) in problems_by_file(problems).items():
-        print_error(tr("unused.warning", problem=first), [path])
+        print_error(tr("unused.warning", problem=first))
         if others:  # a file that is no level at all would fill the screen
             command = shell.join(["capgame", "lint", str(Path(path).parent), "--fast"])
             print_error("  " + sanitize(tr("packs.more-problems", more=len(others), command=command)))

@@ -21,10 +21,11 @@ from capgame.authoring.search.messages import (
 from capgame.authoring.search.standings import Standing, best_standings, idle_standing
 from capgame.authoring.search.targets import Targets
 from capgame.cli.output import TABLE_WIDTH, column_headings, print_table
+from capgame.cli.wrapping import wrap_message
 from capgame.i18n import in_level_words, join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.levels.yaml.writer import format_block, format_flow
-from capgame.render.text import hanging_indent, text_width, to_printable, wrap_document
+from capgame.render.text import hanging_indent, text_width, to_printable
 from capgame.values.units import format_fraction
 from capgame.views.wording.anomalies import anomaly_name
 
@@ -63,7 +64,7 @@ def print_keys(keys: Mapping[str, Any]) -> None:
 
 
 def format_paragraph(*sentences: str) -> str:
-    return "\n".join(wrap_document(join_sentences(*sentences), TABLE_WIDTH, break_words=False))
+    return "\n".join(wrap_message(to_printable(join_sentences(*sentences)), continuation=""))
 
 
 def print_paragraph(*sentences: str) -> None:

@@ -41,9 +41,7 @@ def summary_lines(reports: Sequence[LintReport]) -> Iterator[str]:
     failed = [sanitize(report.name) for report in reports if not report.clean]
     if failed and len(reports) > 1:
         yield ""
-        yield from wrap_message(
-            tr("lint.failed", failed=len(failed), total=len(reports), names=", ".join(failed)), failed
-        )
+        yield from wrap_message(tr("lint.failed", failed=len(failed), total=len(reports), names=", ".join(failed)))
 
 
 def _pack_lines(pack: PackReport) -> Iterator[str]:
@@ -51,7 +49,7 @@ def _pack_lines(pack: PackReport) -> Iterator[str]:
     for warning in pack.warnings:
         subject = punctuate("{} ({})", warning.tried, warning.where)
         message = tr("errors.of-thing", thing=f"[{warning.rule}] {subject}", problem=warning.happened)
-        yield from wrap_message(sanitize(tr("unused.warning", problem=message)), [warning.where])
+        yield from wrap_message(sanitize(tr("unused.warning", problem=message)))
     for standing in pack.standings:
         won = [punctuate("{} ({})", level, how) for level, how in standing.wins.items()]
         head = tr("pages.lint-wins", strategy=standing.strategy, count=len(standing.levels), won=len(won))
@@ -67,7 +65,7 @@ def _finding_lines(finding: LintFinding, report: LintReport) -> Iterator[str]:
     if finding.is_note:
         message = tr("errors.of-thing", thing=tr("pages.lint-note"), problem=message)
     line = f"{locate_finding(finding, report)}: {message}".replace("\n", " ")
-    yield from wrap_message(sanitize(line), [report.path])
+    yield from wrap_message(sanitize(line))
     if finding.rerun_command:
         yield 2 * CONTINUATION + sanitize(finding.rerun_command)
 

@@ -23,13 +23,13 @@ def print_json(document: object) -> None:
     print(json.dumps(document, indent=2, ensure_ascii=True))
 
 
-def print_error(text: str, names: Iterable[str] = ()) -> None:
-    """Print a message on standard error. A terminal gets it wrapped, but never inside one of the file `names`.
+def print_error(text: str) -> None:
+    """Print a message on standard error. A terminal gets it wrapped.
 
     Scripts and editors get it as it is, because they match a message within one line.
     """
     if sys.stderr is not None and sys.stderr.isatty():
-        text = "\n".join(wrap_message(errors.sanitize(str(text)), names))
+        text = "\n".join(wrap_message(errors.sanitize(str(text))))
     print_log(text)
 
 

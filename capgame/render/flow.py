@@ -15,7 +15,7 @@ from itertools import groupby, pairwise, zip_longest
 from typing import NamedTuple
 
 from capgame.render.canvas import Span
-from capgame.render.text import hard_wrap, text_width, to_printable, wrap_document
+from capgame.render.text import break_lines, hard_wrap, text_width, to_printable
 
 
 class Gap(Enum):
@@ -184,14 +184,10 @@ def _wrap(paragraph: _Paragraph, start: int, width: int) -> Iterator[list[Piece]
     text, end = paragraph.text[start:], len(paragraph.text)
     spare = width - text_width(text)
     if spare < 0:
-        position = 0
-        for line in wrap_document(text, width):
-            pieces: list[Piece] = []
-            position = text.find(line[:1], position)
-            for part in [line] if text.startswith(line, position) else line:  # wrapping may have removed spaces
-                position = text.find(part, position) + len(part)
-                pieces += paragraph.pieces(start + position - len(part), start + position)
-            yield pieces
+        for line in break_lines(text, width):
+            start = paragraph.text.index(line, start)
+            yield [*paragraph.pieces(start, start + len(line))]
+            start += len(line)
     elif paragraph.fill_at is None or paragraph.fill_at < start:
         yield [*paragraph.pieces(start, end)]
     else:

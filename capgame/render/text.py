@@ -7,8 +7,8 @@ Rules:
 3. Terminals disagree on the width of joined, toned and variation-selected emoji, but agree on the first code point
    alone, so only that is drawn. Flags are kept whole.
 4. Control characters and unassigned code points become `?`.
-5. Lines break at spaces, and between the characters of scripts that use no spaces. A line never starts with closing
-   punctuation or ends with opening punctuation. Korean uses spaces, so its words break only if they exceed a line.
+5. `wcwidth.wrap` breaks lines, by Unicode's rules (UAX #14). An ASCII word such as a path or `20/s` stays in one piece,
+   and a number stays with its unit.
 6. Functions call `str(text)` to resolve lazy translations (`tr_lazy`) before measuring.
 """
 
@@ -16,14 +16,15 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache
+from itertools import pairwise
 
 from capgame.errors import sanitize as replace_control_characters
 
 MAX_COMBINING_MARKS = 4  # per character; more would spill into the lines above
 
-_COMMAND_START = "`capgame"
+_WORD_JOINER = "\u2060"  # has no width, and forbids a line break
 _EMOJI_RANGES = r"[\u2190-\u2bff\U0001f000-\U0001faff]"
 # Zero-width joiners with the emoji that they join, variation selectors, skin tones, and tag characters in flags.
 _INVISIBLE_MODIFIERS = re.compile(
@@ -31,15 +32,13 @@ _INVISIBLE_MODIFIERS = re.compile(
 )
 _REGIONAL_INDICATOR = re.compile(r"[\U0001f1e6-\U0001f1ff]")
 _HANGUL = re.compile(r"[\u1100-\u11ff\u3130-\u318f\uac00-\ud7ff]")
-_OPENING_CATEGORIES = frozenset(("Ps", "Pi", "Sc"))
-# Closing brackets and quotes, commas, dashes, and vowel-lengthening marks.
-_CLOSING_CATEGORIES = frozenset(("Pe", "Pf", "Po", "Pd", "Lm"))
-_FULL_WIDTH_PUNCTUATION = r"[\u3001-\u3011\uff01-\uff0f\uff1a-\uff1f]"
-# YAML inserts such a space where the author ended a line.
-_SPACE_NEXT_TO_FULL_WIDTH = re.compile(f"(?<={_FULL_WIDTH_PUNCTUATION}) | (?={_FULL_WIDTH_PUNCTUATION})")
 _FULL_STOP = re.compile(r"\.(?= )|\u3002(?![\u201d\uff09]|$)")
 _LAST_CLAUSE = re.compile(r"(.+)(?:[:;] |[\uff1a\uff1b\uff08]| \().*")
-_WORD = re.compile(r"( *)((?:[^ ]|(?<=\d) (?=m?s(?![A-Za-z])))+)")  # keeps a number with its unit: "80 ms"
+_NO_BREAK_POSITION = re.compile(
+    r"(?<=[^\w\s])(?<=[!-~])(?=[!-~])"  # after punctuation inside an ASCII word
+    r"|(?<=\d )(?=m?s(?![A-Za-z]))"  # before the unit in "80 ms"
+    r"|(?<=\u00a0)"  # after a no-break space, which wcwidth would strip from a key cap at the end of a line
+)
 
 
 def text_width(text: str) -> int:
@@ -126,10 +125,13 @@ def pad(text: str, width: int, justify: Callable[[str, int], str] = str.ljust) -
 
 def wrap(text: str, width: int, max_lines: int = 99) -> list[str]:
     """Wrap `text` to `width` cells, collapsing whitespace. If it exceeds `max_lines`, the last line ends in `…`."""
-    lines = [clip(line, width) for line in _break_lines(" ".join(str(text).split()), width, False)]
+    if max_lines <= 0:
+        return []
+    lines = wrap_document(" ".join(str(text).split()), width)
     if len(lines) > max_lines:
-        lines = [*lines[: max_lines - 1], clip(_append_ellipsis(lines[max_lines - 1]), width)] if max_lines > 0 else []
-    return lines
+        lines = lines[:max_lines]
+        lines[-1] = _append_ellipsis(lines[-1])
+    return [clip(line, width) for line in lines]
 
 
 def wrap_whole_sentences(text: str, width: int, max_lines: int, *, clauses: bool = False) -> list[str]:
@@ -139,14 +141,17 @@ def wrap_whole_sentences(text: str, width: int, max_lines: int, *, clauses: bool
     colon, a semicolon or a bracket.
     """
     text = " ".join(str(text).split())
-    while len(lines := wrap(text, width)) > max_lines or any(
-        text_width(word) > width for _, word in _unbreakable_runs(text)
-    ):
+    while not _fits(text, width, max_lines):
         shorter = _without_last_sentence(text)
         if shorter == text and not (clauses and (shorter := _LAST_CLAUSE.sub(r"\1", text)) != text):
             return []
         text = shorter
-    return lines
+    return wrap(text, width)
+
+
+def _fits(text: str, width: int, max_lines: int) -> bool:
+    lines = wrap_document(text, width, break_words=False)
+    return len(lines) <= max_lines and all(text_width(line) <= width for line in lines)
 
 
 def first_sentences(text: str, width: int = 0) -> str:
@@ -173,16 +178,16 @@ def first_that_fits(width: int, *candidates: str) -> str:
 def wrap_document(text: str, width: int, max_lines: int | None = None, *, break_words: bool = True) -> list[str]:
     """Wrap `text` for plain-text output, preserving the spaces inside each line.
 
-    A word longer than a line continues on the next one, or overflows if `break_words` is false. A command in
-    backticks then counts as one word. If the text exceeds `max_lines`, the last line ends in a whole word and ` …`.
+    A word longer than a line continues on the next one, or overflows if `break_words` is false. If the text exceeds
+    `max_lines`, the last line ends in a whole word and ` …`.
     """
-    lines = list(_break_lines(str(text), width, break_words, keeps_commands=not break_words))
+    lines = list(break_lines(to_printable(text), width, break_words=break_words))
     if max_lines is None or len(lines) <= max_lines:
         return lines
-    words = [spaces + word for spaces, word in _unbreakable_runs(lines[max_lines - 1])]
-    while len(words) > 1 and text_width(_append_ellipsis("".join(words))) > width:
-        words.pop()
-    return [*lines[: max_lines - 1], clip(_append_ellipsis("".join(words)), width)]
+    last = lines[max_lines - 1]
+    ellipsis_width = len(_append_ellipsis(last)) - len(last)
+    kept, *_ = break_lines(last, width - ellipsis_width, break_words=False) or [""]
+    return [*lines[: max_lines - 1], clip(_append_ellipsis(kept), width)]
 
 
 def hanging_indent(
@@ -207,83 +212,45 @@ def _append_ellipsis(line: str) -> str:
 
 
 @lru_cache(2048)
-def _break_lines(text: str, width: int, break_words: bool, keeps_commands: bool = False) -> Sequence[str]:
-    lines = [""]
-    used = 0
-    runs = _unbreakable_runs(to_printable(text))
-    for spaces, word in _with_whole_commands(runs) if keeps_commands else runs:
-        limit = text_width(word) if keeps_commands and _COMMAND_START in word else width
-        for gap, part in _split_long_word(spaces, word, limit, width - used, break_words):
-            size = text_width(part)
-            if used and used + len(gap) + size > width:
-                lines.append("")
-                used = 0
-            lines[-1] += gap + part if used else part
-            used += size + len(gap) * bool(used)
-    return tuple(lines) if used else ()
+def break_lines(
+    text: str, width: int, *, break_words: bool = True, indent: str = "", keep_whole: tuple[re.Pattern[str], ...] = ()
+) -> Sequence[str]:
+    """Break printable text into lines of `width` cells. Only the white space at their ends is removed.
+
+    `indent` starts each line after the first. No line breaks inside a match of a pattern in `keep_whole`.
+    """
+    text = text.strip(" ")
+    if text_width(text) <= width:
+        return (text,) if text else ()
+    import wcwidth  # slow to import, and many commands wrap nothing
+
+    text = _insert_word_joiners(text, keep_whole)
+    wrapped = wcwidth.wrap(
+        text, max(1, width), break_long_words=break_words, break_on_hyphens=False, subsequent_indent=indent
+    )
+    lines = [line.replace(_WORD_JOINER, "") for line in wrapped]
+    if break_words:
+        # Textual draws some Indic conjuncts wider than wcwidth measures them, and would cut off the line's end.
+        return tuple(part for line in lines for part in hard_wrap(line, width))
+    return tuple(lines)
 
 
-def _with_whole_commands(runs: Iterator[tuple[str, str]]) -> Iterator[tuple[str, str]]:
-    """Join the runs of each command in backticks, so that it can be pasted."""
-    for spaces, run in runs:
-        while _COMMAND_START in run and run.count("`") % 2 and (following := next(runs, None)):
-            run += "".join(following)
-        yield spaces, run
-
-
-def _split_long_word(
-    spaces: str, word: str, width: int, remaining: int, break_words: bool
-) -> Iterator[tuple[str, str]]:
-    """Yield (leading spaces, part) pairs: the word itself, or its pieces if it is longer than a line."""
-    if text_width(word) > width and (break_words or _has_uncased_letters(word)):
-        first = first_cells(word, remaining - len(spaces))
-        parts = [first, *hard_wrap(word[len(first) :], width)]
-        yield from ((spaces if part is first else "", part) for part in parts if part)
-    else:
-        yield spaces, word
+def _insert_word_joiners(text: str, keep_whole: Iterable[re.Pattern[str]]) -> str:
+    positions = {match.start() for match in _NO_BREAK_POSITION.finditer(text)}
+    for pattern in keep_whole:
+        for match in pattern.finditer(text):
+            positions.update(range(match.start() + 1, match.end()))
+    bounds = [0, *sorted(positions), len(text)]
+    return _WORD_JOINER.join(text[start:end] for start, end in pairwise(bounds))
 
 
 def hard_wrap(text: str, width: int) -> list[str]:
-    """Split `text` into full lines of `width` cells, ignoring word boundaries."""
+    """Cut printable `text` into full lines of `width` cells, ignoring word boundaries and keeping every space."""
     lines = []
-    text = to_printable(text)
-    while line := first_cells(text, width):
-        lines.append(line)
-        text = text[len(line) :]
+    while end := len(first_cells(text, width)):
+        lines.append(text[:end])
+        text = text[end:]
     return [*lines, text] if text else lines
-
-
-def _unbreakable_runs(text: str) -> Iterator[tuple[str, str]]:
-    """Yield (leading spaces, run) for each run of text that must stay on one line."""
-    for spaces, word in _WORD.findall(_SPACE_NEXT_TO_FULL_WIDTH.sub("", text)):
-        if word.isascii():
-            yield spaces, word
-            continue
-        if spaces and not _measure_character(word[0])[1]:  # a combining mark on a space
-            spaces = spaces[:-1]
-            word = f" {word}"
-        begin = 0
-        letters = [cell for cell in split_cells(word) if cell]
-        for index in range(1, len(letters)):
-            if can_break_between(letters[index - 1], letters[index]):
-                yield spaces, "".join(letters[begin:index])
-                begin = index
-                spaces = ""
-        yield spaces, "".join(letters[begin:])
-
-
-@lru_cache(4096)
-def can_break_between(before: str, after: str) -> bool:
-    """Return whether a line may break between two characters that have no space between them."""
-    is_closing = unicodedata.category(after[0]) in _CLOSING_CATEGORIES
-    is_small_kana = "LETTER SMALL" in unicodedata.name(after[0], "")  # as in kya and tta
-    forbidden = is_closing or is_small_kana or unicodedata.category(before[0]) in _OPENING_CATEGORIES
-    return not forbidden and (_is_unspaced_script(before) or _is_unspaced_script(after))
-
-
-def _has_uncased_letters(word: str) -> bool:
-    """Return whether `word` has caseless letters. Such words (Korean, Thai) may be split anywhere."""
-    return not word.isascii() and any(unicodedata.category(character) == "Lo" for character in word)
 
 
 def _is_unspaced_script(letter: str) -> bool:

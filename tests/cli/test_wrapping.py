@@ -38,11 +38,6 @@ def test_a_line_wraps_only_beyond_column_80():
     assert wrap_message("错" * 40 + "。") == ["错" * 39, "  错。"]
 
 
-def test_advice_starts_its_own_line_if_the_message_wraps():
-    assert wrap_message("a — b") == ["a — b"]
-    assert wrap_message("x" * 70 + " — add a key") == ["x" * 70, "  — add a key"]
-
-
 @pytest.mark.sampled
 @pytest.mark.parametrize("filler", ["a ", "错"])
 @pytest.mark.parametrize(
@@ -51,19 +46,16 @@ def test_advice_starts_its_own_line_if_the_message_wraps():
         'capgame run "my level.yaml" --move "16s route eu n1" --move "20s freeze n1, n2" --seed KIWI --json',
         "pip install 'capgame[web]'",
         "`lesson: {without: [route]}`",
-        "{us: {nodes: n1 n2, clients: 20/s}}",
-        '"us eu | *"',
-        "关卡/我的关卡.yaml",
-        "levels/My Own Levels/night watch.yaml",
-        r"C:\Program Files\night.yaml",
-        "my first level.yaml",
+        "levels/night-watch/first.yaml",
+        "https://example.org/play?level=first-cut",
+        "capgame run 'a `b` c; reboot now.yaml' --json",
         "cap1-" + "Ab3-" * 40,
     ],
 )
 def test_paths_codes_and_commands_stay_whole_at_every_column(filler, piece):
     for count in range(1, 45):
         text = f"{filler * count}: {piece}; {filler * 30}"
-        lines = wrap_message(text, ["my first level.yaml"])
+        lines = wrap_message(text)
         assert any(piece in line for line in lines)
         assert all(columns(line) <= 80 or line == f"  {piece};" for line in lines)
         assert "".join(lines).replace(" ", "") == text.replace(" ", "")

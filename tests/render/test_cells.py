@@ -49,6 +49,7 @@ def test_clipped_text_fits_and_has_only_whole_characters(text: str, width: int) 
 
 
 @given(TEXTS, st.integers(4, 30))
+@example("स्त्र " * 9, 8)  # wcwidth counts two cells for this conjunct, and Textual three
 def test_wrapped_lines_fit_and_lose_no_character(text: str, width: int) -> None:
     assume(
         not any(cell[:1].isspace() and cell[1:] for cell in split_cells(text))
@@ -56,7 +57,7 @@ def test_wrapped_lines_fit_and_lose_no_character(text: str, width: int) -> None:
     lines = wrap_document(text, width)
     assert all(text_width(line) <= width for line in (*lines, *wrap(text, width), *wrap_document(text, width, 2)))
     assert "".join("".join(lines).split()) == "".join(to_printable(text).split())
-    assert "".join(hard_wrap(text, width)) == to_printable(text)
+    assert "".join(hard_wrap(to_printable(text), width)) == to_printable(text)
 
 
 @given(ENGLISH, st.integers(8, 60), st.integers(1, 4))
@@ -72,8 +73,7 @@ def test_english_wraps_like_textwrap(text: str, width: int, most: int) -> None:
         ("光缆断了，今晚你值班。", ["光缆断", "了，今晚", "你值班。"]),  # no comma begins a line
         ("谁来值（今晚）", ["谁来值", "（今晚）"]),  # and no bracket that opens ends one
         ("ちょっとまって", ["ちょっと", "まって"]),  # nor does a small letter begin one
-        ("한국어 단어", ["한국어", "단어"]),  # Korean has blanks
-        ("한국어단어가", ["한국어단", "어가"]),  # and breaks where it must
+        ("한국어단어가", ["한국어단", "어가"]),
         ("n1断了，对", ["n1断了，", "对"]),
     ],
 )
@@ -87,11 +87,6 @@ def test_unwrap_reverses_wrap() -> None:
     assert unwrap(wrap("one two three", 5)) == "one two three"
 
 
-def test_space_after_full_width_punctuation_is_dropped() -> None:
-    assert wrap("光缆断了， 今晚你值班", 40) == ["光缆断了，今晚你值班"]
-    assert wrap("主库一 主库二", 40) == ["主库一 主库二"]
-
-
 def test_emoji_sequences_are_reduced_to_a_portable_form() -> None:
     """Joined emoji keep their first part, without tone or variant; a flag is never split."""
     assert to_printable("👩🏽\u200d💻⚠\ufe0f❤\ufe0f\u200d🔥") == "👩⚠❤"
@@ -100,7 +95,6 @@ def test_emoji_sequences_are_reduced_to_a_portable_form() -> None:
 
 def test_combining_accent_on_a_space_is_kept() -> None:
     assert wrap_document("an \u0301 accent", 20) == ["an \u0301 accent"]
-    assert wrap_document("word \u0301word", 5) == ["word", " \u0301word"]
 
 
 def test_stacked_combining_accents_are_limited() -> None:
@@ -118,6 +112,12 @@ def test_fast_path_characters_are_one_cell_wide() -> None:
     sure = [letter for letter in plain if unicodedata.east_asian_width(letter) in ("Na", "A")]
     assert len(sure) > 500
     assert {cell_len(letter) for letter in sure} == {1}
+
+
+def test_wrap_keeps_an_ascii_word_with_punctuation_whole() -> None:
+    assert wrap("about 20/s in levels/inn.yaml", 21) == ["about 20/s in", "levels/inn.yaml"]
+    assert wrap("about 20/s", 9) == ["about", "20/s"]
+    assert wrap("每秒 ops/s 次", 9) == ["每秒", "ops/s 次"]
 
 
 def test_wrap_keeps_a_number_with_its_unit() -> None:

@@ -57,11 +57,11 @@ def watch_for_clipping() -> Iterator[ClippedText]:
         cuts.shortened(text, shown_text := first_cells(text, width))
         return shown_text
 
-    split_word = render_text._split_long_word
+    hard_wrap = render_text.hard_wrap
 
-    def splitting(*args):  # the rest of the word goes on the next line
+    def splitting(*args):  # the rest goes on the next line
         with mock.patch.object(render_text, "first_cells", first_cells):
-            return list(split_word(*args))
+            return hard_wrap(*args)
 
     def goes_on(line):
         cuts._ends.add((extended := more(line))[-13:])
@@ -89,9 +89,9 @@ def watch_for_clipping() -> Iterator[ClippedText]:
         cuts.look(canvas)
         show(painting, canvas, *how)
 
-    render_text._break_lines.cache_clear()
+    render_text.break_lines.cache_clear()
     with (
-        mock.patch.multiple(render_text, first_cells=clipped, _append_ellipsis=goes_on, _split_long_word=splitting),
+        mock.patch.multiple(render_text, first_cells=clipped, _append_ellipsis=goes_on, hard_wrap=splitting),
         mock.patch.multiple(Canvas, put=marking, paste=pasting),
         mock.patch.object(CanvasWidget, "show", shown),
     ):

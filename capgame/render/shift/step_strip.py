@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.state import RenderState
-from capgame.render.text import clip, text_width, wrap
+from capgame.render.text import clip, text_width, wrap_document
 from capgame.strategies.knob import FailureMode
 from capgame.views.requests import StripCell, StripView
 from capgame.views.shift.view import ShiftView
@@ -84,8 +84,10 @@ def _cell_rows(canvas: Canvas, cell: StripCell) -> list[list[Span]]:
     palette, label = canvas.palette, clip(cell.label, TEXT_WIDTH_MAX * canvas.height)
     if cell.answer is None:
         width = UNWRAPPED_WIDTH
-        while len(lines := wrap(label, width)) > canvas.height and width < text_width(label):
+        lines = wrap_document(label, width, break_words=False)
+        while len(lines) > canvas.height and width < text_width(label):
             width += 1
+            lines = wrap_document(label, width, break_words=False)
         return [[Span(line, palette.fault if cell.is_taken else palette.muted)] for line in (*lines, "")][
             : canvas.height
         ]

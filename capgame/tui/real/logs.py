@@ -6,11 +6,10 @@ from functools import lru_cache
 
 from textual.binding import Binding
 
-from capgame.errors import sanitize
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.screen import draw_page
-from capgame.render.text import hard_wrap
+from capgame.render.text import hard_wrap, to_printable
 from capgame.tui.engine.server_run import ServerRun
 from capgame.tui.preferences.keys import BACK_KEY
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
@@ -103,4 +102,4 @@ def _last_rows(text: str, width: int, count: int) -> list[str]:
 
 @lru_cache(maxsize=1024)
 def _wrap_line(line: str, width: int) -> tuple[str, ...]:
-    return tuple(hard_wrap(sanitize(line.rstrip("\r").expandtabs()), width))
+    return tuple(hard_wrap(to_printable(line.rstrip("\r").expandtabs()), width))

@@ -117,7 +117,8 @@ def _import_all() -> None:
 
 
 def _load_width_tables() -> None:
-    """Make rich load its character width tables, which it does on the first wide character."""
+    """Make rich and wcwidth load their tables, which they do on first use."""
+    import_module("wcwidth").wrap("日本, e\u0301", 2)
     import_module("rich.cells").cell_len("日")
 
 
