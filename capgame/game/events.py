@@ -136,7 +136,3 @@ class EventLog:
     def say(self, at: int, kind: str, text: str) -> None:
         """Add a `Notice` with this text."""
         self.emit(Notice(at, kind, text))
-
-    def say_once(self, key: str, at: int, kind: str, text: str, anomaly: Anomaly | None = None, why: str = "") -> None:
-        if self.is_first(key):
-            self.emit(Notice(at, kind, text, anomaly, why))

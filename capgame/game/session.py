@@ -400,10 +400,6 @@ class Session:
         reset_times = [at for at in resets if at is not None]
         return max(reset_times, default=None) if len(reset_times) == len(nodes) else None
 
-    def group_name(self, group: str, service: Service) -> str:
-        """Return `eu`, or `eu (prices)` if there are several products. Released for scripts."""
-        return tr("game.group-of", group=group, product=service.name) if len(self.services) > 1 else group
-
     def round_trip_us(self, group: str, node: str) -> int:
         """Return the level's nominal round-trip time between a client group and a node."""
         geography = self.cluster.geography

@@ -69,7 +69,7 @@ from capgame.i18n.nouns import (
     set_level_words,
     using_level_words,
 )
-from capgame.i18n.reasons import Reason, ReasonCode, as_reason, parse_reason, reason_code, tr_reason
+from capgame.i18n.reasons import Reason, ReasonCode, as_reason, reason_code, tr_reason
 
 __all__ = [
     "CATALOGUE_FOLDER",
@@ -104,7 +104,6 @@ __all__ = [
     "locale_language",
     "mask_numbers",
     "native_name",
-    "parse_reason",
     "placeholders_in",
     "plural_rule",
     "punctuate",

@@ -177,12 +177,6 @@ def tr_reason(text: str, shown_params: Mapping[str, str] | None = None) -> str:
     return tr(_display_id(reason.code, reason_code(params["why"])), **{**params, "why": tr_reason(params["why"])})
 
 
-def parse_reason(text: str) -> tuple[str, Mapping[str, str]]:
-    """Return a reason's catalogue id and parameters. The id is "" if the text is not a known reason."""
-    reason = as_reason(text)
-    return ("", {}) if reason is None else (reason.code.value, reason.params)
-
-
 # An overloaded node gives the same refusal thousands of times, so equal reasons share one object.
 @lru_cache(maxsize=1024, typed=True)
 def _intern(code: ReasonCode, /, **params: str | int) -> Reason:

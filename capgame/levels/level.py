@@ -30,7 +30,7 @@ from capgame.levels.schema.value_types import (
 )
 from capgame.levels.schema.vocabulary import DEADLINE_OPERATIONS, DURATION_DEFAULT_US
 from capgame.levels.sections.causes import RootCause, name_causes
-from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
+from capgame.levels.sections.cluster import ClusterSpec, RegionSpec
 from capgame.levels.sections.display import DisplaySpec
 from capgame.levels.sections.faults import read_fault
 from capgame.levels.sections.forecast import Announcement
@@ -64,22 +64,6 @@ def checks_split_brain(level: Level) -> bool:
     names = (*level.score.contracts, *dict(level.score.prices), *(level.chair.breaks if level.chair else ()))
     return NO_SPLIT_BRAIN in names or AnomalyKind.SPLIT_BRAIN in names
 
-
-__all__ = [
-    "ClusterSpec",
-    "Debrief",
-    "Lesson",
-    "Level",
-    "MoveRules",
-    "Offer",
-    "Play",
-    "Product",
-    "RateStep",
-    "RegionSpec",
-    "ScoreRules",
-    "ScriptedPage",
-    "WorkloadSpec",
-]
 
 MAIN_CAMPAIGN, ON_CALL_CAMPAIGN = "main", "on-call"  # ids of shipped packs
 DEADLINE_DEFAULT_US = 400_000

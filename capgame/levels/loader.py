@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import hashlib
 from collections import OrderedDict
-from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
@@ -42,11 +41,6 @@ def read_file_bytes(path: Path, thing: str, advice: str = "") -> bytes:
 def load_text(text: str, name: str = "level") -> Level:
     """Load a level from a string. `name` stands for the file name in error messages."""
     return load_bytes(text.encode("utf-8", "surrogatepass"), name)
-
-
-def call_with_level[T](job: Callable[..., T], source: str, name: str, *args: object) -> T:
-    """Load a level from its `source` and `path`, and call `job` with it."""
-    return job(load_text(source, name), *args)
 
 
 def load_bytes(data: bytes, name: str, shipped: bool = False) -> Level:

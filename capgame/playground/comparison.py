@@ -20,7 +20,8 @@ from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, run_level
 from capgame.game.results.schema import standing_counts
 from capgame.i18n import tr
-from capgame.levels.level import Level, Offer, has_traffic
+from capgame.levels.level import Level, has_traffic
+from capgame.levels.sections.offers import Offer
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.cluster_form import supported_workloads
 from capgame.playground.settings import StrategySetting, make_setting, setting_fields, with_setting

@@ -16,12 +16,7 @@ from typing import Any
 
 from capgame.errors import sanitize
 from capgame.i18n import tr
-from capgame.records.former_unlocks import (
-    LEGACY_OPENED_LEVELS,  # noqa: F401 (released under this path)
-    OPENED_KEY,  # noqa: F401 (released under this path)
-    with_opened_levels,
-    with_order_stamp,
-)
+from capgame.records.former_unlocks import with_opened_levels, with_order_stamp
 from capgame.runtime.files import locked, resolve_link, retry_on_windows, unused_path
 
 SAVE_FILE_NAME = "progress.json"

@@ -37,8 +37,6 @@ from capgame.records.replay_file import (
     Replay,
     check_rules_version,
     find_replays,
-    is_replay,
-    parse_replay,
 )
 from capgame.values.seed import LOOKALIKE_CHARACTERS, SEED_ALPHABET
 
@@ -163,11 +161,6 @@ def without_later_codes(text: str) -> str:
     """Cut a text before its second code, unless a replay comes first."""
     second = next(islice(_find_starts(text), 1, None), None)
     return text if second is None or replay_comes_first(text) else text[: second.offset]
-
-
-def read_replay_or_code(text: str, name: str) -> Replay:
-    """Parse a text as a replay file or a share code. Raises like `decode_run` and `parse_replay`."""
-    return decode_run(text, name) if contains_code(text) and not is_replay(text) else parse_replay(text, name)
 
 
 def _find_starts(text: str) -> Iterator[_CodeStart]:

@@ -180,9 +180,6 @@ class MonitorNode(Node, SiteMonitor):
         await self.patrol()
 
 
-Seat = MonitorNode  # former name, which user strategies may subclass
-
-
 def console_monitor(cluster: Cluster, site: str = "") -> SiteMonitor | None:
     """Return the monitor at `site` (default: the one that the console uses), or None if it is down."""
     node = cluster.eyes(site)

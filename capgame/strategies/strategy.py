@@ -68,9 +68,6 @@ class FuzzScenario(NamedTuple):
     moves: tuple[str, ...] = ()  # move verbs to use; empty means any
 
 
-Haunt = FuzzScenario  # former name; user strategies may also declare `haunts` instead of `scenarios`
-
-
 class MissingMethod(SimulationError, NotImplementedError):
     """A user's strategy lacks a required method. Screens and commands report it as the strategy's error."""
 
@@ -125,7 +122,6 @@ class Strategy(Node):
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
-        cls.scenarios = vars(cls).get("haunts", cls.scenarios)  # accept the former name
         cls.title = getattr(cls, "title", cls.__name__)
 
     @overload
@@ -186,11 +182,6 @@ class Strategy(Node):
     def staff(cls, machine: Machine, cluster: Cluster, boot: int) -> Node:
         """Create the node for a machine. Override this to run another class on some machines, such as witnesses."""
         return cls(machine, cluster, boot)
-
-    @classmethod
-    def debts(cls, cluster: Cluster) -> dict[str, int]:
-        """Return how many acknowledged updates each replica lacks, which promoting it would lose. Empty if unknown."""
-        return {}
 
     @classmethod
     def round_us(cls, knobs: Mapping[str, Any]) -> int:
@@ -392,7 +383,7 @@ def implements(strategy: type[Strategy], prediction: Literal["asked", "when_cut"
 
 
 def mechanisms_of(strategy: type[Strategy]) -> Sequence[Mechanism]:
-    """Return the strategy's `mechanisms`. A class from before version 0.3.0 may use that name for something else."""
+    """Return the strategy's `mechanisms`. A user's class may have its own attribute of that name."""
     declared = (vars(base).get("mechanisms") for base in strategy.__mro__)
     return next(
         items

@@ -186,9 +186,6 @@ class ORSet(NamedTuple):
         """The elements, sorted."""
         return tuple(sorted(set(map(_entry_payload, self.store.entries))))
 
-    def holds(self, element: Any) -> bool:
-        return element in map(_entry_payload, self.store.entries)
-
     def add(self, actor: str, element: Any) -> ORSet:
         """Return the delta that adds `element`."""
         return ORSet(self.store.put(actor, element, self.store.dots(element)))

@@ -8,7 +8,7 @@ from enum import StrEnum
 class Keyword(StrEnum):
     """A string enum that cannot be told from its value in any output: `str`, `repr`, `format` and JSON all agree.
 
-    Scripts may pass the plain string wherever a member is expected, so compare with `==` and never with `is`.
+    A program may pass the plain string wherever a member is expected, so compare with `==` and never with `is`.
     """
 
     def __repr__(self) -> str:

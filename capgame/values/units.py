@@ -121,12 +121,6 @@ def format_amount(amount: float) -> str:
     return f"{amount:,.1f}".removesuffix(".0")
 
 
-def format_count(number: int, thing: str, several: str = "") -> str:
-    """Format a count with the singular `thing` or the plural `several` (default: add "s"): `1 hint`, `3 entries`."""
-    plural = several or f"{thing}s"
-    return f"{number:,} {thing if number == 1 else plural}"
-
-
 def format_duration(us: int) -> str:
     """Format a duration exactly, in the syntax that `parse_duration` reads: `400ms`, `1.5s`, `1m30s`, `0s`."""
     if us < 0:

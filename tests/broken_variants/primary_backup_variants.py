@@ -68,7 +68,7 @@ class ConfirmsUnsynced(PrimaryBackup):
     @on(ShipEntries)
     def ship(self, source: str, shipped: ShipEntries) -> None:
         self.disk.sync = lambda: None  # type: ignore[method-assign]  # only while the handler runs
-        self.replica.ship(source, shipped)
+        self._replica.ship(source, shipped)
         del self.disk.sync  # type: ignore[method-assign]
 
 

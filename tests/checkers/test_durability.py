@@ -9,7 +9,6 @@ from capgame.checkers.final_state import FinalState
 from capgame.checkers.history.operation import Completion, Operation
 from capgame.checkers.registers import durability
 from capgame.checkers.verdict import Verdict
-from capgame.i18n import tr
 from tests.checkers import plain_search as search
 from tests.checkers.random_store import run
 from tests.checkers.scripted import Scripted
@@ -81,12 +80,10 @@ def test_a_failed_or_unwritten_final_value_does_not_excuse_a_lost_write():
     assert lost(shift, {"k3": {"n1": 99}}) == [2]
 
 
-def test_a_key_without_final_reads_is_unknown():
+def test_a_key_without_final_reads_loses_no_write():
     shift = Scripted()
     shift.wrote(1)
-    result = durability.check_final_registers(FinalState(shift.history.operations, {"k3": {}}))
-    assert (result.verdict, result.anomalies) == (Verdict.UNKNOWN, ())
-    assert result.why == tr("checkers.unasked", unasked="k3")
+    assert lost(shift, {"k3": {}}) == []
 
 
 def test_a_write_that_the_deposed_node_acknowledged_has_diverged():
@@ -126,10 +123,9 @@ def test_diverged_replicas_are_charged_once_per_key():
 def test_converged_replicas_with_the_last_write_are_valid():
     shift = Scripted()
     shift.wrote(1)
-    assert (
-        durability.check_final_registers(FinalState(shift.history.operations, {"k3": {"n1": 1, "n2": 1}})).verdict
-        is Verdict.VALID
-    )
+    ending = FinalState(shift.history.operations, {"k3": {"n1": 1, "n2": 1}})
+    assert durability.lost_writes(ending) == []
+    assert durability.register_divergences(ending) == []
 
 
 @pytest.mark.slow

@@ -17,6 +17,7 @@ from capgame.i18n import tr, tr_reason, tr_term
 from capgame.levels.loader import load_file, load_text
 from capgame.sim.stepped import run_stepped
 from tests.support.quotes import QuotableText, answer_time, quote
+from tests.support.written_ledgers import settle
 
 WHOLE = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
 LEVEL = replace(WHOLE, faults=WHOLE.faults[:2], duration_us=45_000_000)  # one sleeps, and one dies
@@ -235,5 +236,5 @@ def test_job_with_a_wrong_step_is_charged_once_when_it_ends() -> None:
 
 def test_unfinished_job_is_charged_for_its_wrong_step_at_settle() -> None:
     judge = after_amnesia().judge
-    judge.settle({}, ())
+    settle(judge, {})
     assert {one.anomaly.kind for one in judge.charges} == {"stale-read"}

@@ -18,7 +18,8 @@ from capgame.game.headless import HeadlessRun, run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_file, load_text
 from capgame.records.replay_file import format_replay
-from capgame.records.share_code import encode_run, read_replay_or_code
+from capgame.records.share_code import encode_run
+from capgame.records.submissions.extraction import read_first_recording
 from capgame.records.verification import verify
 from capgame.render.report.summary import DebriefSummary
 from capgame.render.report.text import debrief_text
@@ -191,7 +192,7 @@ def test_replay_and_share_code_with_several_products_verify(spell: Callable[...,
         moves=["13s route eu n1", "14s tune prices.reads lease"],
         until_us=until_us,
     )
-    again = verify(read_replay_or_code(spell(run.result, LEVEL), "mine"))
+    again = verify(read_first_recording(spell(run.result, LEVEL), "mine"))
     assert again.result == run.result
 
 
@@ -200,7 +201,7 @@ def test_a_replay_of_locks_verifies() -> None:
     locks = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
     run = run_level(locks, strategy="fenced", moves=["4s tune ttl 9s"], until_us=9_000_000)
     for text in (format_replay(run.result, locks), encode_run(run.result, locks)):
-        assert verify(read_replay_or_code(text, "mine")).result == run.result
+        assert verify(read_first_recording(text, "mine")).result == run.result
 
 
 def test_level_hash_covers_all_products() -> None:

@@ -16,7 +16,6 @@ from capgame.game.scoring.budgets import (
     compute_points,
     compute_score,
     lookup_amount,
-    lost_write_price,
     offered_value,
     parse_amounts,
     power_of_two,
@@ -165,11 +164,6 @@ def test_remaining_budget_converts_to_a_number_of_answers() -> None:
 def test_budget_value_rounds_down_and_is_never_negative() -> None:
     assert ErrorBudget(930_000, Decimal(1_800), spent=Decimal(1)).value_ppm == 999_444, "never rounded up to all of it"
     assert ErrorBudget(990_000, Decimal(10), spent=Decimal(80)).value_ppm == 0
-
-
-def test_lost_write_price_is_reduced_by_its_charged_stale_reads() -> None:
-    assert lost_write_price(Decimal(8), Decimal(6)) == 2
-    assert lost_write_price(Decimal(8), Decimal(10)) == 0
 
 
 def test_prices_and_weights_default_to_one() -> None:

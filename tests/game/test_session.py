@@ -13,7 +13,7 @@ from capgame.game.headless import HeadlessRun, run_level
 from capgame.game.scoring.budgets import compute_score
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.levels.loader import call_with_level, load_text
+from capgame.levels.loader import load_text
 from tests.support.every_verb import level
 from tests.support.every_verb import play as played
 from tests.support.quotes import QuotableText, quote
@@ -127,7 +127,6 @@ def test_frontier_is_the_idle_result_of_every_offer() -> None:
     assert (found.level, found.seed) == ("first-cut", "MANGO")
     assert [point.offer for point in found.offers] == ["raft", "pb-async"]
     assert found.offers[1] == summarize_unattended(play(strategy="pb-async", seed="MANGO").result)
-    assert call_with_level(compute_frontier, FIRST_CUT.source, FIRST_CUT.path, "MANGO") == found
 
 
 # ── moves

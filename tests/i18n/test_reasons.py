@@ -15,7 +15,6 @@ from capgame.i18n import (
     ReasonCode,
     as_reason,
     catalogue,
-    parse_reason,
     placeholders_in,
     reason_code,
     reasons,
@@ -58,7 +57,8 @@ def test_a_copy_keeps_its_code_and_parameters(clone):
 def test_reason_text_from_an_old_file_parses_back_to_its_code(id_):
     params = {name: f"{name}1" for name in placeholders_in(catalogue("reasons")[id_][0])}
     reason = Reason(ReasonCode(id_), **params)
-    assert parse_reason(str(reason)) == (id_, params)
+    parsed = as_reason(str(reason))
+    assert (parsed.code.value, parsed.params) == (id_, params)
     assert tr_reason(str(reason)) == tr_reason(reason)
 
 
@@ -74,7 +74,7 @@ def test_a_cause_can_choose_the_wording():
 
 @pytest.mark.parametrize("text", ["", "my backend is down", "100% {full}"])
 def test_other_text_has_no_code_and_is_shown_as_it_is(text):
-    assert (as_reason(text), reason_code(text), parse_reason(text), tr_reason(text)) == (None, None, ("", {}), text)
+    assert (as_reason(text), reason_code(text), tr_reason(text)) == (None, None, text)
 
 
 @pytest.mark.parametrize("params", [{}, {"name": "n1"}, {"node": "n1", "term": 3}])

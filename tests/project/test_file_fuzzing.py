@@ -25,8 +25,7 @@ from capgame.levels.discovery import shipped_folder
 from capgame.levels.loader import load_bytes
 from capgame.records.progress import Progress
 from capgame.records.save_file import SAVE_FILE_NAME
-from capgame.records.share_code import read_replay_or_code as read_replay
-from capgame.records.submissions.extraction import extract_recordings
+from capgame.records.submissions.extraction import extract_recordings, read_first_recording
 from capgame.render.text import to_printable
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.preferences.store import (
@@ -76,7 +75,7 @@ def read_levels(data: bytes) -> None:
 
 def read_recordings(data: bytes) -> None:
     text = data.decode("utf-8", "replace")
-    read_replay(text, "mine")
+    read_first_recording(text, "mine")
     extract_recordings(text, "chat")
 
 

@@ -8,7 +8,6 @@ from itertools import pairwise
 import pytest
 
 from capgame.sim.nemesis.faults import Fault
-from capgame.sim.nemesis.swarm import swarm_kinds
 from capgame.strategies.chain import Chain
 from tests.support.fault_runs import (
     FIVE,
@@ -20,6 +19,7 @@ from tests.support.fault_runs import (
     count_rare_states,
     default_fault_mix,
     run_with_faults,
+    swarm_kinds,
 )
 from tests.support.sampling import soak_size
 

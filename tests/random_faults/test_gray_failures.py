@@ -9,9 +9,8 @@ from __future__ import annotations
 import pytest
 
 from capgame.sim.nemesis.faults import Fault
-from capgame.sim.nemesis.swarm import swarm_kinds
 from capgame.strategies import STRATEGIES
-from tests.support.fault_runs import FIVE, SECOND, THREE, Scenario, default_fault_mix, run_with_faults
+from tests.support.fault_runs import FIVE, SECOND, THREE, Scenario, default_fault_mix, run_with_faults, swarm_kinds
 from tests.support.sampling import seeds
 
 # Machines that can do 250 operations a second: drawn load and slowness drown them now and then.

@@ -19,7 +19,8 @@ from capgame.levels.catalogue import find_level
 from capgame.records import share_code as codes
 from capgame.records.code_body import encode_varint, write_body
 from capgame.records.replay_file import claims_of_result, format_replay
-from capgame.records.share_code import RUN_CODE_PREFIX, contains_code, decode_run, encode_run, read_replay_or_code
+from capgame.records.share_code import RUN_CODE_PREFIX, contains_code, decode_run, encode_run
+from capgame.records.submissions.extraction import read_first_recording
 from capgame.records.verification import Unverified, verify
 from capgame.values.seed import SEED_ALPHABET
 from tests.support.quotes import QuotableText, is_not, quote, refusal
@@ -277,7 +278,7 @@ def test_mutated_body_with_a_valid_checksum_is_rejected_or_verified(blink: RunRe
 
 def test_replay_file_and_code_decode_to_the_same_run(result: RunResult, code: str) -> None:
     """The file makes more claims than the code."""
-    file, line = read_replay_or_code(format_replay(result, FIRST), "mine"), read_replay_or_code(f"`{code}`\n", "mine")
+    file, line = read_first_recording(format_replay(result, FIRST), "mine"), read_first_recording(f"`{code}`\n", "mine")
     assert (file.whole, line.whole) == (True, False)
     assert (file.moves, file.seed, file.knobs) == (line.moves, line.seed, line.knobs)
     assert line.claims == {key: value for key, value in claims_of_result(result).items() if key in KEPT}
@@ -285,4 +286,4 @@ def test_replay_file_and_code_decode_to_the_same_run(result: RunResult, code: st
 
 def test_replay_whose_level_contains_a_code_is_read_as_a_file(blink: RunResult, code: str) -> None:
     own = replace(FIRST, shipped=False, source=f"# {code}\n{FIRST.source}")
-    assert read_replay_or_code(format_replay(blink, own), "mine").whole
+    assert read_first_recording(format_replay(blink, own), "mine").whole

@@ -26,8 +26,7 @@ from capgame.playground.drafts import DraftStore
 from capgame.records import puzzle_progress
 from capgame.records.daily import DailyBest, daily_best
 from capgame.records.progress import Progress
-from capgame.records.share_code import read_replay_or_code
-from capgame.records.submissions.extraction import extract_recordings
+from capgame.records.submissions.extraction import extract_recordings, read_first_recording
 from capgame.records.verification import Unverified, verify
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.preferences.store import PreferenceStore
@@ -82,7 +81,7 @@ def test_released_recording_verifies(name: str) -> None:
     """On its own edition of the level, as a file and as a code."""
     for samples in (REPLAYS, CODES):
         if text := samples.get(name):
-            replay = read_replay_or_code(text, name)
+            replay = read_first_recording(text, name)
             assert replay.rules <= RULES_VERSION
             result = verify(replay).result
             assert str(result.score) == replay.claims["score"]
@@ -139,7 +138,7 @@ def test_run_that_differs_today_still_reports_its_recorded_result(
 ) -> None:
     """Under rules 7 a chain's newcomer could starve, and a forced-out node that read its own copy was a split brain.
     Under rules 8 two repairs at once stopped each other's handoff."""
-    path, recorded = tmp_path / "old", read_replay_or_code(REPLAYS[name], name)
+    path, recorded = tmp_path / "old", read_first_recording(REPLAYS[name], name)
     path.write_text(samples[name], encoding="ascii")
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
@@ -382,7 +381,7 @@ def test_a_run_that_rules_21_judge_otherwise_shows_both_results_and_has_its_dige
     assert (document["score"], document["today"]["score"]) == (recorded_score, score)
     assert run(["replay", CODES[name]]) == (0 if score == recorded_score else 3)  # a code claims no counts
 
-    replay = read_replay_or_code(REPLAYS[name], name)
+    replay = read_first_recording(REPLAYS[name], name)
     with pytest.raises(Unverified) as raised:
         verify(replay)
     assert raised.value.today.digest == replay.claims["digest"]

@@ -11,7 +11,7 @@ from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.shift.screen import draw_shift
-from capgame.render.timeline.axis import timeline_column
+from capgame.render.timeline.axis import screen_axis
 from capgame.render.timeline.faults import FAULT_GLYPHS
 from capgame.render.timeline.shift import draw_timeline
 from capgame.sim.nemesis.kinds import FAULTS
@@ -28,7 +28,7 @@ def test_each_fault_kind_has_its_glyph_and_label_on_the_timeline(word: str) -> N
         canvas = Canvas(120, 5, DARK_PALETTE, RenderMode.LINE)
         draw_timeline(canvas, view, look(RenderMode.LINE))
         lane = canvas.text().splitlines()[0]
-        begin = timeline_column(view.duration, 120, 4 * S)
+        begin = screen_axis(view.duration, 120).column(4 * S)
         assert lane[begin] == (FAULT_GLYPHS[kind] or "╱")
         assert f"{word} n1" in lane
 
@@ -75,5 +75,5 @@ def test_cut_keeps_its_label_when_a_slow_link_follows_at_once(now: int, cut_ends
     draw_timeline(canvas, view, look(RenderMode.LINE))
     lane = canvas.text().splitlines()[0]
     assert " cut " in lane
-    assert "slow link" not in lane[: timeline_column(view.duration, 100, cut_ends) if cut_ends else None]
+    assert "slow link" not in lane[: screen_axis(view.duration, 100).column(cut_ends) if cut_ends else None]
     assert ("slow link" in lane) is bool(cut_ends)

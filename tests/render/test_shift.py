@@ -19,7 +19,7 @@ from capgame.render.map.walls import wall_segments
 from capgame.render.shift.headline import draw_headline
 from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import CommandLineState, RoutePreview, TargetHint
-from capgame.render.timeline.axis import screen_axis, timeline_column
+from capgame.render.timeline.axis import screen_axis
 from capgame.render.timeline.shift import draw_timeline
 from capgame.views.shift.view import CutView, Headline, KeySuggestion, MoveMark, NodeView, RegionView, ShiftView
 from tests.render.shift_views import VIEWS, first_cut, fork, look, one_region, picking, routed, three_regions
@@ -267,7 +267,9 @@ def test_timeline_click_maps_to_its_second() -> None:
     view = fork()
     assert all(
         abs(
-            screen_axis(view.duration, 120).second_at(timeline_column(view.duration, 120, second * 1_000_000 + 500_000))
+            screen_axis(view.duration, 120).second_at(
+                screen_axis(view.duration, 120).column(second * 1_000_000 + 500_000)
+            )
             - second
         )
         <= 1
@@ -275,12 +277,12 @@ def test_timeline_click_maps_to_its_second() -> None:
     )
     page = draw_shift((120, 40), view, look())
     parts = shift_layout(120, 40, view, look())
-    assert page.click_target_at(timeline_column(view.duration, 120, 24_500_000), parts.timeline.y + 1) == (
+    assert page.click_target_at(screen_axis(view.duration, 120).column(24_500_000), parts.timeline.y + 1) == (
         "second",
         "24",
     )
     axis = parts.timeline.y + 3
-    assert page.click_target_at(timeline_column(view.duration, 120, 60_000_000) + 1, axis) == ("second", "60")
+    assert page.click_target_at(screen_axis(view.duration, 120).column(60_000_000) + 1, axis) == ("second", "60")
 
 
 def test_nodes_groups_cuts_verbs_and_keys_are_clickable() -> None:

@@ -298,7 +298,7 @@ def test_a_strategy_that_overrides_no_hook_gets_cautious_defaults() -> None:
     assert bare.repair_goal(cluster, "n1") is bare.repair_left(cluster, "n1") is None
     assert bare.membership_goal(cluster, ("n1",)) is None
     assert bare.stale_plan(cluster, 0)
-    assert (bare.debts(cluster), bare.request_cost({}), bare.voids({}, REGISTER)) == ({}, 1, Strategy.void)
+    assert (bare.request_cost({}), bare.voids({}, REGISTER)) == (1, Strategy.void)
     assert not bare.failover_loses_writes({})
     assert not bare.reads_laxly({"reads": "local"})
     assert not bare.has_use_for("monitor")

@@ -8,8 +8,8 @@ from dataclasses import replace
 from capgame.i18n import tr
 from capgame.sim.capacity import Capacity
 from capgame.sim.requests import Ok, Unsure
-from capgame.strategies.primary_backup import PrimaryBackup
 from capgame.values.sequential import Bank, Cart, Register, SequentialSpec, Tickets
+from tests.strategies.missing_writes import count_missing_writes
 from tests.support.harness import MS, Lab, S
 
 DC = {"n1": "dc", "n2": "dc", "n3": "dc"}
@@ -56,13 +56,13 @@ def test_debts_count_the_acknowledged_writes_that_each_backup_lacks() -> None:
     """That is the lag times the write rate."""
     lab = Lab("primary-backup", nodes=DC, lag_us={"n2": 800 * MS, "n3": 2 * S})
     write_for(lab, 5)
-    assert PrimaryBackup.debts(lab.cluster) == {"n1": 0, "n2": 8, "n3": 20}
+    assert count_missing_writes(lab.cluster) == {"n1": 0, "n2": 8, "n3": 20}
     lab.crash("n1")
     lab.advance(5 * S)
-    assert PrimaryBackup.debts(lab.cluster) == {"n1": 0, "n2": 8, "n3": 20}
+    assert count_missing_writes(lab.cluster) == {"n1": 0, "n2": 8, "n3": 20}
     lab.operate("promote", "n2")
     lab.advance(1 * S)
-    assert PrimaryBackup.debts(lab.cluster) == {"n1": 0, "n2": 0, "n3": 0}
+    assert count_missing_writes(lab.cluster) == {"n1": 0, "n2": 0, "n3": 0}
 
 
 def test_repair_catches_up_a_lagging_backup_once() -> None:

@@ -22,6 +22,7 @@ from capgame.strategies.primary_backup.messages import (
     WitnessHeartbeat,
 )
 from capgame.values.log import LogEntry
+from tests.strategies.missing_writes import count_missing_writes
 from tests.strategies.outbox import Outbox
 from tests.support.harness import MS, Lab, S
 
@@ -194,14 +195,14 @@ def test_a_failsafe_promise_blocks_promotion_for_its_whole_length(restarted, wai
         lab.crash("n2")
         lab.boot("n2")
     else:
-        lab.node("n2").replica.on_failsafe_request("n1", FailsafeRequest(1, 2 * S))
+        lab.node("n2")._replica.on_failsafe_request("n1", FailsafeRequest(1, 2 * S))
     lab.advance(waited_us)
-    assert lab.node("n2").replica.on_promote("m", Promote(2)).done is promoted
+    assert lab.node("n2")._replica.on_promote("m", Promote(2)).done is promoted
 
 
 @pytest.mark.parametrize(("epoch", "promoted"), [(2, False), (3, True), (4, True)])
 def test_a_fenced_replica_accepts_promotion_from_that_epoch_on(epoch: int, promoted: bool) -> None:
-    replica = started().node("n2").replica
+    replica = started().node("n2")._replica
     replica.leave_epoch("m", FenceEpoch(3))
     replica.on_failsafe_request("n1", FailsafeRequest(1, 9 * S))
     assert replica.on_promote("m", Promote(epoch)).done is promoted
@@ -215,7 +216,7 @@ def test_a_wiped_replica_recovers_at_the_target_for_its_epoch_and_boot(target: t
     lab = started(fencing="must")
     lab.crash("n2", "wipe")
     lab.boot("n2")
-    replica = lab.node("n2").replica
+    replica = lab.node("n2")._replica
     replica.ship("n1", ShipEntries(1, 0, 0, (LogEntry(1, None),) * 2))
     replica.on_recovery_target("n1", RecoveryTarget(*target))
     replica.ship("n1", ShipEntries(1, 2, 1, ()))
@@ -228,9 +229,9 @@ def test_debts_count_acknowledged_writes_and_a_deposed_primary_counts_what_it_di
         lab.cut(backup, "n1")
         lab.write("n1", value)
         lab.advance(100 * MS)
-    assert lab.strategy.debts(lab.cluster) == {"n1": 0, "n2": 0, "n3": 1, "n4": 2}
+    assert count_missing_writes(lab.cluster) == {"n1": 0, "n2": 0, "n3": 1, "n4": 2}
     lab.crash("n1")
-    assert lab.strategy.debts(lab.cluster) == {"n1": 0, "n2": 1, "n3": 2, "n4": 3}
+    assert count_missing_writes(lab.cluster) == {"n1": 0, "n2": 1, "n3": 2, "n4": 3}
     lab.operate("promote", "n3")
     lab.heal("n3", "n1")
     lab.boot("n1")

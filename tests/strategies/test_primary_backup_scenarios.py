@@ -6,7 +6,7 @@ import pytest
 
 from capgame.sim.geography import MonitorConfig
 from capgame.sim.requests import Ok
-from capgame.strategies.primary_backup import PrimaryBackup
+from tests.strategies.missing_writes import count_missing_writes
 from tests.support.golden import check_golden
 from tests.support.harness import GOLDEN, MS, Lab, S
 
@@ -42,7 +42,7 @@ def test_async_failover_loses_exactly_what_was_not_shipped() -> None:
     lab.later(3_050 * MS, lab.crash, "n1")
     lab.later(9 * S, lab.boot, "n1")
     debts: dict[str, int] = {}
-    lab.later(4 * S, lambda: debts.update(PrimaryBackup.debts(lab.cluster)))
+    lab.later(4 * S, lambda: debts.update(count_missing_writes(lab.cluster)))
     lab.play(12 * S)
     assert all(isinstance(write.reply, Ok) for write in asked.values())
     assert debts == {"n1": 0, "n2": 8, "n3": 20}

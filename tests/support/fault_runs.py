@@ -22,8 +22,9 @@ from capgame.levels.sections.rules import MoveRules, ScoreRules
 from capgame.levels.sections.workload import WorkloadSpec
 from capgame.sim.geography import MonitorConfig
 from capgame.sim.nemesis.faults import Fault
+from capgame.sim.nemesis.kinds import FAULTS
 from capgame.sim.nemesis.partitions.topology import Topology
-from capgame.sim.nemesis.swarm import FaultMix, generate_faults
+from capgame.sim.nemesis.swarm import FAULT_MAKERS, FaultMix, fault_keyword, generate_faults
 from capgame.sim.rng import RandomStreams
 from capgame.sim.stepped import run_headless
 from capgame.strategies.strategy import Strategy
@@ -211,3 +212,8 @@ def assert_no_anomalies(outcomes: Iterable[Outcome], *, answers: int, faults: in
 
 def count_rare_states(outcomes: Iterable[Outcome]) -> Counter[str]:
     return sum((Counter(outcome.reached) for outcome in outcomes), Counter())
+
+
+def swarm_kinds(*, defying: bool = False) -> tuple[str, ...]:
+    """Return the swarm kinds, sorted. Those that violate common assumptions are included only if `defying`."""
+    return tuple(kind for kind in sorted(FAULT_MAKERS) if defying or not FAULTS[fault_keyword(kind)].defies)

@@ -6,7 +6,7 @@ from capgame.checkers.numeric.bank_final_state import bank_final_anomalies
 from capgame.checkers.numeric.counter import counter_final_anomalies
 from capgame.checkers.registers.durability import lost_writes
 from capgame.checkers.reservations.tickets_final_state import tickets_final_anomalies
-from capgame.game.ledger.entries import StrategyReport
+from capgame.game.ledger.entries import NO_REPORT, StrategyReport
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import Copies, build_records
 from capgame.sim.workloads.copies import UpdateReport, reader_for
@@ -66,3 +66,12 @@ def fates(ledger):
 
 def charges(ledger):
     return [(anomaly.kind, anomaly.operations[0]) for anomaly in ledger.anomalies]
+
+
+def settle(judge, finals, silent=()):
+    """Make a judge's final check on written final values. The copies of the `silent` keys need not agree."""
+    reader = judge.workload.reader
+    values = reader.split(finals)
+    may_lag = {key: set(values[key]) for key in silent}
+    records = build_records(reader, judge.history.operations, Copies(values, may_lag=may_lag), ())
+    judge.close(records, (), NO_REPORT)

@@ -12,7 +12,6 @@ import pytest
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.past import RewindableRun
-from capgame.game.results.comparison import RunComparison
 from capgame.game.script import TimedMoves
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
@@ -160,14 +159,6 @@ def test_knob_set_back_to_its_default_counts_as_the_same_plan(tmp_path: Path) ->
     assert scores == [700 - 17, 713 - 17]  # alike until a move is another
 
 
-def test_comparison_gives_the_divergence_and_its_effect_on_the_score() -> None:
-    level = find_level("first-cut")
-    old, new = run_level(level).result, run_level(level, moves=["16s route eu n1"]).result
-    runs = RunComparison(old, new)
-    assert runs.parted_us == 16 * S
-    assert (runs.served, runs.wrong, runs.points) == (new.uptime.in_time - old.uptime.in_time, 0, new.score - old.score)
-
-
 @pytest.mark.slow
 def test_opponent_run_is_the_rival_on_its_own_seed(tmp_path: Path) -> None:
     """Also after a rewind, and with another strategy."""
@@ -185,7 +176,6 @@ def test_opponent_run_is_the_rival_on_its_own_seed(tmp_path: Path) -> None:
     _, rival = DebriefAnalysis(level, mine, best=None, unlocked=(), opponent=campaign.opponent).table.runs
     assert rival.name == tr("result.rival", name=rival_label(""), offer="pb-async")
     assert (rival.play.score, rival.play.result.moves) == (theirs.score, theirs.moves)
-    assert RunComparison(theirs, mine).parted_us == 0
 
 
 def test_stored_best_run_is_the_one_with_most_stars(tmp_path: Path) -> None:

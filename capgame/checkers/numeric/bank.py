@@ -114,7 +114,7 @@ class AccountState:
         """Record an update's invocation."""
         self.ledger.begin(op, amount)
 
-    def withdrawn(self, op: Operation, amount: Any) -> list[BrokenClaim]:  # noqa: ARG002 - a released signature
+    def withdrawn(self, op: Operation) -> list[BrokenClaim]:
         """Record that an update had no effect. Return the accepted responses that depended on it."""
         return self.ledger.withdrawn(op)
 
@@ -192,7 +192,7 @@ class BankChecker:
         anomaly = None
         for key, amount in postings(op):
             account = self._account(key)
-            broken = account.withdrawn(op, amount)
+            broken = account.withdrawn(op)
             if broken:
                 anomaly = anomaly or self._broken_claim_anomaly(broken[0], op, account, paid_in=amount > 0)
         if op.no and totals is not None:

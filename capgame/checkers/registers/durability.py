@@ -22,25 +22,12 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.final_state import FinalState, FinalValues, superseding_promotion
 from capgame.checkers.history.operation import FAIL, OK, Operation
-from capgame.checkers.messages import register_anomalies, timed_text
-from capgame.checkers.verdict import CheckResult, Verdict, result_from_anomalies
-from capgame.i18n import tr
+from capgame.checkers.messages import register_anomalies
 from capgame.values.sequential import CAS, WRITE
 
 REGISTER_UPDATES = (WRITE, CAS)
 COVERS_NOTHING = -1
 COVERS_EVERYTHING = sys.maxsize
-
-
-def check_final_registers(ending: FinalState) -> CheckResult:
-    """Report lost writes and diverged replicas. Without any, a written key with no final value makes it unknown."""
-    anomalies = lost_writes(ending) + register_divergences(ending)
-    unread_keys = list(
-        dict.fromkeys(op.key for op in _acknowledged_updates(ending.operations) if not ending.finals.get(op.key))
-    )
-    if unread_keys and not anomalies:
-        return CheckResult(Verdict.UNKNOWN, why=tr("checkers.unasked", unasked=timed_text.join_names(unread_keys)))
-    return result_from_anomalies(anomalies)
 
 
 def lost_writes(ending: FinalState) -> list[Anomaly]:

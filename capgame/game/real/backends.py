@@ -11,7 +11,7 @@ from importlib.util import find_spec
 
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import join_names, tr, tr_lazy
-from capgame.levels.level import MoveRules
+from capgame.levels.sections.rules import MoveRules
 from capgame.sim.nemesis.kinds import FaultKind
 from capgame.strategies.knob import Choice, Knob
 from capgame.values.move_kind import MoveKind

@@ -113,7 +113,7 @@ def real_strategy(simulated: type[Strategy], servers: Servers, backend: Backend)
         "operate": staticmethod(operate),
         "moot": staticmethod(_noop_reason),
         # These inspect simulated nodes; the base class's versions say that nothing is known.
-        **{hook: vars(Strategy)[hook] for hook in ("debts", "move_outcome", "repair_goal", "repair_left")},
+        **{hook: vars(Strategy)[hook] for hook in ("move_outcome", "repair_goal", "repair_left")},
     }
     return type(simulated.__name__, (simulated,), overrides)
 

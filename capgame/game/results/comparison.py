@@ -6,9 +6,8 @@ from collections.abc import Sequence
 from itertools import zip_longest
 from typing import NamedTuple
 
-from capgame.game.results.schema import RunResult, standing_anomalies
+from capgame.game.results.schema import RunResult
 from capgame.values.seed import canonical_seed
-from capgame.values.units import SECOND_US
 
 
 def first_difference(one: Sequence[object], other: Sequence[object]) -> int | None:
@@ -45,34 +44,9 @@ class RunComparison(NamedTuple):
         return tuple(name for name, differ in differs.items() if differ)
 
     @property
-    def one_plan(self) -> bool:
-        """Whether both runs have the same offer and knobs."""
-        return not {"strategy", "knobs"}.intersection(self.apart)
-
-    @property
     def second(self) -> int | None:
         """The second, counted from 1, in which the digests first differ; None if the runs are identical."""
         if self.old.digest == self.new.digest:
             return None
         index = first_difference(self.old.digests, self.new.digests)
         return 1 + (len(self.new.digests) if index is None else index)
-
-    @property
-    def parted_us(self) -> int:
-        """The time up to which two runs with the same seed are identical; 0 if their plans differ."""
-        old, new = ([(move.at_us, move) for move in run.moves] for run in self)
-        return divergence_time(old, new, self.new.timeline[-1].second * SECOND_US) if self.one_plan else 0
-
-    @property
-    def served(self) -> int:
-        """The change in the number of requests that were answered in time."""
-        return self.new.uptime.in_time - self.old.uptime.in_time
-
-    @property
-    def wrong(self) -> int:
-        """The change in the number of anomalies."""
-        return len(standing_anomalies(self.new)) - len(standing_anomalies(self.old))
-
-    @property
-    def points(self) -> int:
-        return self.new.score - self.old.score

@@ -47,7 +47,6 @@ class ProductProjection:
     losses: tuple[ProjectedLoss, ...]
     spent: tuple[Decimal, Decimal] | None = None  # uptime and truth spent when the projection was made
     recovery: Recovery | None = None  # None unless it would help
-    waives: bool = False  # whether the final check would waive any read; released for scripts
     is_lost: bool = False  # these losses lose the shift, whatever the player does
 
     def recovered(self) -> ProductProjection:
@@ -149,7 +148,6 @@ def _project_product(
         losses=_group_losses(judge, [*new_charges, *at_risk], gone),
         spent=(before.uptime.spent, before.truth.spent),
         recovery=best if helps else None,
-        waives=any(charge.refunded for charge in judge.charges),
         is_lost=not tally.holds and lasting.loses(judge, new_charges, before.truth.left),
     )
 

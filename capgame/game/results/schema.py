@@ -257,11 +257,6 @@ class RunResult:
         return tuple(move for move in self.moves if move.done)
 
     @property
-    def halves(self) -> dict[str, SloResult]:
-        """The results of both SLOs, by name."""
-        return {"uptime": self.uptime, "truth": self.truth}
-
-    @property
     def by_kind(self) -> dict[str, list[WrongAnswer]]:
         """The wrong answers by kind, in order of each kind's first occurrence."""
         kinds: dict[str, list[WrongAnswer]] = {}

@@ -223,11 +223,6 @@ def offered_value(asked: Iterable[str], weights: Mapping[str, Decimal]) -> Decim
     return total
 
 
-def lost_write_price(price: Decimal, charged: Decimal) -> Decimal:
-    """Return the price of a lost write, less what was `charged` for its stale reads. Released for scripts."""
-    return max(ZERO, DECIMAL_CONTEXT.subtract(price, charged))
-
-
 def to_json_number(value: Decimal) -> int | float:
     """Convert to an int if the value is integral, else to a float."""
     return int(value) if value == value.to_integral_value() else float(value)

@@ -25,7 +25,7 @@ Rules:
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
@@ -40,7 +40,7 @@ from capgame.checkers.online import OnlineChecker
 from capgame.checkers.registers.staleness import outdates
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.events import AnomalyCharged, EventLog, RequestFailed
-from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport
+from capgame.game.ledger.entries import Ledger, StrategyReport
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.records import ClusterRecords, Copies, build_records
 from capgame.game.ledger.seats import allows_overbooking, refund_anomaly
@@ -352,28 +352,6 @@ class Judge:
         losses = [anomaly for anomaly in self.workload.finish(run) if anomaly.kind in DATA_LOSS_KINDS]
         self.ledger = close_ledger(reader, run, records, lambda _: losses)
         self._charge_ledger()
-
-    def settle(
-        self,
-        finals: FinalValues,
-        promotions: Promotions,
-        silent: Container[str] = (),
-        copies: FinalValues | None = None,
-        *,
-        report: StrategyReport = NO_REPORT,
-    ) -> None:
-        """Like `close`, from bare values. Released for scripts.
-
-        For the `silent` keys too few replicas answered, and `finals` has the contents of their disks instead. Data that
-        no disk holds is lost, but only the values in `copies` have to agree; by default, those of the other keys.
-        """
-        reader = self.workload.reader
-        answered = {key: values for key, values in finals.items() if key not in silent}
-        binding = reader.split(answered if copies is None else copies)
-        values = {key: {**by_node, **binding.get(key, {})} for key, by_node in reader.split(finals).items()}
-        may_lag = {key: nodes for key in values if (nodes := values[key].keys() - binding.get(key, {}).keys())}
-        records = build_records(reader, self.history.operations, Copies(values, may_lag=may_lag), promotions)
-        self.close(records, promotions, report)
 
     def close(self, records: ClusterRecords, promotions: Promotions, report: StrategyReport) -> None:
         """Make the final check: close the ledger on the replicas' `records`, and charge for what it finds."""

@@ -33,7 +33,7 @@ from ruamel.yaml.events import (
 from capgame.errors import BadInput, Notice, Problem, close_matches, shorten
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.yaml.indentation import find_misaligned_line, indentation
-from capgame.levels.yaml.lookalikes import LOOKALIKE_BESIDE_KEY, describe_invisible, describe_lookalike, find_lookalikes
+from capgame.levels.yaml.lookalikes import describe_invisible, describe_lookalike, find_lookalikes
 from capgame.levels.yaml.quoting import apostrophe_advice, quoting_advice
 from capgame.levels.yaml.tree import (
     FILE_BYTES_MAX,
@@ -51,7 +51,6 @@ from capgame.levels.yaml.tree import (
 from capgame.runtime.text_encoding import decode_text
 
 NO_BREAK_SPACE = "[\u00a0\u202f]"  # these look like spaces, but YAML treats them as text
-MISPLACED_NO_BREAK_SPACE = LOOKALIKE_BESIDE_KEY  # its released name
 PROSE_KEYS = ("title", "story", "teaches", "hints", "debrief", "say", "name", "claim", "foresight")
 _ACCIDENTAL_COMMENT = re.compile(r":? (#(?:[^\s#]| \d).*)")  # `Rack #2` and `ask in #ops`, but not `text # a remark`
 LINE_MAX = 2_000

@@ -46,10 +46,6 @@ def screen_axis(duration: int, width: int) -> TimeAxis:
     return TimeAxis.between(1, width - 1, duration)
 
 
-def timeline_column(duration: int, width: int, at: int) -> int:
-    return screen_axis(duration, width).column(at)
-
-
 def marker_time(duration: int, width: int, x: int) -> int:
     """Return the last whole second whose marker is in column `x` or before it, in microseconds."""
     return (x * duration - 1) // screen_axis(duration, width).columns // SECOND_US * SECOND_US

@@ -84,10 +84,6 @@ class ActiveFault:
         return self.machines if self.fault.wipes_disk else ()
 
     @property
-    def slowed_nodes(self) -> tuple[str, ...]:
-        return self.machines if self.fault.spec.slows else ()
-
-    @property
     def loaded_nodes(self) -> tuple[str, ...]:
         return self.machines if self.fault.spec.loads else ()
 

@@ -211,8 +211,3 @@ FAULT_MAKERS: dict[str, FaultMaker] = {
 def fault_keyword(kind: str) -> str:
     """Return the key in `FAULTS` that a swarm kind belongs to."""
     return _CUSTOM_MAKERS[kind][0] if kind in _CUSTOM_MAKERS else kind
-
-
-def swarm_kinds(*, defying: bool = False) -> tuple[str, ...]:
-    """Return the swarm kinds, sorted. Those that violate common assumptions are included only if `defying`."""
-    return tuple(kind for kind in sorted(FAULT_MAKERS) if defying or not FAULTS[fault_keyword(kind)].defies)

@@ -27,7 +27,6 @@ from capgame.strategies.primary_backup.admin import (
     REPLAY,
     apply_move,
     apply_stale_plan,
-    count_missing_writes,
     move_outcome,
     noop_reason,
     repair_goal,
@@ -136,15 +135,6 @@ class PrimaryBackup(Strategy):
         self.log = self._replica.log
         self.monitor_seat = self.hold(self.controller(self))
 
-    @property
-    def replica(self) -> Any:
-        """The `ReplicaState`, unless a subclass from before version 0.3.0 uses this name for a value of its own."""
-        return vars(self).get("replica", self._replica)
-
-    @replica.setter
-    def replica(self, value: Any) -> None:
-        vars(self)["_replica" if isinstance(value, ReplicaState) else "replica"] = value
-
     async def main(self) -> None:
         if self.log.persistence.uses_snapshots:
             self.spawn(self.log.persistence.save_snapshots)
@@ -213,7 +203,6 @@ class PrimaryBackup(Strategy):
     move_outcome = staticmethod(move_outcome)
     repair_goal = staticmethod(repair_goal)
     stale_plan = staticmethod(apply_stale_plan)
-    debts = staticmethod(count_missing_writes)
 
     @classmethod
     def staff(cls, machine: Machine, cluster: Cluster, boot: int) -> Node:

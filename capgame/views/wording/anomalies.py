@@ -19,7 +19,8 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import capitalize, join_names, level_words, punctuate, region_name, tr, tr_prose, tr_term
 from capgame.levels.inflection import without_determiner
-from capgame.levels.level import Level, WorkloadSpec
+from capgame.levels.level import Level
+from capgame.levels.sections.workload import WorkloadSpec
 from capgame.sim.workloads import WORKLOADS
 from capgame.sim.workloads.lock import WORK
 from capgame.strategies.mechanisms import OLD_ANSWERS

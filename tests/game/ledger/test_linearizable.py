@@ -25,6 +25,7 @@ from tests.recount.recount_runs import TRAFFIC, make_level
 from tests.support.ledger_cases import play
 from tests.support.object_histories import bank_question, lock_run, member_question
 from tests.support.sampling import soak_size
+from tests.support.written_ledgers import settle
 
 COUNTER = "counter, add: 100%"
 BANK = "bank, accounts: 2, opening: 5, deposit: 100%"
@@ -254,7 +255,7 @@ def closed(workload, operations, score="model: linearizable"):
     finals = {
         op.key: {"n1": apply_operation(spec, states, judge.workload.final, op.key, None).value} for op in operations
     }
-    judge.settle(finals, ())
+    settle(judge, finals)
     return judge
 
 
@@ -434,5 +435,5 @@ def test_three_grants_that_fit_only_two_at_a_time_cost_one_double_execution(last
         judge.timeline.now = at_ms * 1_000
         judge.complete(op, OK, Ok(op.id, "n1"), "")
     assert charges(judge) == []
-    judge.settle({}, ())
+    settle(judge, {})
     assert charges(judge) == expected

@@ -9,6 +9,7 @@ from tests.game.ledger.fed_judge import charges, judged
 from tests.game.ledger.scripted_requests import blamed, scripted
 from tests.recount.recount_runs import make_level
 from tests.support.ledger_cases import play
+from tests.support.written_ledgers import settle
 
 
 @pytest.mark.parametrize("model", ["linearizable", "invariant", "sessions"])
@@ -110,5 +111,5 @@ def test_an_inversion_has_one_price_under_both_total_orders(model):
         op = Operation(number, client, "a", f, key, value if f == "write" else None, 0, -1)
         judge.invoke(op)
         judge.complete(op, INFO if f == "write" else OK, Ok(value, "n1"), "")
-    judge.settle({"x": {"n1": 1}, "y": {"n1": 2}}, ())
+    settle(judge, {"x": {"n1": 1}, "y": {"n1": 2}})
     assert charges(judge) == [("new-old-inversion", 6, 0.5, False)]

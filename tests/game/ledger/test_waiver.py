@@ -10,6 +10,7 @@ from capgame.i18n import tr
 from capgame.views.wording.correctness import describe_free_harm
 from tests.game.ledger.fed_judge import BANK, COUNTER, charges, judged
 from tests.support.ledger_cases import case_level, play
+from tests.support.written_ledgers import settle
 
 CART = "cart, carts: 1, add: 100%"
 TICKETS = "tickets, seats: 2, reserve: 100%"
@@ -58,7 +59,7 @@ def test_a_cas_that_missed_a_lost_write_is_waived_like_a_read():
 def test_a_read_before_the_lost_write_stands():
     steps = ("n1", "write", 1), ("n2", "read", 0), ("n1", "write", 2), ("n2", "read", 1)
     judge = judged("register", "prices: {stale-read: 2, lost-write: 7}", *steps)
-    judge.settle({"k": {"n2": 1}}, ())
+    settle(judge, {"k": {"n2": 1}})
     assert charges(judge) == [("stale-read", 2, 2, False), ("stale-read", 4, 0, True), ("lost-write", 3, 7, False)]
     totals = judge.meters.totals()
     assert (judge.meters.tally.truth.spent, totals.wrong, totals.waived, len(judge.standing_charges)) == (9, 3, 1, 2)
@@ -81,7 +82,7 @@ def test_a_read_before_the_lost_write_stands():
 )
 def test_reads_are_waived_up_to_the_price_of_what_they_missed(workload, kind, steps, finals, price, left):
     judge = judged(workload, f"prices: {{stale-read: 2, {kind}: {price}}}", *steps, steps[-1], steps[-1])
-    judge.settle({"k": finals}, ())
+    settle(judge, {"k": finals})
     assert read_prices(judge) == left
     assert [charge.refunded for charge in judge.charges] == [*(rest == 0 for rest in left), False]
     assert judge.meters.totals().waived == left.count(0)
@@ -93,21 +94,21 @@ def test_a_doubled_withdrawal_covers_the_reads_that_it_made_too_low():
     steps = ("n1", "deposit", 50), ("n1", "withdraw", 7), *[("n1", "balance", 136)] * 3
     judge = judged(BANK, "prices: {stale-read: 2, double-charge: 3, money-lost: 3}", *steps)
     judge.history.operations[1].attempts = 2
-    judge.settle({"k": {"n1": 136}}, ())
+    settle(judge, {"k": {"n1": 136}})
     assert (read_prices(judge), judge.charges[-1].anomaly.kind) == ([0, 1, 2], "double-charge")
 
 
 def test_a_loss_covers_no_read_that_is_off_in_the_other_direction():
     steps = ("n1", "withdraw", 30), ("n1", "deposit", 4), ("n2", "balance", 100)
     judge = judged(BANK, "prices: {money-lost: 9}", *steps)
-    judge.settle({"k": {"n1": 70}}, ())
+    settle(judge, {"k": {"n1": 70}})
     assert charges(judge) == [("stale-read", 3, 1, False), ("money-lost", 2, 9, False)]
 
 
 def test_a_loss_covers_no_read_of_another_key():
     steps = ("n1", "write", 1), ("n1", "write j", 2), ("n2", "read j", 0), ("n2", "read", 0)
     judge = judged("register", "prices: {lost-write: 9}", *steps)
-    judge.settle({"k": {"n2": 0}, "j": {"n2": 2}}, ())
+    settle(judge, {"k": {"n2": 0}, "j": {"n2": 2}})
     assert read_prices(judge) == [1, 0]
 
 
@@ -119,21 +120,21 @@ def test_a_read_stands_if_its_replica_later_showed_something_that_it_missed(work
     before, after = values
     steps = ("n1", update, 1), ("n1", update, 2), ("n2", read, before), ("n3", read, before), ("n2", read, after)
     judge = judged(workload, "prices: {lost-write: 9, lost-add: 9}", *steps)
-    judge.settle({"k": {"n2": after}}, ())
+    settle(judge, {"k": {"n2": after}})
     assert read_prices(judge) == [1, 0, 0]
 
 
 def test_a_removal_that_arrives_later_shows_that_the_replica_lagged():
     updates = ("n1", "add", 1), ("n1", "remove", 1), ("n1", "add", 2)
     judge = judged(CART, "prices: {lost-add: 9}", *updates, ("n2", "view", (1,)), ("n2", "view", ()))
-    judge.settle({"k": {"n2": ()}}, ())
+    settle(judge, {"k": {"n2": ()}})
     assert read_prices(judge) == [1, 0]
 
 
 def test_a_later_write_of_the_other_side_does_not_show_that_a_replica_lagged():
     steps = ("n2", "write", 1), ("n1", "write", 2), ("n2", "read", 1), ("n2", "write", 3), ("n2", "read", 3)
     judge = judged("register", "prices: {diverged-write: 9}", *steps)
-    judge.settle({"k": {"n1": 2, "n2": 3}}, ())
+    settle(judge, {"k": {"n1": 2, "n2": 3}})
     assert read_prices(judge) == [0]
 
 
@@ -144,7 +145,7 @@ def test_losing_a_second_update_unlocks_nothing_of_the_first_one_s_price(first, 
     def cost(final):
         steps = ("n1", "add", 1), ("n1", "remove", 1), ("n1", "add", 2), *[("n2", "view", (1,))] * 5
         judge = judged(CART, f"prices: {{lost-add: {first}, resurrected-item: {second}, stale-read: {read}}}", *steps)
-        judge.settle({"k": {"n2": final}}, ())
+        settle(judge, {"k": {"n2": final}})
         return judge.meters.tally.truth.spent
 
     assert cost((1,)) >= cost(()) == max(Decimal(first), 5 * Decimal(read))
@@ -155,7 +156,7 @@ def test_discarding_a_sale_that_has_no_seat_buys_no_stale_reads(prices):
     def cost(final):
         sales = [(node, "reserve", ticket) for ticket, node in enumerate(("n2", "n2", "n1"), 1)]
         judge = judged(TICKETS, f"prices: {{{prices}}}", *sales, *[("n2", "list", (1, 2))] * 9)
-        judge.settle({"k": {"n2": final}}, ())
+        settle(judge, {"k": {"n2": final}})
         return judge.meters.tally.truth.spent
 
     assert cost((1, 2)) == cost((1, 2, 3)) == 9 + 6
@@ -164,7 +165,7 @@ def test_discarding_a_sale_that_has_no_seat_buys_no_stale_reads(prices):
 def test_an_update_that_was_charged_already_covers_only_what_its_loss_adds():
     sales = [(node, "reserve", ticket) for ticket, node in enumerate(("n2", "n2", "n1"), 1)]
     judge = judged(TICKETS, "prices: {oversold: 3, lost-seat: 5}", *sales, *[("n2", "list", (1, 2))] * 4)
-    judge.settle({"k": {"n2": (1, 2)}}, ())
+    settle(judge, {"k": {"n2": (1, 2)}})
     assert (read_prices(judge), judge.meters.tally.truth.spent) == ([0, 0, 1, 1], 7)
 
 

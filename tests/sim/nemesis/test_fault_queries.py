@@ -6,7 +6,7 @@ from capgame.sim.nemesis.faults import Fault, Flap
 from capgame.sim.nemesis.runner import ActiveFault
 
 LINKS = (("n1", "n2"), ("n2", "n1"))
-NODE_QUERIES = ("stopped_nodes", "crashed_nodes", "wiped_nodes", "slowed_nodes", "loaded_nodes", "wrong_clock_nodes")
+NODE_QUERIES = ("stopped_nodes", "crashed_nodes", "wiped_nodes", "loaded_nodes", "wrong_clock_nodes")
 
 
 @pytest.mark.parametrize(
@@ -15,7 +15,7 @@ NODE_QUERIES = ("stopped_nodes", "crashed_nodes", "wiped_nodes", "slowed_nodes",
         ("crash", (("disk", "lose"),), ["stopped_nodes", "crashed_nodes"]),
         ("crash", (("disk", "wipe"),), ["stopped_nodes", "crashed_nodes", "wiped_nodes"]),
         ("pause", (), ["stopped_nodes"]),
-        ("slow", (("factor", 2),), ["slowed_nodes"]),
+        ("slow", (("factor", 2),), []),
         ("load", (("rate", 1000),), ["loaded_nodes"]),
         ("clock", (("jump", 1),), ["wrong_clock_nodes"]),
         ("restart", (), []),

@@ -18,7 +18,8 @@ from capgame.sim.nemesis.descriptions import fault_label, fault_pager_text, faul
 from capgame.sim.nemesis.kinds import COMMON_KEYS, FAULTS, FaultOption, FaultSpec, OptionKind
 from capgame.sim.nemesis.parser import parse_fault
 from capgame.sim.nemesis.partitions.topology import Topology
-from capgame.sim.nemesis.swarm import fault_keyword, swarm_kinds
+from capgame.sim.nemesis.swarm import fault_keyword
+from tests.support.fault_runs import swarm_kinds
 
 HARBOUR = (Path(__file__).parents[2] / "levels" / "harbour.yaml").read_text(encoding="utf-8")
 LEVEL = Topology({"us": ("n1", "n2"), "eu": ("n3", "n4")}, groups=("us", "eu"))

@@ -9,8 +9,9 @@ from capgame.sim.nemesis.kinds import FAULTS
 from capgame.sim.nemesis.parser import parse_fault
 from capgame.sim.nemesis.partitions.topology import Topology
 from capgame.sim.nemesis.serialization import fault_to_mapping
-from capgame.sim.nemesis.swarm import FAULT_MAKERS, FaultMix, fault_keyword, generate_faults, swarm_kinds
+from capgame.sim.nemesis.swarm import FAULT_MAKERS, FaultMix, fault_keyword, generate_faults
 from capgame.sim.rng import RandomStreams
+from tests.support.fault_runs import swarm_kinds
 
 S = 1_000_000
 FIVE = Topology({"us": ("n1", "n2"), "eu": ("n3", "n4"), "ap": ("n5",)}, ("us", "eu", "ap"))

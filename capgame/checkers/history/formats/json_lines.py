@@ -69,10 +69,6 @@ class StrictJsonDecoder:
     def decode(self, line: str) -> Any:
         return self._json.decode(line)
 
-    def end(self, text: str, at: int) -> int:
-        """Return the index at which the value that starts at `at` ends."""
-        return self.decode_at(text, at)[1]
-
     def decode_at(self, text: str, at: int) -> tuple[Any, int]:
         """Return the value that starts at `at`, and the index at which it ends."""
         return self._json.raw_decode(text, at)

@@ -3,7 +3,6 @@
 import pytest
 
 import capgame
-from capgame.strategies.primary_backup import PrimaryBackup
 from capgame.strategies.raft import Raft
 
 
@@ -15,19 +14,6 @@ def test_booleans(capgame_run, capgame_start):
     with capgame_start("first-cut", strategy="raft") as game:
         game.advance("1s")
         assert game.read("n1", "price").ok
-
-
-def test_a_subclass_reads_the_replica():
-    primaries = set()
-
-    @capgame.register
-    class Watched(PrimaryBackup):
-        async def main(self):
-            primaries.add(self.replica.primary)
-            await super().main()
-
-    capgame.run("first-cut", strategy="watched", until="1s")
-    assert primaries == {"n1"}
 
 
 def test_a_subclass_overrides_quorum():
