@@ -11,7 +11,7 @@ from pathlib import Path
 from capgame.analyses.account.items import Account
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar, RunProgress
-from capgame.errors import BadInput, CapgameError, Problem, shorten
+from capgame.errors import BadInput, CapgameError, Problem, sanitize, shorten
 from capgame.game.headless import no_hook
 from capgame.game.puzzles.defence import original_puzzle
 from capgame.game.script import SessionHook
@@ -27,9 +27,8 @@ from capgame.records.submissions.copies import (
     merge_copies,
     without_suffix,
 )
-from capgame.records.submissions.decoding import Decoder
+from capgame.records.submissions.decoding import LENIENT_DECODER, Decoder
 from capgame.records.submissions.extraction import (
-    FALLBACK_ENCODING,
     Submission,
     Unreadable,
     extract_recordings,
@@ -58,7 +57,11 @@ def load_recordings(words: Sequence[str], on_skip: SkipHandler = print_skipped) 
     A report in a folder is left out if another file there has its run.
     """
     recordings: list[Recording] = []
-    for submissions in _load(words, on_skip, Decoder(), checked_suffixes=()):
+    decoder = Decoder()
+    groups = _load(words, on_skip, decoder, checked_suffixes=())
+    for file, encoding in decoder.guesses.items():
+        print_error(tr("records.guessed-replay-encoding", file=sanitize(file), encoding=encoding))
+    for submissions in groups:
         runs = [(run, submission.is_report) for submission in submissions for run in submission.recordings]
         originals = {_claimed_digest(run): run for run, is_report in runs if not (is_report or run.is_optional)}
         recordings += (run for run, is_report in runs if not is_report)
@@ -211,7 +214,7 @@ def _load_path(word: str, on_skip: SkipHandler, decoder: Decoder, checked_suffix
 def _is_text(data: bytes) -> bool:
     """Return whether a file is a text within the size limit, and not an archive or a large mail."""
     try:
-        Decoder(FALLBACK_ENCODING).decode(data, "", "replay")
+        LENIENT_DECODER.decode(data, "", "replay")
     except BadInput:
         return False
     return len(data) <= BYTES_MAX

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Container, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from capgame.cli import arguments, week_codes
@@ -85,8 +84,6 @@ def run_rank(options: argparse.Namespace) -> int:
     decoder = Decoder("" if options.encoding is None else check_encoding(options.encoding, "--encoding"))
     class_list = _read_class_list(options, decoder, skip)
     _protect_added_columns(options, class_list)
-    if class_list:
-        decoder = replace(decoder, known_words=class_list.words)
     recordings = load_class_recordings(options.file_or_dir_or_code, skip, decoder)
     _protect_submissions(options, recordings)
     roster = _match_roster(class_list, recordings, options) if class_list else None

@@ -12,8 +12,8 @@ from urllib.parse import unquote
 from capgame.errors import CapgameError
 from capgame.records.allowance import FILE_BYTES_MAX
 from capgame.records.share_code import clean_code
-from capgame.records.submissions.decoding import Decoder
-from capgame.records.submissions.extraction import FALLBACK_ENCODING, read_submissions
+from capgame.records.submissions.decoding import LENIENT_DECODER
+from capgame.records.submissions.extraction import read_submissions
 from capgame.records.submissions.recording import Recording
 from capgame.runtime.named_files import read_bytes
 
@@ -42,7 +42,7 @@ def find_dropped_files(text: str) -> list[str]:
 def read_dropped_file(path: str) -> list[Recording]:
     """Return at least one recording, which may hold an error. Raises CapgameError if the file can't be read."""
     data = read_bytes(path, "replay", FILE_BYTES_MAX)
-    submissions = read_submissions(data, path, decoder=Decoder(FALLBACK_ENCODING))
+    submissions = read_submissions(data, path, decoder=LENIENT_DECODER)
     return [run for submission in submissions for run in submission.recordings]
 
 

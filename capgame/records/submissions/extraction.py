@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cache, partial
+from functools import partial
 from itertools import count
 from pathlib import PurePath
 from typing import TYPE_CHECKING
@@ -16,17 +16,17 @@ from capgame.records.allowance import Allowance, CannotRead
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
 from capgame.records.share_code import decode_run
 from capgame.records.submissions.copies import TEXT_SUFFIXES, merge_copies, without_suffix
-from capgame.records.submissions.decoding import TEXT_ENCODINGS, Decoder, has_code_page
+from capgame.records.submissions.decoding import LENIENT_DECODER, Decoder, has_code_page
 from capgame.records.submissions.recording import NothingSubmitted, Recording, run_identity
 from capgame.records.submissions.senders import credit, forwarded_author, tidy_name
 from capgame.records.submissions.text_search import find_lines, is_report, read_replay, search_text
+from capgame.runtime.text_encoding import decode_text
 
 if TYPE_CHECKING:  # `email` and `zipfile` are slow to import
     from capgame.records.submissions.archives import Member
     from capgame.records.submissions.mail import Mail
 
 NESTING_MAX = 4  # archives and attached files inside each other
-FALLBACK_ENCODING = "cp1252"  # where names don't matter; share codes are ASCII in any encoding
 ZIP_STARTS = (b"PK\3\4", b"PK\5\6")
 SPREADSHEET_SUFFIXES = (".xlsx", ".ods")
 
@@ -59,9 +59,8 @@ def extract_recordings(text: str, name: str) -> list[Recording]:
 
 def find_recordings(text: str, name: str) -> list[Recording]:
     """Like `extract_recordings`, but return [] for a text that is no mail and has nothing like a recording."""
-    submissions = _contain_failure(
-        name, partial(_Reader(Decoder(FALLBACK_ENCODING), Allowance()).read_text, text, name)
-    )
+    reader = _Reader(LENIENT_DECODER, Allowance())
+    submissions = _contain_failure(name, partial(reader.read_text, text, name))
     return [recording for submission in submissions for recording in submission.recordings]
 
 
@@ -89,6 +88,8 @@ def _contain_failure(name: str, read: Callable[[], list[Submission]]) -> list[Su
         return read()
     except CannotRead as error:
         return [_without_run(name, str(error))]
+    except BadInput as error:  # a mail's text is not in the encoding that was given or guessed
+        return [failed_submission(name, NothingSubmitted(*error.problems))]
     except Exception as error:  # the standard parsers raise nearly anything on odd input
         return [_without_run(name, tr("records.failed-to-read", error=shorten(f"{type(error).__name__}: {error}")))]
 
@@ -109,12 +110,13 @@ class _Reader:
         if isinstance(content, bytes):
             if content.startswith(ZIP_STARTS) and suffix not in SPREADSHEET_SUFFIXES:
                 return self._read_archive(content, name)
-            if has_code_page(content) and (mails := self._read_raw_mailbox(content, name)):
+            needs_code_page = has_code_page(content)
+            if needs_code_page and (mails := self._read_mailbox(content, name)):  # a mail declares its own
                 return mails
             try:
                 content = self.decoder.decode(content, name, "replay")
             except BadInput as error:
-                if expects_run or suffix in (*TEXT_SUFFIXES, *SPREADSHEET_SUFFIXES):
+                if expects_run or needs_code_page or suffix in (*TEXT_SUFFIXES, *SPREADSHEET_SUFFIXES):
                     return [failed_submission(name, Unreadable(*error.problems))]
                 return [failed_submission(name, _Unrelated.because(name, tr("records.not-text")))]
         if submissions := self.read_text(content, name):
@@ -125,36 +127,31 @@ class _Reader:
 
     def read_text(self, text: str, name: str) -> list[Submission]:
         text = _with_line_feeds(text)
-        if mails := self._read_mailbox(text, name):
+        if mails := self._read_mailbox(text.encode(errors="replace"), name):
             return mails
         recordings = self._search(text, name)
         return [Submission(name, tuple(recordings), is_report=is_report(text))] if recordings else []
 
-    def _read_raw_mailbox(self, data: bytes, name: str) -> list[Submission]:
-        """Read undecoded bytes as mail, guessing their encoding only if needed. Return [] if they are not mail."""
-        from capgame.records.submissions.mail import RAW_BYTES
-
-        guess_encoding = cache(partial(self.decoder.choose_encoding, data, name, TEXT_ENCODINGS))
-        return self._read_mailbox(_with_line_feeds(data.decode(RAW_BYTES)), name, guess_encoding)
-
-    def _read_mailbox(self, text: str, name: str, guess_encoding: Callable[[], str] | None = None) -> list[Submission]:
-        """Return a submission for each mail in the text, or [] if the text is not mail."""
+    def _read_mailbox(self, data: bytes, name: str) -> list[Submission]:
+        """Return a submission for each mail in the data, or [] if it is not mail."""
         from capgame.records.submissions.mail import read_mails, split_mailbox
 
-        sources = split_mailbox(text)
+        sources = split_mailbox(data)
         numbers = count(1)
 
-        def read_message(source: str, place: str) -> list[Submission]:
-            mails = read_mails(source, guess_encoding)
+        def read_message(source: bytes, place: str, numbered: str) -> list[Submission]:
+            mails = read_mails(source, partial(self.decoder.decode, name=place, argument="replay"))
             if len(sources) == len(mails) == 1:
-                return self._read_mail(mails[0], name, find_lines(text) if len(text) <= BYTES_MAX else ())
-            places = [place, *(f"{name}:{next(numbers)}" for _ in mails[1:])]
+                lines = find_lines(decode_text(data, errors="replace")) if len(data) <= BYTES_MAX else ()
+                return self._read_mail(mails[0], name, lines)
+            places = [numbered, *(f"{name}:{next(numbers)}" for _ in mails[1:])]
             return [found for mail, at in zip(mails, places, strict=True) for found in self._read_mail(mail, at)]
 
         submissions = []
         for source in sources:
-            place = f"{name}:{next(numbers)}"
-            submissions += _contain_failure(place if sources[1:2] else name, partial(read_message, source, place))
+            numbered = f"{name}:{next(numbers)}"
+            place = numbered if len(sources) > 1 else name
+            submissions += _contain_failure(place, partial(read_message, source, place, numbered))
         return submissions
 
     def _search(self, text: str, name: str, lines: Sequence[int] = ()) -> list[Recording]:
@@ -179,6 +176,8 @@ class _Reader:
 
     def _read_mail(self, mail: Mail, name: str, lines: Sequence[int] = ()) -> list[Submission]:
         """Return the mail, after any mails among its files. Its text, HTML and files may all repeat one run."""
+        if not mail.has_from_header:
+            return [_without_run(name, tr("records.mail-without-sender"))]
         files = self._read_attachments(mail, name)
         attached_mails = [file for file in files if file.author]
         other_files = [file for file in files if not file.author]

@@ -1,52 +1,46 @@
-"""Reads saved e-mail, one message or an mbox.
+"""Reads saved e-mail, one message or an mbox, with `email` and `mailbox`.
 
 The standard parser recurses into nested parts, and takes quadratic time on a long header. The limits here bound both.
 """
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import closing, suppress
 from dataclasses import dataclass
-from email import message_from_string
+from email import message_from_bytes
+from email.errors import InvalidBase64CharactersDefect, InvalidBase64LengthDefect
+from email.header import decode_header
 from email.message import Message
 from email.policy import Compat32
-from functools import partial
-from itertools import chain, count, pairwise
-from typing import Any
+from itertools import count
+from pathlib import Path
+from typing import Any, override
 
+from capgame.errors import shorten
 from capgame.i18n import tr
 from capgame.records.allowance import CannotRead
 from capgame.records.share_code import contains_code
 from capgame.records.submissions.decoding import has_code_page
-from capgame.records.submissions.mail_text import (
-    decode_exactly,
-    decode_leniently,
-    encodings_for,
-    extends_ascii,
-    header_text,
-    join_flowed_lines,
-)
 from capgame.records.submissions.senders import split_address, tidy_name
+from capgame.runtime.text_encoding import decode_text
 
-RAW_BYTES = "latin-1"  # keeps each byte as one character, until its character set is known
 PARTS_MAX, DEPTH_MAX = 1_000, 20  # in one message
 MAILS_MAX = 30_000  # in one mailbox; enough for the largest file, at 2 kB each
 HEADERS_MAX = 20_000  # in one message, with its parts
 LINES_MAX = 1_000_000  # in one message; enough for the largest file, in base64
-HEADER_LENGTHS_MAX = {"from": 1_000, "subject": 8_000, "content": 2_000}  # in characters; a subject may hold a code
+HEADER_LENGTHS_MAX = {"from": 1_000, "subject": 8_000, "content": 2_000}  # in bytes; a subject may hold a code
 
-_MBOX_SEPARATOR = re.compile(r"^From .*\n", re.MULTILINE)
-_ENVELOPE = re.compile(r"From (?:\S+\s*$|\S*@|.{0,200}\d:\d\d.{0,20}\d{4})")  # a sender alone, an address or a date
-_TRANSFER_ENCODING = re.compile(r'[\s"]*(base64|quoted-printable)\b', re.IGNORECASE)
 _MAIL_TYPES = ("message/rfc822", "message/global")
-_ZIP_SIGNATURE = b"PK\3\4"
-_FILE_SIGNATURES = (_ZIP_SIGNATURE, codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
+_TRANSFER_ENCODINGS = ("", "7bit", "8bit", "binary", "base64", "quoted-printable")
+_BASE64_DEFECTS = (InvalidBase64CharactersDefect, InvalidBase64LengthDefect)
 _SUBJECT_HEADERS = ("subject", "thread-topic")
-_HEADER_BLOCK = re.compile(r"(?:(?:[!-9;-~]*:|[ \t]|From ).*\n)*+")
-_HEADER_NAME = re.compile(r"^(from|to|subject|date|content-type):", re.IGNORECASE | re.MULTILINE)
+_SIGNATURE_SEPARATOR = "-- "
+_HEADER_BLOCK = re.compile(rb"(?:(?:[!-9;-~]*:|[ \t]|From ).*\n)*+")
+_HEADER_NAME = re.compile(rb"^(from|to|subject|date|content-type):", re.IGNORECASE | re.MULTILINE)
+
+type DecodeFile = Callable[[bytes], str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,33 +49,27 @@ class Mail:
     address: str  # empty unless the mail has a full one
     texts: tuple[str, ...]  # each form of the body, and the subject
     attachments: tuple[tuple[str, str | bytes], ...]  # each file's name, which may be empty, and its content
+    has_from_header: bool
 
 
-def split_mailbox(text: str) -> list[str]:
-    """Return the source of each message, or [] if the text is not mail. Raises CannotRead.
-
-    As in `mailbox.mbox`, which reads only from a disk, any line that starts with `From ` begins a message. If no
-    headers follow, it is a sentence that the mail program didn't escape, and stays with its sender's message.
-    """
-    text = text.lstrip()
-    if not _MBOX_SEPARATOR.match(text):
-        return [text] if _is_mail(text) else []
-    if text.count("\nFrom ") >= MAILS_MAX:
+def split_mailbox(data: bytes) -> list[bytes]:
+    """Return the source of each message, or [] if the data is not mail. Raises CannotRead."""
+    data = data.lstrip()
+    if not _is_mail(data):
+        return []
+    if not data.startswith(b"From "):
+        return [data]
+    if data.count(b"\nFrom ") >= MAILS_MAX:
         raise CannotRead(tr("records.too-many-mails", most=MAILS_MAX))
-    bounds = pairwise(chain((line.span() for line in _MBOX_SEPARATOR.finditer(text)), [(len(text), 0)]))
-    starts = [
-        start for (start, end), (limit, _) in bounds if not start or _begins_mail(text[start:end], text[end:limit])
-    ]
-    sources = [text[start:end].partition("\n")[2] for start, end in pairwise([*starts, len(text)])]
-    return sources if _header_names(sources[0]) and any(map(_is_mail, sources)) else []
+    return _read_mbox(data)
 
 
-def read_mails(source: str, guess_encoding: Callable[[], str] | None = None) -> list[Mail]:
+def read_mails(source: bytes, decode_file: DecodeFile) -> list[Mail]:
     """Return the messages that are attached to a message, and then that one. Raises CannotRead.
 
-    With `guess_encoding`, the source is in `RAW_BYTES`. It is asked about the parts without a usable character set.
+    `decode_file` gets each text that declares no character set, or is not valid in the one that it declares.
     """
-    if max(source.count("\n"), source.count("\r")) > LINES_MAX:
+    if max(source.count(b"\n"), source.count(b"\r")) > LINES_MAX:
         raise CannotRead(tr("records.too-many-lines", most=LINES_MAX))
     parts, headers = count(1), count(1)
 
@@ -90,51 +78,29 @@ def read_mails(source: str, guess_encoding: Callable[[], str] | None = None) -> 
             raise CannotRead(tr("records.too-many-parts", most=PARTS_MAX))
         return _Part(policy, headers)
 
-    message = message_from_string(source, policy=_LimitedHeaders(message_factory=new_part))
-    if guess_encoding:
-        _decode_parts(message, guess_encoding)
-    return list(_read_message(message))
+    message = message_from_bytes(source, policy=_LimitedHeaders(message_factory=new_part))
+    return list(_MailReader(decode_file).read(message))
 
 
-def _begins_mail(from_line: str, rest: str) -> bool:
-    """`From my second try` may be followed by `Date: Monday`."""
-    names = _header_names(rest)
-    return "from" in names or len(names) > 1 or bool(names and _ENVELOPE.match(from_line))
+def join_flowed_lines(text: str, *, deletes_space: bool) -> str:
+    """Decode `format=flowed` (RFC 3676), which Thunderbird sends and `email` does not know.
 
-
-def _decode_parts(message: Message, guess_encoding: Callable[[], str]) -> None:
-    """Turn the raw bytes of each part into text. Its headers take the first character set that it declares."""
-    for part in message.walk():
-        decode = partial(_decode_raw, charset=next(filter(None, part.get_charsets()), ""), guess=guess_encoding)
-        for name in ("from", "subject", "content-type", "content-disposition"):
-            if name in part:
-                part.replace_header(name, decode(str(part[name])))
-        if part.is_multipart():
-            part.preamble, part.epilogue = decode(part.preamble or ""), decode(part.epilogue or "")
-        elif not _is_transfer_encoded(part):
-            part.set_payload(decode(str(part.get_payload())))
-
-
-def _decode_raw(raw: str, charset: str, guess: Callable[[], str]) -> str:
-    """UTF-8 goes first: other text is hardly ever valid in it, and an editor may have saved the mail anew."""
-    data = raw.encode(RAW_BYTES)
-    for encoding in ("utf-8", charset):
-        if extends_ascii(encoding) and (text := decode_exactly(data, encoding)) is not None:
-            return text
-    return data.decode(guess(), "replace")
-
-
-def _is_transfer_encoded(part: Message) -> bool:
-    return part["content-transfer-encoding"] in ("base64", "quoted-printable")
-
-
-def _is_mail(source: str) -> bool:
-    return _header_names(source) > {"from"}  # `From:` alone may be a line of a chat
-
-
-def _header_names(source: str) -> set[str]:
-    block = _HEADER_BLOCK.match(source)
-    return {name[1].lower() for name in _HEADER_NAME.finditer(block[0] if block else "")}
+    Each line that ends in a space is joined to the next, unless that has another depth of quotation.
+    """
+    pieces: list[str] = []
+    open_depth = None  # of the paragraph that the last line left open
+    for line in re.split(r"\r?\n", text):
+        depth = len(line) - len(line.lstrip(">"))
+        content = line[depth:].removeprefix(" ")
+        is_separator = content == _SIGNATURE_SEPARATOR
+        if depth == open_depth and not is_separator:
+            if deletes_space:
+                pieces[-1] = pieces[-1].removesuffix(" ")
+            pieces.append(content)
+        else:
+            pieces += "\n", line
+        open_depth = depth if content.endswith(" ") and not is_separator else None
+    return "".join(pieces[1:])
 
 
 class _LimitedHeaders(Compat32):
@@ -145,6 +111,11 @@ class _LimitedHeaders(Compat32):
             raise CannotRead(tr("records.long-header", header=name, most=most))
         return name, value
 
+    @override
+    def header_fetch_parse(self, name: str, value: str) -> str:
+        """Keep bytes that are not ASCII as surrogates, so that a file name in UTF-8 can still be decoded."""
+        return value
+
 
 class _Part(Message):
     def __init__(self, policy: Any, header_numbers: Iterator[int]) -> None:
@@ -154,19 +125,7 @@ class _Part(Message):
     def set_raw(self, name: str, value: str) -> None:
         if next(self._header_numbers) > HEADERS_MAX:
             raise CannotRead(tr("records.too-many-headers", most=HEADERS_MAX))
-        if name.lower() == "content-transfer-encoding" and (known := _TRANSFER_ENCODING.match(value)):
-            value = known[1].lower()  # `get_payload` decodes nothing if a space or a comment is beside it
         super().set_raw(name, value)
-
-    def get_content_type(self) -> str:
-        """Make an encoded mail an attached file. The parser would read it without decoding it."""
-        declared = super().get_content_type()
-        return "application/octet-stream" if declared in _MAIL_TYPES and _is_transfer_encoded(self) else declared
-
-    def get_param(self, param: str, failobj: Any = None, header: str = "content-type", unquote: bool = True) -> Any:
-        with suppress(TypeError, ValueError):  # the parser fails on some malformed parameters
-            return super().get_param(param, failobj, header, unquote)
-        return failobj
 
     def attach(self, payload: Any) -> None:
         """The parser attaches a part before it reads it."""
@@ -176,78 +135,91 @@ class _Part(Message):
         super().attach(payload)
 
 
-def _read_message(message: Message) -> Iterator[Mail]:
-    bodies: list[str] = []
-    attachments: list[tuple[str, str | bytes]] = []
-    parts = [message]
-    while parts:
-        part = parts.pop()
-        children = [child for child in part.get_payload() if isinstance(child, Message)] if part.is_multipart() else []
-        if part.get_content_type() in _MAIL_TYPES:
-            yield from (mail for child in children for mail in _read_message(child))
-        elif part.is_multipart():
-            parts += reversed(children)
-            bodies += filter(None, (part.preamble, part.epilogue))
-        else:
-            content, file = _read_content(part), _file_name(part)
-            if isinstance(content, str) and not file:
-                bodies.append(f"<html>{content}" if part.get_content_subtype() == "html" else content)
+@dataclass(frozen=True, slots=True)
+class _MailReader:
+    decode_file: DecodeFile
+
+    def read(self, message: Message) -> Iterator[Mail]:
+        bodies: list[str] = []
+        attachments: list[tuple[str, str | bytes]] = []
+        parts = [message]
+        while parts:
+            part = parts.pop()
+            children = _children(part)
+            if part.get_content_type() in _MAIL_TYPES:
+                yield from (mail for child in children for mail in self.read(child))
+            elif part.is_multipart():
+                parts += reversed(children)
+                bodies += (self._decode(text) for text in (part.preamble, part.epilogue) if text)
+            elif part.get_content_maintype() in ("text", "multipart") and not part.get_filename():
+                bodies.append(self._read_body(part))
             else:
-                attachments.append((file, content))
-    name, address = split_address(str(message.get("from", "")))
-    sender, subject = tidy_name(header_text(name)) or address, header_text(str(message.get("subject", "")))
-    # In a pasted mail without an empty line after its headers, `Ada: CODE` and `cap1:...` look like headers too.
-    lines = (f"{key}: {value}\n" for key, value in message.items() if key.lower() not in _SUBJECT_HEADERS)
-    first_body = "".join([*filter(contains_code, lines), *bodies[:1]])
-    yield Mail(sender, address, (first_body, *bodies[1:], subject), tuple(attachments))
+                attachments.append((self._header_text(part.get_filename("")), self._read_file(part)))
+        name, address = split_address(self._decode(message.get("from", "")))
+        sender = tidy_name(self._header_text(name)) or address
+        subject = self._header_text(message.get("subject", ""))
+        # In a pasted mail without an empty line after its headers, `Ada: CODE` and `cap1:...` look like headers too.
+        lines = (f"{key}: {value}\n" for key, value in message.items() if key.lower() not in _SUBJECT_HEADERS)
+        first_body = self._decode("".join(filter(contains_code, lines))) + "".join(bodies[:1])
+        texts = (first_body, *bodies[1:], subject)
+        yield Mail(sender, address, texts, tuple(attachments), has_from_header="from" in message)
+
+    def _read_body(self, part: Message) -> str:
+        text = self._decode(_payload(part), part.get_content_charset())
+        if _has_parameter(part, "format", "flowed"):
+            text = join_flowed_lines(text, deletes_space=_has_parameter(part, "delsp", "yes"))
+        return f"<html>{text}" if part.get_content_subtype() == "html" else text
+
+    def _read_file(self, part: Message) -> str | bytes:
+        """A declared character set counts only for a file that is not Unicode, since it is the mail program's guess."""
+        data, charset = _payload(part), part.get_content_charset()
+        return self._decode(data, charset) if charset and has_code_page(data) else data
+
+    def _header_text(self, value: str) -> str:
+        """Return a header's value on one line, with its encoded words (RFC 2047) decoded."""
+        chunks = decode_header(" ".join(value.split()))
+        text = "".join(self._decode(chunk, charset) for chunk, charset in chunks)
+        return " ".join(text.encode(errors="replace").decode().split())  # UTF-7 may hold half a surrogate pair
+
+    def _decode(self, raw: str | bytes, charset: str | None = None) -> str:
+        data = raw.encode(errors="surrogateescape") if isinstance(raw, str) else raw
+        with suppress(LookupError, ValueError):
+            return decode_text(data, charset or "utf-8")
+        return self.decode_file(data)
 
 
-def _file_name(part: Message) -> str:
-    name = part.get_param("filename", header="content-disposition") or part.get_param("name") or ""
-    if isinstance(name, tuple):  # RFC 2231
-        charset, _, raw = name
-        name = decode_leniently(raw.encode("raw-unicode-escape"), charset or "")
-    return header_text(name)
+def _is_mail(data: bytes) -> bool:
+    block = _HEADER_BLOCK.match(data)
+    names = {name[1].lower() for name in _HEADER_NAME.finditer(block[0] if block else b"")}
+    if data.startswith(b"From "):
+        return bool(names)
+    return names > {b"from"}  # `From:` alone may be a line of a chat
 
 
-def _read_content(part: Message) -> str | bytes:
-    """Return the text, or the bytes of a file that the part's character set doesn't apply to."""
-    content = _read_encoded(part) if _is_transfer_encoded(part) else _read_plain(part)
-    if isinstance(content, str) and _has_parameter(part, "format", "flowed"):
-        return join_flowed_lines(content, deletes_space=_has_parameter(part, "delsp", "yes"))
-    return content
+def _read_mbox(data: bytes) -> list[bytes]:
+    import mailbox  # imported late: every text is checked for mail, and few are mailboxes
+    from tempfile import TemporaryDirectory
+
+    with TemporaryDirectory() as folder:  # `mailbox` reads only from a disk
+        path = Path(folder, "mbox")
+        path.write_bytes(data)
+        with closing(mailbox.mbox(path)) as box:
+            return [box.get_bytes(key) for key in box.iterkeys()]
 
 
-def _read_plain(part: Message) -> str:
-    text = str(part.get_payload())
-    if "\x1b" in text and text.isascii():  # ISO 2022 has only seven bits, so the file passed for UTF-8
-        return decode_leniently(text.encode(), part.get_content_charset(""))
-    return text
+def _children(part: Message) -> list[Message]:
+    return [child for child in part.get_payload() if isinstance(child, Message)] if part.is_multipart() else []
 
 
-def _read_encoded(part: Message) -> str | bytes:
-    source, data, charset = str(part.get_payload()), part.get_payload(decode=True), part.get_content_charset("")
-    is_body = part.get_content_maintype() == "text" and not _file_name(part)
-    if _is_already_decoded(part) or not isinstance(data, bytes):
-        return source if is_body else source.encode(errors="replace")
-    if is_body and not data.startswith(_ZIP_SIGNATURE):
-        return decode_leniently(data, charset)
-    if part.get_content_maintype() != "text" and _is_mail(data.decode(RAW_BYTES)):  # it has its own character sets
-        return data
-    # Some programs put their default character set on every file.
-    has_signature = data.startswith(_FILE_SIGNATURES) and not data.startswith(codecs.BOM_UTF32_LE)
-    if has_signature or ("cp1252" in encodings_for(charset) and not has_code_page(data)):
-        return data
-    return decode_exactly(data, charset) or data
-
-
-def _is_already_decoded(part: Message) -> bool:
-    """A program may decode a part and keep its header. Base64 has no colon, which codes and mails have."""
-    source = str(part.get_payload())
-    if part["content-transfer-encoding"] != "base64":
-        return "=?" in source and _is_mail(source)  # quoted-printable would have `=3D?`
-    return ":" in source and (_is_mail(source) or contains_code(source))
+def _payload(part: Message) -> bytes:
+    """Raises CannotRead where `email` would return the encoded text, or only some of it decoded."""
+    encoding = part.get("content-transfer-encoding", "").strip().lower()
+    data = part.get_payload(decode=True)
+    if encoding not in _TRANSFER_ENCODINGS or any(isinstance(defect, _BASE64_DEFECTS) for defect in part.defects):
+        raise CannotRead(tr("records.undecodable-part", encoding=shorten(encoding)))
+    assert isinstance(data, bytes), "only a part with children has no payload"
+    return data
 
 
 def _has_parameter(part: Message, name: str, value: str) -> bool:
-    return str(part.get_param(name)).lower().split()[:1] == [value]
+    return str(part.get_param(name)).lower() == value

@@ -51,12 +51,6 @@ class ClassList(NamedTuple):
     id_headings: tuple[str, ...] = ()
     notices: tuple[str, ...] = ()  # about the rows that were skipped
 
-    @property
-    def words(self) -> frozenset[str]:
-        """The words of all names and IDs, as `tokenize` gives them."""
-        texts = (text for student in self.students for text in (*student.spellings, *student.ids))
-        return frozenset(word for text in texts for word in tokenize(text))
-
 
 class NotedRun(NamedTuple):
     recording: Recording

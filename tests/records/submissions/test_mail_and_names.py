@@ -1,6 +1,5 @@
 """Mail, file names and IDs are read as the programs that wrote them would show them."""
 
-import quopri
 import struct
 import zipfile
 import zlib
@@ -12,11 +11,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from capgame.records.submissions.mail import read_mails
-from capgame.records.submissions.mail_text import header_text, join_flowed_lines
+from capgame.i18n import tr
+from capgame.records.submissions.mail import join_flowed_lines, read_mails
 from capgame.records.submissions.senders import split_address
 from capgame.records.submissions.tables import without_number_format
 from tests.records.submissions.inbox import ADA, code, in_empty_folder, names, owners, rank, replay, rows, write, zipped  # noqa: F401
+from tests.support.command import capgame
 
 
 def message(body, content_type="text/plain", encoding="7bit", sender="Ada"):
@@ -32,39 +32,38 @@ def encoded_word(data, charset):
     return f"=?{charset}?B?{b64encode(data).decode()}?="
 
 
-def ranked(file, *students):
+def ranked(file, *students, options=()):
     write({"roster.csv": "\n".join(("Name", *students))})
-    return [row["who"] for row in rows(file, "--roster=roster.csv") if row["rank"]]
+    return [row["who"] for row in rows(file, "--roster=roster.csv", *options) if row["rank"]]
+
+
+def read_mail(source):
+    (mail,) = read_mails(source.encode(), bytes.decode)
+    return mail
 
 
 @pytest.mark.parametrize(
-    ("name", "charset", "encoding"),
-    [
-        ("王玥", "gb2312", "gbk"), ("王玥", "x-gbk", "gbk"), ("王䶮", "GBK", "gb18030"), ("陳恒", "big5", "cp950"),
-        ("김똠", "ks_c_5601-1987", "cp949"), ("髙橋", "Shift_JIS", "cp932"), ("山田", "iso-2022-jp", "iso2022_jp"),
-        ("Šárka", "latin1", "cp1252"), ("สมชาย", "windows-874", "cp874"), ("דנה", "iso-8859-8-i", "iso8859-8"),
-        ("Zoë", "us-ascii", "utf-8"), ("Zoë", "unknown-8bit", "utf-8"),
-    ],
-)  # fmt: skip
-def test_headers_bodies_and_file_names_share_their_charsets(name, charset, encoding):
-    data = name.encode(encoding)
-    (mail,) = read_mails(in_base64(data, f"text/plain; charset={charset}", sender=encoded_word(data, charset)))
-    assert (mail.sender, mail.texts[0]) == (name, name)
-    (mail,) = read_mails(message("", f"text/plain; name*={charset}''{quote(data)}.txt"))
-    assert mail.attachments[0][0] == f"{name}.txt"
-
-
-@pytest.mark.parametrize(
-    ("header", "text"),
-    [
-        ("=?utf-8?q?Zo=C3?=\n =?UTF-8?q?=AB?= Reed", "Zoë Reed"),
-        ("王 =?iso-8859-1*fr?q?Zo=EB?=", "王 Zoë"),
-        ("=?gb2312?q?=CD=F5=AB?=", "王\ufffd"),
-        ("=?utf-8?b?A?= and =?utf-8?b?QQ?=", "=?utf-8?b?A?= and A"),
-    ],
+    ("name", "charset"),
+    [("王芳", "gb2312"), ("王玥", "GBK"), ("陳怡君", "big5"), ("김민", "ks_c_5601-1987"), ("山田", "iso-2022-jp")],
 )
-def test_encoded_words_may_be_split_mixed_or_damaged(header, text):
-    assert header_text(header) == text
+def test_headers_bodies_and_file_names_are_read_in_their_declared_charset(name, charset):
+    data = name.encode(charset)
+    mail = read_mail(in_base64(data, f"text/plain; charset={charset}", sender=encoded_word(data, charset)))
+    assert (mail.sender, mail.texts[0]) == (name, name)
+    for parameter in (f"name*={charset}''{quote(data)}", f'name="{encoded_word(data, charset)}"', f'name="{name}"'):
+        assert read_mail(message("", f"text/plain; {parameter}")).attachments[0][0] == name
+
+
+@pytest.mark.parametrize("sender", ["=?utf-8?q?Zo=C3?=\n =?UTF-8?q?=AB?= Reed", "=?utf-8?q?Zo=C3=AB?=\n Reed"])
+def test_encoded_words_may_be_split_and_folded(sender):
+    assert read_mail(message("", sender=sender)).sender == "Zoë Reed"
+
+
+@pytest.mark.parametrize("charset", ["gb2312", "x-gbk", "us-ascii"])
+def test_a_name_that_is_not_in_its_declared_charset_is_read_like_a_file(charset):
+    write({"a.eml": message(code(), sender=encoded_word("王玥".encode("gbk"), charset))})
+    assert names("a.eml", "--encoding=gbk") == ["王玥"]
+    assert tr("records.guessed-encoding", file="a.eml", encoding="gb18030") in capgame("rank", "a.eml").stderr
 
 
 @pytest.mark.parametrize("name", ['Ada "A" Quill', 'Quill, "Ada"', "Ada (2b)", "lab\\ada", "O'Quill, Ada"])
@@ -93,14 +92,21 @@ def test_flowed_paragraphs_are_restored(paragraphs, deletes_space):
 
 
 def test_flowed_parameters_ignore_case_and_a_signature_stays_apart():
-    (mail,) = read_mails(message("a \nb \n-- \nAda", 'text/plain; Format="Flowed"; DelSp=Yes'))
+    mail = read_mail(message("a \nb \n-- \nAda", 'text/plain; Format="Flowed"; DelSp=Yes'))
     assert mail.texts[0] == "ab \n-- \nAda\n"
 
 
-@pytest.mark.parametrize("encoding", ["base64 ", "\n\tBASE64", "base64 (MIME)", '"base64";'])
+@pytest.mark.parametrize("encoding", ["base64 ", "\n\tBASE64"])
 def test_a_padded_transfer_encoding_is_decoded(encoding):
     write({"a.eml": in_base64(code().encode(), encoding=encoding)})
     assert rank("a.eml") == ([("Ada", "KIWI")], [])
+
+
+@pytest.mark.parametrize("encoding", ["base64", "base-64"])
+def test_a_mail_with_a_part_that_cannot_be_decoded_is_listed(encoding):
+    write({"a.eml": message(code(), encoding=encoding), "bo.txt": code()})
+    assert rank(".") == ([("bo", "KIWI")], ["a.eml"])
+    assert tr("records.undecodable-part", encoding=encoding) in capgame("rank", ".", "--jobs=1").stderr
 
 
 @pytest.mark.parametrize("content_type", ["application/octet-stream", "text/plain"])
@@ -115,14 +121,16 @@ def test_an_attached_file_survives_its_charset(content_type, form, charset):
 
 
 @pytest.mark.parametrize("content_type", ["message/rfc822", "message/global; charset=utf-8"])
-@pytest.mark.parametrize(
-    ("encoding", "encode"),
-    [("base64", encodebytes), ("quoted-printable", quopri.encodestring), ("8bit", bytes), ("base64", bytes)],
-)
-def test_an_attached_mail_keeps_its_sender_in_any_encoding(content_type, encoding, encode):
-    inner = in_base64(code().encode(), sender="Zoë").encode()
-    write({"a.eml": message(encode(inner).decode(), content_type, encoding, sender="Tutor")})
+def test_an_attached_mail_keeps_its_sender(content_type):
+    inner = in_base64(code().encode(), sender="Zoë")
+    write({"a.eml": message(inner, content_type, "8bit", sender="Tutor")})
     assert names("a.eml") == ["Zoë"]
+
+
+def test_an_attached_mail_that_the_parser_leaves_encoded_is_listed():
+    write({"a.eml": in_base64(message(code()).encode(), "message/rfc822", sender="Tutor"), "bo.txt": code()})
+    assert rank(".") == ([("bo", "KIWI")], ["a.eml:1", "a.eml:2"])
+    assert tr("records.mail-without-sender") in capgame("rank", ".", "--jobs=1").stderr
 
 
 def windows_zip(path, extra=b""):
@@ -131,18 +139,21 @@ def windows_zip(path, extra=b""):
     return zipped({info: code()}).replace(b"#" * len(path), path)
 
 
-STUDENTS = {
-    "王玥": "gbk", "王芳": "gbk", "郑伟": "gbk", "許功": "big5", "김민": "cp949", "Jiří Novák": "cp852",
-    "Søren Dahl": "cp850", "陳恒": "cp950", "李娜": "utf-8",
-}  # fmt: skip
+STUDENTS = {"王玥": "gbk", "許功": "big5", "김민": "cp949", "Jiří Novák": "cp852", "Søren Dahl": "cp850"}
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize(("name", "encoding"), STUDENTS.items())
-def test_the_roster_decides_the_code_page_of_a_zip(name, encoding):
-    """In their code pages, 郑伟 is valid UTF-8, and 許功 has backslashes."""
+def test_a_zips_names_match_in_the_given_encoding_and_never_match_another_student(name, encoding):
+    """In Big5, 許功 has backslashes."""
     write({"a.zip": windows_zip(f"lab_{name}/run.txt".encode(encoding))})
-    assert ranked("a.zip", *STUDENTS) == [name]
+    assert ranked("a.zip", *STUDENTS, options=[f"--encoding={encoding}"]) == [name]
+    assert ranked("a.zip", *STUDENTS) in ([name], [])
+
+
+def test_a_zip_whose_names_are_not_in_the_given_encoding_is_listed():
+    write({"a.zip": windows_zip("Zoë.txt".encode("cp850")), "bo.txt": code()})
+    assert rank(".", "--encoding=gbk") == ([("bo", "KIWI")], ["a.zip"])
+    assert tr("records.zip-names", encoding="gbk") in capgame("rank", ".", "--encoding=gbk", "--jobs=1").stderr
 
 
 def names_in_zip(encodings):
@@ -160,28 +171,6 @@ def test_all_names_of_a_zip_have_one_encoding(encoding):
     """In GBK, 郑伟 alone would pass for UTF-8."""
     encodings = dict.fromkeys(["王芳", "李娜", "张敏", "郑伟"], encoding)
     assert names_in_zip(encodings) == sorted(encodings)
-
-
-@pytest.mark.parametrize("name", ["Lab毛伟", "谢小平学"])
-def test_a_name_in_gbk_is_not_taken_for_a_mix_of_alphabets(name):
-    encodings = dict.fromkeys(["王芳", "李娜", "张敏", name], "gbk")
-    assert names_in_zip(encodings) == sorted(encodings)
-
-
-@pytest.mark.parametrize("added", ["陈静", "Zoë", "Émile", "Иван"])
-def test_a_name_in_utf8_stays_whole_among_names_in_gbk(added):
-    encodings = dict.fromkeys(["王芳", "李娜", "张敏", "郑伟"], "gbk") | {added: "utf-8"}
-    assert names_in_zip(encodings) == sorted(encodings)
-
-
-def test_the_roster_does_not_claim_a_strangers_file():
-    write({"a.zip": windows_zip("王明.txt".encode("gbk"))})
-    assert ranked("a.zip", *STUDENTS) == []
-
-
-def test_the_roster_decides_the_code_page_of_a_table():
-    write({"a.csv": f"Jiří Novák,{code()}".encode("cp1250")})
-    assert ranked("a.csv", *STUDENTS) == ["Jiří Novák"]
 
 
 def test_a_zips_own_unicode_path_needs_no_roster():
@@ -208,13 +197,3 @@ def test_no_digits_of_an_id_are_dropped_or_invented(cell):
 def test_an_id_in_a_column_matches_in_any_case(heading, column):
     table = {"form.csv": f"{heading},Code\nAQuill,{code()}"}
     assert owners(table, "Name,Login\nAda,aquiLL\nBo,breed", column) == {"Ada": "KIWI"}
-
-
-def test_an_attachment_in_utf_32_is_not_taken_for_utf_16():
-    (mail,) = read_mails(in_base64("Zoë".encode("utf-32"), "text/plain; charset=utf-32; name=a.txt"))
-    assert [content for _, content in mail.attachments] == ["Zoë"]
-
-
-def test_an_attached_mail_that_is_wrongly_labelled_quoted_printable_keeps_its_sender():
-    write({"a.eml": message(message(code(), sender="=?utf-8?q?Zo=C3=AB?="), "message/rfc822", "quoted-printable")})
-    assert ranked("a.eml", "Zoë") == ["Zoë"]

@@ -11,7 +11,7 @@ from capgame.records.allowance import Allowance, CannotRead
 from capgame.records.submissions import extraction
 from capgame.records.submissions.decoding import Decoder
 from capgame.records.submissions.mail import read_mails
-from tests.records.submissions.inbox import code, in_empty_folder, mail, names, rank, write, zipped  # noqa: F401
+from tests.records.submissions.inbox import code, in_empty_folder, mail, names, rank, replay, rows, write, zipped  # noqa: F401
 from tests.support.command import capgame
 
 HEADERS = "From: Eve <eve@example.org>\nTo: Prof\n"
@@ -24,8 +24,17 @@ def test_a_mailbox_has_the_messages_that_the_standard_library_finds(separator):
         assert names("box.mbox") == [message["from"].split()[0] for message in box] == ["Ada", "Bo", "Cy"]
 
 
-def test_a_sentence_that_starts_with_from_stays_in_its_mail():
-    write({"box.mbox": f"From \n{HEADERS}\nHello.\n\nFrom my second try\n{code()}\n"})
+@pytest.mark.parametrize("rest", ["", "Date: Monday\n\n"])
+def test_the_rest_of_a_mail_after_an_unescaped_from_line_is_listed_and_belongs_to_nobody(rest):
+    box = f"From \n{HEADERS}\n{code()}\n\nFrom my second try\n{rest}{code('PEAR')}\n"
+    write({"Bo Reed.mbox": box, "roster.csv": "Bo Reed"})
+    assert rank("Bo Reed.mbox") == ([("Eve", "KIWI")], ["Bo Reed.mbox:2"])
+    assert tr("records.mail-without-sender") in capgame("rank", "Bo Reed.mbox", "--jobs=1").stderr
+    assert [row["rank"] for row in rows("Bo Reed.mbox", "--roster=roster.csv")] == [""]
+
+
+def test_an_escaped_from_line_stays_in_its_mail():
+    write({"box.mbox": f"From \n{HEADERS}\nHello.\n\n>From my second try\n{code()}\n"})
     assert rank("box.mbox") == ([("Eve", "KIWI")], [])
 
 
@@ -72,18 +81,9 @@ def test_any_failure_is_reported_for_the_innermost_file_or_mail(monkeypatch):
     [
         ("gbk", "学生甲,学生乙,学生丙"),
         ("gbk", "王伟,李娜,张敏,刘洋"),
-        ("big5", "陳怡君,林志明"),
-        ("cp950", "陳大文,林志玲,張美華,鄭文恒"),
-        ("cp950", "陳大文,林志玲,張美華,尤哈尼‧伊斯卡"),
-        ("big5hkscs", "陳大文,林志玲,張美華,黃家邨"),
         ("gb18030", "王䶮,李娜,张敏,刘洋"),
         ("gb18030", "刘㛃,王伟,李娜,张敏,刘洋"),
         ("gbk", "王伟,李娜," + "老师您好，这是我第一关的作业，请您查收。" * 4),
-        ("cp950", "陳大文,林志玲," + "老師您好，這是我第一關的作業，請您查收。" * 4),
-        ("cp932", "髙橋一郎,山﨑花子,佐藤健"),
-        ("cp949", "김똠방,이서연,박지훈"),
-        ("cp949", "김민준,이서연"),
-        ("cp1251", "Иван Петров,Анна Смирнова"),
         ("cp1252", "Hélène,Agnès,Bjørn"),
         ("cp1252", "Åse"),
     ],
@@ -99,6 +99,34 @@ def test_a_guessed_encoding_is_named_and_can_be_overridden():
     assert tr("records.guessed-encoding", file="c.csv", encoding="cp1252") in capgame("rank", "c.csv").stderr
     write({"d.csv": f"Zoë,{code()}"})
     assert names("c.csv", "d.csv", "--encoding=cp1250") == ["Jiří", "Zoë"]
+
+
+def test_a_file_that_is_not_in_the_given_encoding_is_refused_so_that_no_two_names_become_equal():
+    """GB2312 has neither 珮 nor 瑯, and replacing them would give both the same text."""
+    write({"roster.csv": "王珮".encode("gbk"), "a.csv": f"王瑯,{code()}".encode("gbk"), "bo.txt": code()})
+    for words, file in ((["--roster=roster.csv"], "roster.csv"), ([], "a.csv")):
+        done = capgame("rank", "a.csv", "bo.txt", "--encoding=gb2312", "--jobs=1", *words)
+        assert done.returncode == 2
+        assert file in done.stderr
+        assert tr("records.bad-code-page", start=2) in done.stderr
+
+
+def test_an_attachment_or_a_body_that_is_not_in_the_given_encoding_is_listed():
+    message = mail("Ada", code())
+    message.add_attachment(f"Zoë: {code('PEAR')}".encode("cp1252"), "application", "octet-stream", filename="more")
+    write({"a.eml": message, "b.eml": f"{HEADERS}\nZoë: {code()}".encode("cp1252")})
+    document = json.loads(capgame("rank", ".", "--encoding=gbk", "--json", "--jobs=1").stdout)
+    assert [run["who"] for run in document["runs"]] == ["Ada"]
+    attachment, body = document["skipped"]
+    assert "a.eml/more" in attachment
+    assert "b.eml" in body
+
+
+def test_replay_names_the_encoding_that_it_guessed():
+    write({"a.capreplay": replay().encode("cp1252")})
+    done = capgame("replay", "a.capreplay")
+    assert done.returncode == 0
+    assert tr("records.guessed-replay-encoding", file="a.capreplay", encoding="cp1252") in done.stderr
 
 
 @pytest.mark.parametrize("encoding", ["gkb", "hex", "idna", ""])
@@ -122,7 +150,7 @@ def test_only_the_bytes_beyond_the_usual_ratio_are_limited():
 
 
 def test_a_mail_is_limited_in_headers_and_lines():
-    assert len(read_mails(HEADERS + "a:\n" * 19_998)) == 1
+    assert len(read_mails((HEADERS + "a:\n" * 19_998).encode(), bytes.decode)) == 1
     for excess, limit in (("a:\n" * 19_999, "20,000"), ("\n" * 999_999, "1,000,000")):
         with pytest.raises(CannotRead, match=limit):
-            read_mails(HEADERS + excess)
+            read_mails((HEADERS + excess).encode(), bytes.decode)

@@ -71,15 +71,6 @@ def test_an_encoded_body_may_use_the_superset_of_its_charset():
     assert owners({"all.eml": mail + body}, "王喆\n李明") == {"王喆": "A", "李明": "B"}
 
 
-@pytest.mark.parametrize(("line", "expected"), [("my second try", {BO: "B"}), ("- Mon Jan  1 00:00:00 2026", {})])
-def test_only_an_envelope_begins_a_mail_without_a_sender(line, expected):
-    mailbox = (
-        f"From b@example.org\nFrom: {BO} <b@example.org>\nSubject: run\n\n"
-        f"Hi\nFrom {line}\nDate: Monday\n\n{code('B')}\n"
-    )
-    assert owners({"all.mbox": mailbox}) == expected
-
-
 @pytest.mark.parametrize(
     ("path", "student"),
     [
