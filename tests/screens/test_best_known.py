@@ -9,8 +9,7 @@ from capgame.records.best_known import Distinction, read_distinctions
 from capgame.records.progress import Progress
 from capgame.records.save_merge import merge_saves
 from capgame.tui.debrief.analysis import DebriefAnalysis
-from capgame.tui.sharing import screens
-from capgame.tui.widgets.clipboard import CopyResult
+from capgame.tui.widgets.clipboard import Clipboard
 from capgame.views.playback.pasted_code import verify_pasted_code
 from capgame.views.share_code import CodeState
 from tests.support.players import playing
@@ -55,11 +54,7 @@ async def test_the_distinction_takes_an_unaided_run_that_no_known_play_beats(sec
 async def test_a_better_run_is_celebrated_saved_and_shared(tmp_path, monkeypatch):
     sent = []
 
-    async def send(_, text):
-        sent.append(text)
-        return CopyResult.UNCONFIRMED
-
-    monkeypatch.setattr(screens, "copy", send)
+    monkeypatch.setattr(Clipboard, "copy", lambda _, text: sent.append(text))
     result, known = routed_at(2), routed_at(3).score
     async with playing(tmp_path, size=(80, 24), level=LEVEL) as player:
         await player.end_with(result)

@@ -15,7 +15,7 @@ from capgame.tui.engine import live_run
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.sharing import screens
-from capgame.tui.widgets.clipboard import CopyResult
+from capgame.tui.widgets.clipboard import Clipboard
 from tests.game.final_read_runs import generated_night
 from tests.support.players import idle_result, playing
 from tests.support.quotes import quote
@@ -54,11 +54,7 @@ async def test_settling_in_slices_reports_progress_and_keeps_the_digest(monkeypa
 async def test_sharing_a_result_without_a_digest_replays_the_run(tmp_path, monkeypatch):
     sent = []
 
-    async def copy(_app, text):
-        sent.append(text)
-        return CopyResult.UNCONFIRMED
-
-    monkeypatch.setattr(screens, "copy", copy)
+    monkeypatch.setattr(Clipboard, "copy", lambda _, text: sent.append(text))
     result = idle_result()
     async with playing(tmp_path, size=(80, 24), skip_home=True) as player:
         player.app.push_screen(screens.share_screen(find_level("first-cut"), replace(result, digest="", digests=())))

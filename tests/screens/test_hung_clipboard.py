@@ -9,12 +9,8 @@ import sys
 
 import pytest
 
-from capgame.game.headless import run_level
 from capgame.i18n import tr
-from capgame.levels.loader import load_text
-from capgame.tui.sharing.screens import share_screen
 from capgame.tui.widgets import clipboard
-from tests.support.own_units import HOTEL
 from tests.support.platforms import needs_posix
 from tests.support.players import CONSOLE_OPEN, playing
 
@@ -48,7 +44,6 @@ async def test_keys_work_while_the_tool_hangs_and_its_end_is_reported(tmp_path, 
         await player.press("ctrl+v")
         await player.type_text("b")
         assert player.app.focused.value == "ab"
-        assert has_notice(player, "terminal.clipboard-waiting")
         answer.put_nowait(TimeoutError())
         await player.until(lambda: has_notice(player, "terminal.clipboard-no-answer"))
         assert not has_notice(player, "game.no-clipboard-text")
@@ -71,23 +66,9 @@ async def test_a_copy_that_hangs_is_reported_and_not_read_back(tmp_path, answer)
     async with playing(tmp_path) as player:
         answer.put_nowait(TimeoutError())
         answer.put_nowait("text")
-        assert await clipboard.copy(player.app, "text") is clipboard.CopyResult.UNCONFIRMED
+        player.app.copy_to_clipboard("text")
         await player.until(lambda: has_notice(player, "terminal.clipboard-no-answer"))
-
-
-async def test_a_copy_that_ends_late_does_not_bring_back_the_code_without_answers(tmp_path, answer):
-    level = load_text(HOTEL)
-    async with playing(tmp_path, size=(120, 40)) as player:
-        screen = share_screen(level, run_level(level).result)
-        await player.app.push_screen(screen)
-        await player.until(lambda: tr("answers.left-out") in player.text)
-        await player.do("toggle_answers")
-        await player.until(lambda: tr("answers.included") in player.text)
-        line_with_answers = screen.view.line
-        answer.put_nowait(TimeoutError())  # this ends only the first copy
-        await player.until(lambda: has_notice(player, "terminal.clipboard-no-answer"))
-        await player.look()
-        assert screen.view.line == line_with_answers
+        assert answer.qsize() == 1
 
 
 @pytest.fixture
@@ -112,6 +93,7 @@ def read(pipe):
 @pytest.mark.parametrize("error", [TimeoutError, asyncio.CancelledError], ids=["timeout", "quit"])
 async def test_the_tool_is_killed(tool, monkeypatch, error):
     monkeypatch.setattr(clipboard, "_WATCHDOG_SCRIPT", "")
+    monkeypatch.setattr(clipboard, "DESKTOP_TIMEOUT_S", 4)
     task = asyncio.create_task(clipboard._run_pyperclip(clipboard._PASTE_SCRIPT, capture_output=True))
     assert await asyncio.to_thread(read, tool) == b"started\n"
     if error is asyncio.CancelledError:

@@ -27,9 +27,8 @@ from capgame.tui.messages import CodePasted, OpenLevel
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.puzzles import screens
 from capgame.tui.puzzles.screens import PuzzleListScreen, PuzzleScreen
-from capgame.tui.sharing import screens as sharing_screens
 from capgame.tui.shift.screen import ShiftScreen
-from capgame.tui.widgets.clipboard import CopyResult
+from capgame.tui.widgets.clipboard import Clipboard
 from capgame.views.puzzles.view import puzzle_list_entries
 from capgame.views.rival import rival_label
 from tests.game.puzzles.clusters import ASKS, LEASE
@@ -235,11 +234,7 @@ def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: p
     """The code opens the same night with moves allowed, and the debrief compares both runs."""
     sent: list[str] = []
 
-    async def send(_: object, text: str) -> CopyResult:
-        sent.append(text)
-        return CopyResult.UNCONFIRMED
-
-    monkeypatch.setattr(sharing_screens, "copy", send)
+    monkeypatch.setattr(Clipboard, "copy", lambda _, text: sent.append(text))
 
     async def play(player: Player) -> None:
         await player.do("share")  # nothing is broken yet

@@ -21,7 +21,7 @@ from capgame.runtime.pools.base import InlinePool
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.sharing import screens
 from capgame.tui.sharing.saving import save_for_sending
-from capgame.tui.widgets.clipboard import CopyResult
+from capgame.tui.widgets.clipboard import Clipboard
 from capgame.views.race import Opponent
 from tests.render.report.taken import shot
 from tests.support.own_units import HOTEL
@@ -34,10 +34,7 @@ from tests.support.quotes import quote
 async def test_s_and_w_give_files_that_verify(
     in_browser: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def copy(*_: object) -> CopyResult:
-        return CopyResult.UNCONFIRMED
-
-    monkeypatch.setattr(screens, "copy", copy)
+    monkeypatch.setattr(Clipboard, "copy", lambda *_: None)
     monkeypatch.setattr("capgame.render.report.capture.summarize_run", lambda *_: shot().summary)  # takes seconds
     (work := tmp_path / "work").mkdir()
     monkeypatch.chdir(work)
@@ -81,10 +78,7 @@ def test_briefing_marks_a_custom_level_from_an_opponent(shipped: bool, tmp_path:
 
 @pytest.mark.slow
 async def test_each_saved_file_says_whether_it_has_the_answers(tmp_path, monkeypatch):
-    async def copy(*_):
-        return CopyResult.UNCONFIRMED
-
-    monkeypatch.setattr(screens, "copy", copy)
+    monkeypatch.setattr(Clipboard, "copy", lambda *_: None)
     page = Future()
     slow_worker = nullcontext(SimpleNamespace(submit=lambda _: page))
     downloads = {}

@@ -14,8 +14,7 @@ from capgame.records.share_code import decode_run
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.courses import COURSES_SAVE_KEY
-from capgame.tui.sharing import screens
-from capgame.tui.widgets.clipboard import CopyResult
+from capgame.tui.widgets.clipboard import Clipboard
 from capgame.views.race import samples_from_result
 from tests.support.players import idle_result, playing
 from tests.support.quotes import quote
@@ -32,11 +31,7 @@ async def test_y_shares_the_best_run_and_says_if_it_has_another_score_today(
 ) -> None:
     sent: list[str] = []
 
-    async def send(_: object, text: str) -> CopyResult:
-        sent.append(text)
-        return CopyResult.UNCONFIRMED
-
-    monkeypatch.setattr(screens, "copy", send)
+    monkeypatch.setattr(Clipboard, "copy", lambda _, text: sent.append(text))
     result = idle_result()
     progress = Progress(tmp_path)
     Campaign(LEVEL, progress).record_result(result, samples_from_result(result))

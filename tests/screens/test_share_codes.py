@@ -42,14 +42,12 @@ def result() -> RunResult:
 
 @pytest.fixture
 def written(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Collect the escape sequences written to the terminal, with no desktop clipboard and no tmux."""
+    """Collect the escape sequences written to the terminal, with no desktop clipboard."""
     sequences: list[str] = []
 
     async def no_desktop(*_: object, **__: object) -> None:
         return None
 
-    for name in ("TMUX", "STY", "TERM"):
-        monkeypatch.delenv(name, raising=False)
     monkeypatch.setattr(clipboard, "_run_pyperclip", no_desktop)
     monkeypatch.setattr("textual.drivers.headless_driver.HeadlessDriver.write", lambda _, data: sequences.append(data))
     return sequences
@@ -93,11 +91,7 @@ def line_on(text: str) -> str:
 
 
 @pytest.mark.slow
-async def test_y_copies_the_code_by_osc_52_and_shows_it(
-    tmp_path: Path, result: RunResult, written: list[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """The sequence is wrapped for tmux, and not sent if it is too long."""
-
+async def test_y_copies_the_code_by_osc_52_and_shows_it(tmp_path: Path, result: RunResult, written: list[str]) -> None:
     def sent() -> list[str]:
         return [sequence for sequence in written if "]52;" in sequence]
 
@@ -112,21 +106,6 @@ async def test_y_copies_the_code_by_osc_52_and_shows_it(
         assert "copied" not in player.text.lower()  # no terminal says whether it has
         await player.press("escape")
         assert isinstance(player.app.screen, DebriefScreen)
-
-        monkeypatch.setenv("TMUX", "/tmp/tmux-1000/default,1,0")
-        written.clear()
-        await player.do("share")
-        await until(player, lambda: quote("game.sent") in player.text)
-        bare, wrapped = sent()
-        assert wrapped == "\x1bPtmux;\x1b" + bare + "\x1b\\"
-        await player.press("escape")
-
-        monkeypatch.setattr(clipboard, "OSC52_MAX_CHARS", 10)
-        written.clear()
-        await player.do("share")
-        await until(player, lambda: quote("game.not-sent") in player.text)
-        assert not sent()
-        assert f"night {result.seed}" in line_on(player.text)
 
 
 def test_failing_clipboard_helper_returns_none() -> None:

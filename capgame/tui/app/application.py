@@ -464,7 +464,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         from capgame.tui.widgets.clipboard import copy_and_notify
 
         try:
-            self.run_worker(copy_and_notify(self, self._navigation.current_link.at(self.platform.site)))
+            copy_and_notify(self, self._navigation.current_link.at(self.platform.site))
         except BadInput as error:
             self.notify(str(error), severity="warning", markup=False)
 
@@ -474,7 +474,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
         self._means_to_copy = False
         if text := self.screen.get_selected_text() or self._selected_in_field:
-            self.run_worker(copy_and_notify(self, text))
+            copy_and_notify(self, text)
         else:
             self.screen.clear_selection()
             self.notify(tr("terminal.selection-gone"), markup=False)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from dataclasses import replace
 
 from capgame.errors import BadInput, CapgameError
 from capgame.game.shell_commands import command_for_recipient
@@ -17,10 +16,9 @@ from capgame.records.share_text import homepage_lines
 from capgame.strategies.user_strategies import is_built_in
 from capgame.tui.messages import OpenPlayground
 from capgame.tui.sharing.code_screen import CodeScreen
-from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, verify_code
+from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, verify_code
 from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
 from capgame.tui.terminal.capabilities import Platform
-from capgame.tui.widgets.clipboard import copy
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.views.share_code import CodeState, CodeView
 
@@ -35,14 +33,10 @@ def share_playground(screen: GameScreen, state: PlaygroundState) -> None:
     opens = tr("shared.playground-with-moves" if state.past.moves else "shared.playground-from-start")
     if not all(is_built_in(part.strategy) for part in state.config.parts):
         opens = join_sentences(opens, tr("shared.playground-own-strategy"))
-    view = CodeView(
-        tr("shared.playground-title"), CodeState.SHARED, (SENDING_TEXT, opens), line=line, heading=tr("shared.to-send")
-    )
-
-    async def send(page: CodeScreen) -> None:
-        page.show_view(replace(view, sentences=((await copy(page.app, line)).message, opens)))
-
-    screen.app.push_screen(CodeScreen(SHARE_SCREEN_NAME, view, send))
+    sentences = tr("game.sent"), opens
+    view = CodeView(tr("shared.playground-title"), CodeState.SHARED, sentences, line=line, heading=tr("shared.to-send"))
+    screen.app.copy_to_clipboard(line)
+    screen.app.push_screen(CodeScreen(SHARE_SCREEN_NAME, view))
 
 
 def pasted_playground_screen(text: str) -> CodeScreen:

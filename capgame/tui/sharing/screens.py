@@ -12,7 +12,7 @@ from capgame.game.headless import RunChoices
 from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import tr
 from capgame.levels.answers import without_answers
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
@@ -30,7 +30,6 @@ from capgame.tui.progress.campaign import Campaign
 from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.share_screen import ShareScreen
 from capgame.tui.terminal.capabilities import Platform
-from capgame.tui.widgets.clipboard import CopyResult, copy
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import format_clock
 from capgame.views.playback.best_run import replay_best_run
@@ -42,7 +41,6 @@ PASTED_SCREEN_NAME = "pasted code"
 VERDICT_NOTIFICATION_S = 10  # how long the verdict is shown over the replay
 PROGRESS_INTERVAL_S = 0.25
 CODE_SOURCE_NAME = "code"  # names the input in error messages
-SENDING_TEXT = tr_lazy("game.sending")
 
 
 def share_screen(level: Level, result: RunResult, went_back: bool | None = None) -> ShareScreen:
@@ -50,7 +48,7 @@ def share_screen(level: Level, result: RunResult, went_back: bool | None = None)
     if not result.digest:
         waiting = CodeView(tr("shared.title"), CodeState.PLAYING, (tr("game.making-code"),))
         return ShareScreen(waiting, partial(_replay_and_copy_code, level=level, result=result, went_back=went_back))
-    view = replace(own_code_view(result, level, SENDING_TEXT), line="")
+    view = replace(own_code_view(result, level, tr("game.sending")), line="")
     send = partial(_copy_code, level=level, result=result, went_back=went_back)
     return ShareScreen(view, send)
 
@@ -69,7 +67,7 @@ async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunRe
 async def _copy_code(
     screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None, notice: str = ""
 ) -> None:
-    """Show the run's share code, copy it to the clipboard, and say whether that worked, after any `notice`."""
+    """Show the run's share code with any `notice`, and copy it to the clipboard."""
     platform = screen.game.platform
     earned = screen.game.campaign.progress.for_text(level).distinctions(level_key(level))
     known = next((run.known for run in earned if (run.night, run.score) == (result.seed, result.score)), None)
@@ -82,24 +80,14 @@ async def _copy_code(
         about_answers = tr("answers.included" if screen.has_answers else "answers.left-out")
         file_contents = tr("answers.in-file" if screen.has_answers else "answers.not-in-file")
 
-    def show(sent: str) -> CodeView:
-        view = own_code_view(
-            result, shared, sent, site=platform.site, bare=not platform.desktop, went_back=went_back, best_known=known
-        )
-        sentences = tuple(filter(None, (*view.sentences, about_answers, notice)))
-        screen.show_view(replace(view, sentences=sentences))
-        return view
-
+    sent = tr("site.link-sent" if platform.site and not platform.desktop else "game.sent")
+    view = own_code_view(
+        result, shared, sent, site=platform.site, bare=not platform.desktop, went_back=went_back, best_known=known
+    )
+    sentences = tuple(filter(None, (*view.sentences, about_answers, notice)))
     screen.offer_files(shared, result, went_back, file_contents)
-    if line := show(SENDING_TEXT).line:
-        copied = await copy(screen.app, line)
-        show(_copy_message(copied, platform))
-
-
-def _copy_message(result: CopyResult, platform: Platform) -> str:
-    if result is CopyResult.UNCONFIRMED and platform.site and not platform.desktop:
-        return tr("site.link-sent")
-    return result.message
+    screen.show_view(replace(view, sentences=sentences))
+    screen.app.copy_to_clipboard(view.line)
 
 
 def share_best_run(screen: GameScreen, campaign: Campaign) -> None:

@@ -36,7 +36,7 @@ from capgame.tui.engine.projector import Projector
 from capgame.tui.messages import FollowLink
 from capgame.tui.preferences.keys import bind
 from capgame.tui.sharing.code_screen import CodeScreen
-from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, VERDICT_NOTIFICATION_S, verify_code
+from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, VERDICT_NOTIFICATION_S, verify_code
 from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.week.between_nights import (
@@ -51,7 +51,6 @@ from capgame.tui.week.dawn import CausesProgress, NightFindings, compose_dawn, d
 from capgame.tui.week.night import NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.tui.week.reference import compose_briefing, describe_rules, describe_runbook
 from capgame.tui.week.status import compose_budgets, compose_status, mark_span
-from capgame.tui.widgets.clipboard import copy
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.game_screen import GameContext, GameScreen
@@ -185,13 +184,9 @@ def _share_week(screen: GameScreen, attempt: WeekAttempt) -> None:
             (*weeks.share_lines(attempt.week, attempt.record), ShareLink(weeks.encode_week(attempt.record)).at(site))
         )
 
-    def view(status: str) -> CodeView:
-        return CodeView(title, CodeState.SHARED, (status, tr("week.share-is")), line=line)
-
-    async def send(page: CodeScreen) -> None:
-        page.show_view(view((await copy(page.app, line)).message))
-
-    screen.app.push_screen(CodeScreen(SHARE_SCREEN_NAME, view(SENDING_TEXT), send))
+    view = CodeView(title, CodeState.SHARED, (tr("game.sent"), tr("week.share-is")), line=line)
+    screen.app.copy_to_clipboard(line)
+    screen.app.push_screen(CodeScreen(SHARE_SCREEN_NAME, view))
 
 
 class WeekListScreen(WidgetScreen):

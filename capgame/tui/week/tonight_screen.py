@@ -85,10 +85,10 @@ class TonightScreen(WidgetScreen):
         self.post_message(PlayTonight(self._dates[self.rows.index]))
 
     def action_share(self) -> None:
-        """Copy the day's result and also show it, because copying cannot always be confirmed."""
+        """Copy the day's result and also show it, because copying cannot be confirmed."""
         day = self._dates[self.rows.index]
         best = daily_best(self._progress, day)
         if best is None:
             self.notify(tr("game.nothing-to-share"), markup=False)
             return
-        self.app.run_worker(copy_and_notify(self.app, format_daily_share(day, best)))
+        copy_and_notify(self.app, format_daily_share(day, best))
