@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import asyncio
 import socket
+import sys
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -13,13 +14,12 @@ from urllib.parse import urlsplit
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand, level_folders
 from capgame.cli.catalogue import load_and_warn
-from capgame.errors import BadInput, CapgameError, Problem
+from capgame.errors import BadInput, CapgameError, Problem, with_advice
 from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import STDIN, find_level
 from capgame.levels.index import level_key
 from capgame.render.text import pad
-from capgame.runtime.installation import install_command
 from capgame.runtime.saves_folder import saves_folder
 from capgame.values.units import parse_whole_number
 
@@ -63,7 +63,8 @@ def run_serve(options: argparse.Namespace) -> int:
     except ModuleNotFoundError as error:
         if (error.name or "").partition(".")[0] not in WEB_EXTRA_MODULES:
             raise
-        raise CapgameError(tr("cli.serve-extra", command=install_command("web"))) from None
+        advice = tr("errors.install-extra", extra="web", folder=sys.prefix)
+        raise CapgameError(with_advice(tr("cli.serve-extra"), advice)) from None
     host = options.host or DEFAULT_HOST
     port = _parse_number("--port", options.port, DEFAULT_PORT, 65_535)
     url = _normalize_url(options.url) or _default_url(host, port)

@@ -128,10 +128,8 @@ def find_program(backend: str) -> str:
         complaint = tr("real.no-program", programs=join_names(spec.programs, "or"))
         problems.append(Problem("backend", backend, complaint, spec.install_advice, missing=True))
     if find_spec(spec.library) is None:
-        from capgame.runtime.installation import install_command  # imported late: `importlib.metadata` is slow
-
         complaint = tr("real.no-library", library=spec.library)
-        advice = tr("real.install-extra", command=install_command("real"))
+        advice = tr("errors.install-extra", extra="real", folder=sys.prefix)
         problems.append(Problem("backend", backend, complaint, advice, missing=True))
     if program is None or problems:
         raise BadInput(*problems)

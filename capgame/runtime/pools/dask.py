@@ -9,6 +9,7 @@ from __future__ import annotations
 import logging
 import pickle
 import socket
+import sys
 from collections.abc import Callable, Sequence
 from concurrent.futures import CancelledError, Future
 from contextlib import suppress
@@ -20,7 +21,6 @@ from urllib.parse import urlsplit
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
 from capgame.runtime.cache import code_digest
-from capgame.runtime.installation import install_command
 from capgame.runtime.pools.base import Pool, PoolUnavailable, WorkerLost, pack_task, unpack_result
 from capgame.runtime.pools.processes import WorkerGroup
 from capgame.runtime.pools.user_modules import collect_user_modules, run_with_modules
@@ -42,7 +42,7 @@ class DaskPool(Pool):
         try:
             dask: Any = import_module("distributed")  # optional, and so are its type stubs
         except ImportError:
-            advice = install_command("dask")
+            advice = tr("errors.install-extra", extra="dask", folder=sys.prefix)
             raise BadInput(Problem("--dask", address, tr("pool.without-dask"), advice)) from None
         for name in ("distributed", "distributed.client"):  # the client's logger has its own level
             logging.getLogger(name).setLevel(logging.CRITICAL)  # we report the errors that matter

@@ -116,7 +116,7 @@ def test_a_missing_library_names_the_extra(monkeypatch, tmp_path):
     monkeypatch.setattr(backends, "find_spec", lambda _: None)
     result = command("run", "first-cut", "--backend", "etcd")
     assert (result.returncode, installed("etcd")) == (2, False)
-    assert quote("real.install-extra") in result.stderr
+    assert "capgame[real]" in result.stderr
     assert quote("real.install-etcd") not in result.stderr
 
 
