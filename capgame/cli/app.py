@@ -26,7 +26,6 @@ from capgame.cli.streams import guarded_streams, is_broken_pipe
 from capgame.errors import BadInput, CapgameError, Crashed, Problem, Undecided, suggest_name
 from capgame.i18n import set_language, tr, tr_lazy
 from capgame.runtime import gc
-from capgame.runtime.updates import UpdateDetector
 from capgame.runtime.user_errors import printing_notices_with
 
 COMPLETION_VARIABLE = "_ARGCOMPLETE"  # set by the shell when it requests completions
@@ -127,7 +126,6 @@ def run(argv: Sequence[str], language: str = "") -> int:
 
 
 def _run_reporting_errors(argv: Sequence[str], language: str) -> int:
-    updates = UpdateDetector()
     try:
         chosen, argv = choose_language(argv)
         set_language(language or chosen)
@@ -139,12 +137,12 @@ def _run_reporting_errors(argv: Sequence[str], language: str) -> int:
         print_error(tr("cli.interrupted"))
         return EXIT_INTERRUPTED
     except OSError as error:  # such as a full disk under a temporary file; named files have errors of their own
-        print_error(tr("errors.updated") if updates.is_updated() else tr("crashes.system-error", error=error))
+        print_error(tr("crashes.system-error", error=error))
         return CapgameError.exit_code
     except MemoryError:
         pass  # the traceback keeps the memory alive, so report it after this clause
     except Exception as error:  # Python's own exit code would be 1, which here means "invalid"
-        print_error(tr("errors.updated") if updates.is_updated() else _describe_crash(error))
+        print_error(_describe_crash(error))
         return Crashed.exit_code
     print_error(tr("cli.no-memory"))
     return Undecided.exit_code

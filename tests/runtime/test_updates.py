@@ -1,16 +1,12 @@
-"""Files that change under a running capgame are noticed, and a command then doesn't report a bug."""
+"""Files that change under a running capgame are noticed."""
 
 import os
 from types import SimpleNamespace
 
 import pytest
 
-from capgame.cli import app
-from capgame.i18n import tr
 from capgame.runtime import updates
 from capgame.runtime.updates import UpdateDetector
-from tests.support.command import capgame
-from tests.support.quotes import quote
 
 
 @pytest.fixture
@@ -45,17 +41,3 @@ def test_only_code_that_changed_since_the_start_counts(package, monkeypatch, nam
     write(package / name, at_s)
     clock.time = lambda: 3_000
     assert (detector.is_reinstalled(), detector.is_updated()) == (is_reinstalled, is_updated)
-
-
-@pytest.mark.parametrize("is_removed", [True, False])
-def test_a_command_reports_a_bug_only_if_its_files_are_unchanged(package, monkeypatch, is_removed):
-    def load_command(_):
-        if is_removed:
-            (package / "__init__.py").unlink()
-        raise ImportError("cannot import name")
-
-    monkeypatch.setattr(app, "load_command", load_command)
-    result = capgame("levels")
-    assert result.returncode == 70
-    assert (result.stderr.strip() == tr("errors.updated")) is is_removed
-    assert (quote("cli.crashed") in result.stderr) is not is_removed

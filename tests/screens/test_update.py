@@ -63,8 +63,7 @@ async def test_a_missing_module_ends_the_game_with_the_moves_kept_for_one_restar
     with pytest.raises(ImportError), pytest.MonkeyPatch.context() as patch:
         await play(patch)
     message = str(save_crash_report(apps[0].failure.error, tmp_path, ""))
-    kept = tr("crashes.moves-kept", level="first-cut", moves="2s route eu n1")
-    assert message.splitlines() == [tr("errors.updated"), kept]
+    assert message == tr("errors.updated")
     assert not (tmp_path / CRASH_REPORT_FILE).exists()
     assert await planned_after_restart(tmp_path, seed="KIWI") == ("KIWI", [])
     assert await planned_after_restart(tmp_path) == ("MANGO", [(2_000_000, "route eu n1")])
@@ -94,16 +93,15 @@ async def test_a_result_that_cannot_be_opened_keeps_the_moves(tmp_path, update, 
     assert find_kept_shift(Progress(tmp_path), CONSOLE_OPEN).choices.moves == ("2s route eu n1",)
 
 
-async def test_a_shift_that_was_finished_after_the_update_is_not_said_to_be_kept(tmp_path, update):
+async def test_a_shift_that_was_finished_after_the_update_is_not_kept(tmp_path, update):
     async with playing(tmp_path, level=CONSOLE_OPEN, seed=idle_result().seed) as player:
         await make_a_move(player)
         update()
-        await player.until(lambda: "2s route eu n1" in notices(player))
+        await player.until(lambda: find_kept_shift(Progress(tmp_path), CONSOLE_OPEN) is not None)
         shift = player.shift
         player.app.post_message(ShiftOver(idle_result()))
         await player.until(lambda: shift not in player.app.screen_stack)
         assert find_kept_shift(Progress(tmp_path), CONSOLE_OPEN) is None
-        assert str(player.app._updates.error) == tr("errors.updated")
 
 
 async def test_without_an_update_quitting_keeps_nothing(tmp_path):

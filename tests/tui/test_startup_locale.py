@@ -1,4 +1,4 @@
-"""Without /proc, as on macOS, the user's LC_CTYPE is told from the one that Python sets in the C locale."""
+"""The user's LC_CTYPE is told from the one that Python sets in the C locale."""
 
 import os
 import subprocess
@@ -6,23 +6,19 @@ import sys
 
 import pytest
 
-from tests.support.platforms import needs_posix
-
 PROGRAM = """
-import pathlib
 from capgame.tui.terminal import startup_locale
-startup_locale.Path = lambda _: pathlib.Path("/no/proc")
 print(startup_locale.startup_environment().get("LC_CTYPE", ""))
 """
 
 
-@needs_posix
+@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 @pytest.mark.parametrize(
     ("variables", "expected"),
     [
         ({}, ""),
-        ({"LC_CTYPE": "UTF-8" if sys.platform == "darwin" else "C.UTF-8"}, "UTF-8"),
-        ({"LC_CTYPE": "UTF-8" if sys.platform == "darwin" else "C.UTF-8", "PYTHONUTF8": "1"}, "UTF-8"),
+        ({"LC_CTYPE": "C.UTF-8"}, "UTF-8"),
+        ({"LC_CTYPE": "C.UTF-8", "PYTHONUTF8": "1"}, "UTF-8"),
     ],
     ids=["set by Python", "set by the user", "set by the user, in UTF-8 mode"],
 )

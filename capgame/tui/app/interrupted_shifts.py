@@ -28,12 +28,6 @@ def keep_shift(progress: Progress, run: RewindableRun) -> None:
     progress.choose(**{INTERRUPTED_SAVE_KEY: {level_key(run.config.level): entry}})
 
 
-def kept_moves(progress: Progress, level: Level) -> list[str]:
-    """Return the moves that `keep_shift` has stored. Unlike `find_kept_shift`, this imports nothing."""
-    moves: list[str] = progress.table(INTERRUPTED_SAVE_KEY, level_key(level)).get("moves", [])
-    return moves
-
-
 def find_kept_shift(progress: Progress, level: Level) -> RewindableRun | None:
     """Return the level's interrupted shift; None if there is none, or if the level no longer allows it."""
     entry = progress.table(INTERRUPTED_SAVE_KEY).get(level_key(level))

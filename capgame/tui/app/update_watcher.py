@@ -11,11 +11,10 @@ from typing import Any
 from textual.app import App
 
 from capgame.errors import sanitize
-from capgame.i18n import catalogue, tr
-from capgame.levels.level import Level
+from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.runtime.updates import Updated, UpdateDetector
-from capgame.tui.app.interrupted_shifts import keep_shift, kept_moves
+from capgame.tui.app.interrupted_shifts import keep_shift
 from capgame.tui.app.navigation import Navigator
 from capgame.tui.engine.scheduler import Scheduler
 
@@ -31,13 +30,11 @@ class UpdateWatcher:
         self._progress = progress
         self._detector = UpdateDetector()
         self._is_updated = False
-        self._kept_level: Level | None = None  # of the shift that was last kept
-        catalogue("crashes")  # loaded now, because another version may not have its messages
 
     @property
     def error(self) -> Updated:
         """What to print if the game can't go on."""
-        lines = (tr("errors.updated"), self._describe_kept_moves(), self._progress.warning)
+        lines = (tr("errors.updated"), self._progress.warning)
         return Updated("\n".join(filter(None, lines)))
 
     def poll(self) -> None:
@@ -58,16 +55,8 @@ class UpdateWatcher:
         with suppress(Exception):  # any import may fail now, and the player must still be told
             if run := self._navigator.intended_run:
                 keep_shift(self._progress, run)
-                self._kept_level = run.config.level
                 return not self._progress.warning
         return False
-
-    def _describe_kept_moves(self) -> str:
-        """Ask the save, because the moves are dropped from it when the player finishes or retries that night."""
-        if self._kept_level is None:
-            return ""
-        moves = "; ".join(kept_moves(self._progress, self._kept_level))
-        return tr("crashes.moves-kept", level=self._kept_level.id, moves=moves) if moves else ""
 
     def _announce(self) -> None:
         if not self._is_updated:

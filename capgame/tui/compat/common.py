@@ -199,15 +199,11 @@ class DirectUpdate:
 def begin_direct_update(widget: Widget) -> DirectUpdate | None:
     """Start an update, or return None if this frame must go through the compositor.
 
-    That is the case when the screen is covered, Textual is batching updates, the app is closing, or a newer Textual has
-    renamed the private attributes used here.
+    That is the case when the screen is covered, Textual is batching updates, or the app is closing.
     """
-    try:
-        # Nothing public tells whether a `batch_update` is open, during which Textual would discard the strips.
-        is_visible = widget.is_attached and widget.screen.is_active and not widget.app._batch_count
-        return DirectUpdate(widget) if is_visible else None
-    except AttributeError:
-        return None
+    # Nothing public tells whether a `batch_update` is open, during which Textual would discard the strips.
+    is_visible = widget.is_attached and widget.screen.is_active and not widget.app._batch_count
+    return DirectUpdate(widget) if is_visible else None
 
 
 def measure_again(widget: Widget) -> None:

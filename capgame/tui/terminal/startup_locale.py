@@ -13,7 +13,7 @@ COERCED_LOCALES = ("C.UTF-8", "C.utf8", "UTF-8")
 
 
 def startup_environment() -> dict[str, str]:
-    """Return the environment with Python's change to LC_CTYPE undone."""
+    """Return the environment with Python's change to LC_CTYPE undone, on Linux."""
     environment = dict(os.environ)
     if environment.get("LC_CTYPE") in COERCED_LOCALES:
         environment["LC_CTYPE"] = _original_ctype(environment["LC_CTYPE"])
@@ -24,15 +24,7 @@ def startup_environment() -> dict[str, str]:
 def _original_ctype(current: str) -> str:
     try:
         variables = Path("/proc/self/environ").read_bytes().split(b"\0")  # as they were when the process started
-    except OSError:
-        return "" if _has_coerced_locale() else current
+    except OSError:  # only Linux has that file
+        return current
     values = dict(os.fsdecode(variable).partition("=")[::2] for variable in variables)
     return values.get("LC_CTYPE", "")
-
-
-def _has_coerced_locale() -> bool:
-    """Return whether Python has set LC_CTYPE itself."""
-    import ctypes  # imported late: only systems without /proc get here
-
-    get_option = ctypes.PYFUNCTYPE(ctypes.py_object, ctypes.c_char_p)(("PyConfig_Get", ctypes.pythonapi))
-    return bool(get_option(b"coerce_c_locale"))  # PEP 741
