@@ -9,7 +9,7 @@ from capgame import week as weeks
 from capgame.analyses.correctness import ANY_KIND
 from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
-from capgame.i18n import tr
+from capgame.i18n import join_sentences, tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.actions import PAGER, SKIP
 from capgame.render.week.top_bar import NightStatus
@@ -120,7 +120,7 @@ class NightView(LiveView):
                 *(tr("week.dusk.fog"),) * week.tonight.fog,
                 *(tr("week.dusk.sunday"),) * week.night.is_last,
             )
-            return Headline(tr("week.dusk", day=day_name(week.day).upper()), "you", " ".join(sentences))
+            return Headline(tr("week.dusk", day=day_name(week.day).upper()), "you", join_sentences(*sentences))
         node, until = week.tonight.booting
         if until > view.now and node == week.session.primary:
             left = tr("week.booting-is", node=node, seconds=-((view.now - until) // SECOND_US))

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from capgame.analyses.correctness import displayed_budget
 from capgame.game.results.schema import RunResult
-from capgame.i18n import in_level_words
+from capgame.i18n import in_level_words, join_sentences
 from capgame.levels.level import Level
 from capgame.views.debrief.ending import correctness_usage, weakest_product_level
 from capgame.views.debrief.rows import Reading
@@ -25,7 +25,7 @@ class FinalMeter:
 
     @property
     def label(self) -> str:
-        return f"{self.name.harm} {self.name.promise}"
+        return join_sentences(self.name.harm, self.name.promise)  # Chinese has no space before the bracket
 
     @property
     def is_over(self) -> bool:
