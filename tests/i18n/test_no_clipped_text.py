@@ -25,7 +25,6 @@ from capgame.records.achievements import ACHIEVEMENTS
 from capgame.render.canvas import Canvas
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.text import clip, wrap
-from capgame.runtime.pools.base import InlinePool
 from capgame.tools.maelstrom.viewer.screen import MaelstromScreen
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.screen import DebriefScreen
@@ -44,6 +43,7 @@ from tests.support.clipping import watch_for_clipping
 from tests.support.players import SECOND_US, Player, playing
 from tests.support.results import make_result
 from tests.support.sampling import level_names
+from tests.support.workers import lose_keeper
 from tests.tools.maelstrom.programs import lost_in_a_cut
 
 # The tours of all levels press these even where they do nothing, which `Player.do` would refuse.
@@ -330,8 +330,7 @@ def test_history_screen_is_not_clipped(tour: Tour) -> None:
 def test_editor_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
     async def way(player: Player) -> None:
         desk = EditorScreen(OpenFile(tmp_path / "night.yaml", tmp_path / DRAFTS_FOLDER, new_level_text("night")))
-        desk._parser._pool = InlinePool()
-        desk._preview.stop()
+        lose_keeper(player.app)  # nobody plays the preview
         await player.app.switch_screen(desk)
         await player.until(lambda: tr("editor.valid") in player.text)
         await player.do("show('other')", "show('other')")

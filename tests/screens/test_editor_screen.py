@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from textual import events
 
+from capgame.analyses.reruns.jobs import Worker
 from capgame.i18n import tr
 from capgame.levels.template import new_level_text
 from capgame.tui.editor.screen import EditorScreen
@@ -14,6 +15,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from tests.support.level_editor import editor, writing
 from tests.support.quotes import quote
 from tests.support.searches import LEVEL, LIBRARY
+from tests.support.workers import FakeWorker
 
 
 @pytest.mark.slow
@@ -48,6 +50,29 @@ async def test_play_from_the_editor_starts_at_the_fault_under_the_cursor_and_ret
         await player.until(lambda: isinstance(player.app.screen, EditorScreen))
         assert quote("editor.playing-to") not in player.text
         assert live.level.id not in {level.id for level in player.app._navigation._player_campaign.levels}
+
+
+@pytest.mark.slow
+async def test_preview_leaves_the_keeper_alone_while_the_editor_is_covered(tmp_path: Path) -> None:
+    keeper = FakeWorker()
+    async with writing(tmp_path) as player:
+        player.app.scheduler.adopt(Worker.KEEPER, keeper)
+        await player.do("offer")
+        await player.until(lambda: keeper.turn)
+        await player.do("settings")
+        await keeper.die()
+        assert keeper.turn is None
+        await player.press("escape")
+        await player.until(lambda: keeper.turn)
+
+
+async def test_text_can_be_edited_and_saved_without_a_worker(tmp_path: Path) -> None:
+    async with writing(tmp_path, "id: night\n") as player:
+        player.app.scheduler.stop()
+        await player.type_text("x")
+        await player.until(lambda: quote("editor.text-unreadable") in player.text)
+        await player.do("save")
+        assert (tmp_path / "night.yaml").read_text() == "xid: night\n"
 
 
 @pytest.mark.slow
@@ -140,7 +165,8 @@ async def test_editor_works_by_mouse(tmp_path: Path) -> None:
         duration_row = editor(player).document.lines.index("duration: 60s")
         editor(player).go_to(duration_row + 1, len("duration: 60") + 1)
         await player.press("backspace", "backspace")
-        await player.until(lambda: quote("editor.mistakes", count=1) in player.text)
+        await player.until(lambda: quote("values.more-duration-examples") in player.text)
+        assert quote("editor.mistakes", count=1) in player.text
         editor(player).go_to(1)
         await player.click(quote("values.more-duration-examples"))
         assert editor(player).cursor_location[0] == duration_row

@@ -26,6 +26,7 @@ from capgame.tui.editor.validation import BackgroundLinter, BackgroundParser
 from capgame.tui.terminal.helper_process import ProcessOutput
 from tests.support.platforms import needs_posix
 from tests.support.quotes import QuotableText, quote
+from tests.support.workers import client_on, job_of
 
 
 class Over(Exception):
@@ -65,7 +66,7 @@ def test_text_that_kills_the_parser_is_not_retried(tmp_path: Path) -> None:
     read: list[str] = []
 
     def submit(task: partial[Any]) -> Future[Any]:
-        read.append(task.args[0].decode())
+        read.append(job_of(task).args[0].decode())
         lost: Future[Any] = Future()
         lost.set_exception(WorkerLost())
         return lost
@@ -73,13 +74,12 @@ def test_text_that_kills_the_parser_is_not_retried(tmp_path: Path) -> None:
     async def main() -> None:
         text = ["a"]
         reading = BackgroundParser(OpenFile(tmp_path / "night.yaml", tmp_path), lambda: text[0], lambda: None)
-        reading._pool = SimpleNamespace(submit=submit)
-        working = asyncio.create_task(reading.run())
+        working = asyncio.create_task(reading.run(client_on(SimpleNamespace(submit=submit))))
         for text[0] in "ab":
             reading.request_parse()
             for _ in range(20):
                 await asyncio.sleep(0)
-            assert quote("pool.killed") in QuotableText(reading.error)
+            assert reading.error == tr("editor.text-unreadable")
         working.cancel()
 
     asyncio.run(main())
@@ -125,9 +125,8 @@ def test_seeking_in_the_preview_does_not_restart_the_run(monkeypatch: pytest.Mon
                 alone.seek(question.now if len(followed) in (2, 3) else alone.cursor_us)
 
         alone = LevelPreview(lambda: None)
-        alone._jobs = SimpleNamespace(run=run)
         alone.set_level(level)
-        working = asyncio.create_task(alone.run())
+        working = asyncio.create_task(alone.run(SimpleNamespace(run=run)))
         while followed[-1:] != [level.duration_us]:
             await asyncio.sleep(0)
         working.cancel()

@@ -1,6 +1,6 @@
 """A preview of the level being edited, played without an operator.
 
-Another process plays it in chunks, so that a new edit need not wait for the previous version to finish.
+The game's keeper plays it in chunks, so that neither a new edit nor a shift waits for the whole run to finish.
 """
 
 from __future__ import annotations
@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 
+from capgame.analyses.reruns.jobs import JobRunner
 from capgame.analyses.reruns.keeper import KeeperRequest, keeper_job
 from capgame.game.config import configure_run
 from capgame.game.headless import finish_run
@@ -15,10 +16,8 @@ from capgame.game.past import RewindableRun
 from capgame.game.results.schema import RunResult
 from capgame.levels.level import Level
 from capgame.render.pages.editor import UnattendedRunView, unattended_run_view
-from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.rewind_history import RewindHistory, replay_to
-from capgame.tui.engine.scheduler import Priority, Scheduler
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import ResumeRun
@@ -34,13 +33,10 @@ PREVIEW_LEAD_US = SECOND_US  # show one second after the cursor's time, when a f
 
 
 class LevelPreview:
-    """Provides views of the cursor's moment and of the end of the run. `changed` is called after each update."""
+    """Provides views of the cursor's moment and of the end of the run. `on_change` is called after each update."""
 
     def __init__(self, on_change: Callable[[], None]) -> None:
         self._on_change = on_change
-        # Its own keeper, because the app's serves the shifts that are started from here.
-        self._scheduler = Scheduler(ProcessPool(1), ProcessPool(1))
-        self._jobs = self._scheduler.client(Priority.IN_SIGHT)
         self._run: RewindableRun | None = None
         self._played_us = 0  # how much of the run has been played
         self._outdated = asyncio.Event()
@@ -67,9 +63,13 @@ class LevelPreview:
             self.cursor_us = at
             self._outdated.set()
 
-    async def run(self) -> None:
-        """Serve requests until cancelled: first the cursor's moment, then the rest of the run."""
+    async def run(self, jobs: JobRunner) -> None:
+        """Serve requests until cancelled: first the cursor's moment, then the rest of the run.
+
+        Each call plays the run from its start, because the keeper may have held another run since the last call.
+        """
         started: RewindableRun | None = None
+        self._outdated.set()
         while True:
             await self._outdated.wait()
             while started is not self._run:
@@ -78,29 +78,26 @@ class LevelPreview:
             self._outdated.clear()
             if started is None:
                 continue
-            view = await self._view_at(started, min(self.cursor_us + PREVIEW_LEAD_US, started.until))
+            at = min(self.cursor_us + PREVIEW_LEAD_US, started.until)
+            view: ShiftView | None = await jobs.run(
+                keeper_job(started.config, KeeperRequest((), at, shift_view_query(0), is_past=True))
+            )
             if started is self._run:
                 self.cursor_view = view
                 self._on_change()
-                await self._play_to_end(started)
+                await self._play_to_end(jobs, started)
 
-    async def _view_at(self, run: RewindableRun, at: int) -> ShiftView | None:
-        view: ShiftView | None = await self._jobs.run(
-            keeper_job(run.config, KeeperRequest((), at, shift_view_query(0), is_past=True))
-        )
-        return view
-
-    async def _play_to_end(self, run: RewindableRun) -> None:
+    async def _play_to_end(self, jobs: JobRunner, run: RewindableRun) -> None:
         """Play on to the end, resuming where an edit or cursor move last interrupted it."""
         while self._played_us < run.until:
             until = min(self._played_us + PLAY_CHUNK_US, run.until)
-            view: ShiftView | None = await self._jobs.run(
+            view: ShiftView | None = await jobs.run(
                 keeper_job(run.config, KeeperRequest((), until, shift_view_query(0)))
             )
             if self._outdated.is_set():
                 return
             if until == run.until:
-                result: RunResult | None = await self._jobs.run(
+                result: RunResult | None = await jobs.run(
                     keeper_job(run.config, KeeperRequest((), until, finish_run, is_past=True))
                 )
                 if run is not self._run:
@@ -108,9 +105,6 @@ class LevelPreview:
                 self.final_view, self.outcome = view, None if result is None else unattended_run_view(result)
                 self._on_change()
             self._played_us = until
-
-    def stop(self) -> None:
-        self._scheduler.stop()
 
 
 async def prepare_shift_from(game: GameContext, level: Level, offer: str, at: int) -> ResumeRun:

@@ -2,18 +2,20 @@
 
 Rules:
 1. Only editing keys change the text, and it is saved exactly as written.
-2. Parsing and playing happen in other processes.
+2. Parsing and the preview are jobs of the game's scheduler. The lint and the search have processes of their own.
 3. In follow mode only the preview is shown, while an external editor changes the file.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import partial
 
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.widgets import TextArea
+from textual.worker import Worker
 
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.editing.completion import CursorHelp
@@ -124,6 +126,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self._file_sync = FileSync(file, self._text, self._set_status)
         self._parser = BackgroundParser(file, lambda: self._text.text, self._on_parsed)
         self._preview = LevelPreview(self.repaint)
+        self._preview_worker: Worker[None] | None = None
         self._linter = BackgroundLinter(self.repaint)
         self._search = BackgroundSearch(self._text, self._set_status, self._set_advice)
         self._advice: Sequence[str] = ()  # of the last search
@@ -144,8 +147,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         yield self._footer
 
     def on_mount(self) -> None:
-        for service in (self._parser, self._preview):
-            self.run_worker(service.run())
+        self.run_worker(self._parser.run(self.jobs))
         self.run_worker(self._file_sync.watch())
         self._parser.request_parse()
         self._file_sync.begin()
@@ -154,10 +156,14 @@ class EditorScreen(GameScreen, inherit_bindings=False):
 
     def on_screen_resume(self) -> None:
         self._lay_out(*self.app.size)  # the theme may have changed during a shift
+        self._preview_worker = self.run_worker(partial(self._preview.run, self.jobs), group="preview", exclusive=True)
+
+    def on_screen_suspend(self) -> None:
+        """Leave the keeper to a shift that was started from here. It holds only one run at a time."""
+        if self._preview_worker is not None:
+            self._preview_worker.cancel()
 
     def on_unmount(self) -> None:
-        self._parser.stop()
-        self._preview.stop()
         self._linter.stop()
         self._search.stop()
         self._file_sync.flush_draft()

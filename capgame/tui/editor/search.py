@@ -1,4 +1,8 @@
-"""Runs `frontier --search --write` on the editor's text, in another process."""
+"""Runs `frontier --search --write` on the editor's text, in another process.
+
+It is not a job of the scheduler, because it must be killable. A search keeps its own pool of workers busy on all
+processors but one for minutes, and they must stop at once when the author takes the best play so far or leaves.
+"""
 
 from __future__ import annotations
 

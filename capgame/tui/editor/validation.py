@@ -1,4 +1,4 @@
-"""Parses and lints the editor's text in other processes."""
+"""Parses and lints the editor's text in the background."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ import json
 import os
 from collections.abc import Callable
 from dataclasses import replace
-from functools import partial
 
+from capgame.analyses.reruns.jobs import JobRunner, job
 from capgame.authoring.lint.findings import LintFinding
 from capgame.errors import sanitize
 from capgame.i18n import current_language, tr
@@ -16,8 +16,6 @@ from capgame.levels.editing.draft_check import DraftCheck, check_draft
 from capgame.levels.editing.open_file import OpenFile
 from capgame.levels.level import Level
 from capgame.render.pages.editor import LintView
-from capgame.runtime.pools.base import Pool, WorkerLost
-from capgame.runtime.pools.processes import ProcessPool
 from capgame.runtime.user_files import load_arguments
 from capgame.tui.terminal.helper_process import run_python
 
@@ -30,11 +28,10 @@ class BackgroundParser:
 
     def __init__(self, file: OpenFile, text: Callable[[], str], on_change: Callable[[], None]) -> None:
         self._file, self._text, self._on_change = file, text, on_change
-        self._pool: Pool = ProcessPool(1)
         self._text_changed = asyncio.Event()
         self._checked_text: str | None = None
         self.latest = self.last_valid = DraftCheck(None)
-        self.error = ""  # why parsing is unavailable
+        self.error = ""  # what to show if the last text could not be parsed
 
     @property
     def has_result(self) -> bool:
@@ -53,29 +50,20 @@ class BackgroundParser:
     def request_parse(self) -> None:
         self._text_changed.set()
 
-    async def run(self) -> None:
+    async def run(self, jobs: JobRunner) -> None:
+        """Serve requests until cancelled."""
         while True:
             await self._text_changed.wait()
             self._text_changed.clear()
             text = self._text()
-            try:
-                job = partial(check_draft, self._file.manuscript.spelled(text), str(self._file.path))
-                result = await asyncio.wrap_future(self._pool.submit(job))
-            except WorkerLost as error:  # this text killed the worker; the next one may not
-                self.error = tr("editor.text-unreadable", error=error)
-                self._on_change()
-                continue
-            except (OSError, RuntimeError) as error:
-                self.error = tr("editor.unreadable", error=error)
-                self._on_change()
-                return
-            self.latest, self._checked_text, self.error = result, text, ""
-            if result.level is not None:
-                self.last_valid = result
+            result = await jobs.run(job(check_draft, self._file.manuscript.spelled(text), str(self._file.path)))
+            if result is None:  # this text may have killed the worker; the next one may not
+                self.error = tr("editor.text-unreadable")
+            else:
+                self.latest, self._checked_text, self.error = result, text, ""
+                if result.level is not None:
+                    self.last_valid = result
             self._on_change()
-
-    def stop(self) -> None:
-        self._pool.close()
 
 
 LINT_TIMEOUT_S = 1_800
@@ -83,7 +71,11 @@ CLI_SCRIPT = "import sys; from capgame.cli.app import run; sys.exit(run(sys.argv
 
 
 class BackgroundLinter:
-    """Runs `capgame lint` on the text, which can take minutes. `changed` is called when `view` changes."""
+    """Runs `capgame lint` on the text. `on_change` is called when `view` changes.
+
+    It is a process of its own and not a job, because it must be killable. A lint keeps its own pool of workers busy
+    for minutes, and they must stop at once when the author starts another lint or leaves the editor.
+    """
 
     def __init__(self, on_change: Callable[[], None]) -> None:
         self._on_change = on_change
