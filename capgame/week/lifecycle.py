@@ -315,8 +315,12 @@ class Week:
             other.begin_night(self.pick)
         return other
 
-    def _par_for(self, cost: NightCost, moves: NightMoves) -> tuple[NightPar, ...]:
-        """Return tonight's pars, raised so that a player who did as well as the runbook does not miss them."""
+    def with_fair_par(self, result: NightResult) -> NightResult:
+        """Return tonight's result with its pars raised, so that a player who did as well as the runbook makes par.
+
+        This may replay the week, but it leaves this week's session alone.
+        """
+        cost, moves = result.cost, result.moves
         pars = list(self.tonight.par)
         trades = self.edition.trades_uptime
         for index, par in enumerate(self.tonight.par if trades and self.adjusts_par else ()):
@@ -324,7 +328,7 @@ class Week:
                 pars[index] = raise_par(
                     par, cost if self.tonight.runbook_scripts[index] == moves else self._runbook_cost(index)
                 )
-        return tuple(pars)
+        return result._replace(par=tuple(pars))
 
     def _runbook_cost(self, play: int) -> NightCost:
         other = self._replay_to_dusk()
@@ -376,6 +380,17 @@ class Week:
 
     def end_night(self) -> NightResult:
         """Run the rest of the night and the following day, and return the night's result."""
+        result = self.with_fair_par(self.play_day())
+        self.record_night(result)
+        return result
+
+    def record_night(self, result: NightResult) -> None:
+        """Close the night with its result. This is the last step of `end_night`."""
+        self.is_night = False
+        self.results.append(result)
+
+    def play_day(self) -> NightResult:
+        """Return the night's result with its pars as written. This is the first step of `end_night`."""
         self.advance(NIGHT_US)
         session = self.session
         tonight = self.tonight
@@ -391,7 +406,7 @@ class Week:
         outcomes = self._served_correctly(range(dawn - NIGHT_US, dawn + DAY_US))
         disproved = sum(night.net_served for night in self.results) - sum(earlier_outcomes)
         cost = self.cost()._replace(split=len(split))
-        result = NightResult(
+        return NightResult(
             day=self.day,
             pick=self.pick,
             aim=tonight.aim,
@@ -399,7 +414,7 @@ class Week:
             first_page_us=tonight.first_page_us,
             moves=moves,
             cost=cost,
-            par=self._par_for(cost, moves),
+            par=tuple(tonight.par),
             served=sum(outcomes),
             offered=len(outcomes),
             disproved=max(0, disproved),
@@ -413,9 +428,6 @@ class Week:
             averted=tuple(tonight.averted),
             second_aim=tonight.second_aim,
         )
-        self.is_night = False
-        self.results.append(result)
-        return result
 
     def _served_correctly(self, sent_us: range) -> list[bool]:
         """Return, for each request that was sent in this span, whether it was answered correctly and in time."""

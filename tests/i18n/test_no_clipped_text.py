@@ -235,7 +235,7 @@ def test_daily_shifts_and_quit_dialog_are_not_clipped(tour: Tour, monkeypatch: p
 def test_week_screens_are_not_clipped(tour: Tour, nights: int) -> None:
     async def way(player: Player) -> None:
         await reach(player, WeekListScreen, "t")
-        await player.app.switch_screen(opening_screen("KIWI", player.app.screen.game))
+        await player.app.switch_screen(await opening_screen("KIWI", player.app.screen.game))
         for _ in range(nights):
             await reach(player, NightScreen, "enter")
             week = player.app.screen.week_attempt.week

@@ -1,5 +1,6 @@
 """The best run of a user's level outlasts a change of rules. Both saves have 988 points for the same idle run."""
 
+import asyncio
 import json
 import shutil
 from pathlib import Path
@@ -30,7 +31,9 @@ def with_save_of(release, folder):
 
 
 def best_shown(folder, level=LEVEL):
-    return Campaign(level, Progress(folder)).briefing().best
+    campaign = Campaign(level, Progress(folder))
+    asyncio.run(campaign.check_best_run())
+    return campaign.briefing().best
 
 
 @pytest.mark.slow

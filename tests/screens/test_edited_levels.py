@@ -1,5 +1,6 @@
 """An author's level opens on the night that it was tested on, and its scores belong to its text."""
 
+import asyncio
 import json
 
 import pytest
@@ -13,6 +14,7 @@ from capgame.playground.own_levels import list_own_levels, register_own_level, u
 from capgame.records.progress import Progress
 from capgame.strategies import STRATEGIES
 from capgame.tui.app import launch
+from capgame.tui.messages import StartShift
 from capgame.tui.progress.campaign import Campaign
 from capgame.views.race import Opponent
 from tests.support.players import playing
@@ -34,12 +36,14 @@ HARDER = load_text(TEXT.replace("for: 2s", "for: 6s"))
 
 
 def open_level(folder, level, **options):
-    return Campaign(level, Progress(folder), **options)
+    campaign = Campaign(level, Progress(folder), **options)
+    asyncio.run(campaign.check_best_run())
+    return campaign
 
 
 def play(folder, level):
     result = run_level(level).result
-    open_level(folder, level).record_result(result, ())
+    Campaign(level, Progress(folder)).record_result(result, ())
     return result.score
 
 
@@ -126,6 +130,18 @@ def test_a_strategy_that_raises_in_the_replay_of_an_old_best_stops_nothing_and_l
         patch.setattr(STRATEGIES["raft"], "__init__", lambda *_: 1 / 0)
         assert open_level(tmp_path, KIOSK).next_night() == "PEAR"
     assert open_level(tmp_path, KIOSK).briefing().best.is_replayable
+
+
+@pytest.mark.parametrize("way_in", ["briefing", "shift", "sharing"])
+async def test_best_of_an_older_version_is_checked_on_every_way_in_without_a_worker(tmp_path, way_in):
+    play_in_older_version(tmp_path, KIOSK)
+    async with playing(tmp_path, level=HARDER, skip_home=way_in == "briefing", analysed=False) as player:
+        if way_in == "shift":
+            player.app.post_message(StartShift())
+            await player.look()
+        elif way_in == "sharing":
+            await player.do("share")
+        assert Progress(tmp_path).is_from_earlier_text(HARDER)
 
 
 def test_new_prose_leaves_the_best_current(tmp_path):

@@ -33,6 +33,7 @@ from capgame.tui.home.screen import HomeScreen, SplashScreen
 from capgame.tui.messages import OpenBriefing, ShiftOver, StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
+from capgame.tui.widgets.game_screen import BLOCKS_INPUT
 from capgame.tui.widgets.text import Text
 from tests.support.quotes import QuotableText, Quote
 from tests.support.results import make_result
@@ -90,9 +91,14 @@ class ManualFrameClock(FrameClock):
             self._on_frame = self._pump = None
 
     async def tick(self, real_us: int | None = None) -> None:
-        """Run one frame of `real_us`, by default 1/fps seconds, and wait for it to finish."""
-        if self._on_frame is not None:
-            await self._on_frame(real_us if real_us is not None else 1_000_000 // self.fps)
+        """Run one frame of `real_us`, by default 1/fps seconds, and wait for it and any change of screen it starts."""
+        if self._on_frame is None:
+            return
+        workers = self._pump.app.workers
+        earlier = list(workers)
+        await self._on_frame(real_us if real_us is not None else 1_000_000 // self.fps)
+        while any(worker.group == BLOCKS_INPUT and worker not in earlier for worker in workers):
+            await asyncio.sleep(0.001)
 
 
 @dataclass

@@ -154,9 +154,9 @@ def test_week_that_now_ends_before_its_coffee_counts_its_lost_choices_and_can_be
     assert weeks.replay_week_code(weeks.encode_week(replayed.record)).is_verified
 
 
-def test_saved_week_that_has_not_changed_opens_without_a_warning(tmp_path):
+async def test_saved_week_that_has_not_changed_opens_without_a_warning(tmp_path):
     record = replace(today(), tonight=RecordedNight("", ((15_000_000, "borrow"),)), until=16_000_000)
-    attempt = WeekAttempt.resume(Progress(tmp_path), record)
+    attempt = await WeekAttempt.resume(Progress(tmp_path), record)
     assert (attempt.record, any(attempt.warnings)) == (record, False)
 
 

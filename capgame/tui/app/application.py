@@ -9,7 +9,7 @@ import asyncio
 import os
 import signal
 import traceback
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import date
 from functools import cached_property, partial
 from importlib import import_module
@@ -82,6 +82,8 @@ if TYPE_CHECKING:
     from capgame.tui.engine.projector import Projector
     from capgame.tui.widgets.clipboard import Clipboard
 
+type ScreenFactory = Callable[[GameContext], Screen[None] | Awaitable[Screen[None]]]
+
 RUN_CRASH_NOTICE_S = 20
 _COLOUR_COUNTS = {None: 2, "standard": 16, "windows": 16, "256": 256, "truecolor": 1 << 24}
 
@@ -143,7 +145,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self, level: Level, progress: Progress, *, skip_home: bool = False, offer: str = "", seed: str = "",
         options: PlayerOptions | None = None, overrides: Mapping[str, str] | None = None,
         clock: FrameClock | None = None, folders: Sequence[Path] = (),
-        home_screen: Screen[None] | None = None, first_screen: Callable[[GameContext], Screen[None]] | None = None,
+        home_screen: Screen[None] | None = None, first_screen: ScreenFactory | None = None,
         tonight: date | None = None, link: str = "", platform: Platform | None = None,
         tutorial: bool | None = None,
     ) -> None:  # fmt: skip
@@ -360,6 +362,8 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             self.set_interval(POLL_INTERVAL_S, self._updates.poll)
         self.theme_changed_signal.subscribe(self, apply_theme)
         first = None if self._first_screen is None else self._first_screen(self)
+        if isinstance(first, Awaitable):
+            first = await first
         await self._navigation.open_first_screen(first, self._tonight, self._link, tutorial=self._tutorial)
 
     async def on_unmount(self) -> None:

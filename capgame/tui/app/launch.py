@@ -19,7 +19,7 @@ from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.runtime.saves_folder import saves_folder
 from capgame.runtime.user_errors import holding_notices
-from capgame.tui.app.application import CapgameApp
+from capgame.tui.app.application import CapgameApp, ScreenFactory
 from capgame.tui.preferences.options import default_options, external_overrides
 from capgame.tui.progress.campaign import Campaign, find_first_level
 from capgame.tui.terminal.capabilities import Platform, configured_site_url
@@ -41,7 +41,7 @@ def launch_game(
     level: str | Level | None = None, *, offer: str = "", seed: str = "", saves: str | None = None,
     folders: Sequence[Path] = (), ink: str = "", on_over: Callable[[RunResult], None] | None = None,
     tonight: date | None = None, against: Opponent | None = None, link: str = "",
-    first_screen: Callable[[GameContext], Screen[None]] | None = None, tutorial: bool | None = None,
+    first_screen: ScreenFactory | None = None, tutorial: bool | None = None,
     backend: str = "", is_received: bool = False, notice: str = "",
 ) -> int:  # fmt: skip
     """Run the game and return its exit code.

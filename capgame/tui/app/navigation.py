@@ -141,11 +141,11 @@ class Navigator:
         self._placeholder = self.campaign.level if first or tonight or link else None
         code = ""
         if parsed_link:
-            first = first or self._screen_for_link(parsed_link)
+            first = first or await self._screen_for_link(parsed_link)
             code = parsed_link.code
         if tutorial:
             self._owe_tutorial_on_first_launch()
-        screen = self._prepare_first_screen(first, tonight, tutorial=tutorial and not link)
+        screen = await self._prepare_first_screen(first, tonight, tutorial=tutorial and not link)
         if screen is None:
             await self._open_through_splash(tonight, code)
         else:
@@ -162,7 +162,7 @@ class Navigator:
             self._owes_tutorial = True
             keep_tutorial_pending(self._progress)
 
-    def _prepare_first_screen(
+    async def _prepare_first_screen(
         self, requested: Screen[None] | None, tonight: date | None, *, tutorial: bool
     ) -> Screen[None] | None:
         """Return the screen to open at once, or None if the daily shift or the usual home screen must be loaded."""
@@ -174,8 +174,8 @@ class Navigator:
         if tonight is not None:
             return None
         if self._skip_home:
-            return self._make_briefing(self.campaign)
-        return self._make_tutorial() if tutorial else None
+            return await self._make_briefing(self.campaign)
+        return await self._make_tutorial() if tutorial else None
 
     async def _open_through_splash(self, tonight: date | None, code: str) -> None:
         """Show the splash screen, and start to open the daily shift or else the home screen, with `code` on top."""
@@ -211,15 +211,12 @@ class Navigator:
             message = tr("packs.skipped", names=sanitize(join_names(shown, "")))
             self._app.notify(message, severity="warning", markup=False)
 
-    def _make_tutorial(self) -> Screen[None]:
-        from capgame.tui.home.tutorial_screen import TutorialScreen
+    async def _make_tutorial(self) -> Screen[None]:
+        from capgame.tui.home.tutorial_screen import TutorialScreen, load_tutorial
 
-        screen = TutorialScreen()
-        if self._tutorial is not None:
-            screen.tutorial = self._tutorial
-            screen.tutorial.rebuild()  # the language may have changed
-        self._tutorial = screen.tutorial
-        return screen
+        if self._tutorial is None:
+            self._tutorial = await load_tutorial()
+        return TutorialScreen(self._tutorial)
 
     async def tutorial_over(self, message: TutorialOver) -> None:
         from capgame.tui.home.screen import SplashScreen
@@ -238,9 +235,10 @@ class Navigator:
             OpenBriefing(next((level.id for level in self.campaign.levels if level.campaign == MAIN_CAMPAIGN), ""))
         )
 
-    def _make_briefing(self, campaign: Campaign) -> Screen[None]:
+    async def _make_briefing(self, campaign: Campaign) -> Screen[None]:
         from capgame.tui.briefing.screen import BriefingScreen
 
+        await campaign.check_best_run()
         self._restore_interrupted_shift(campaign)
         self.campaign, self._briefing = campaign, BriefingScreen(campaign)
         return self._briefing
@@ -287,7 +285,7 @@ class Navigator:
             return
         if link.code:
             self._app.post_message(CodePasted(link.code, autoplay=True))
-        elif self.check_can_leave() and (screen := self._screen_for_link(link)):
+        elif self.check_can_leave() and (screen := await self._screen_for_link(link)):
             await self._switch_to(screen)
 
     def check_can_leave(self) -> bool:
@@ -311,7 +309,7 @@ class Navigator:
             self._report_bad_link(error)
             return None
 
-    def _screen_for_link(self, link: ShareLink) -> Screen[None] | None:
+    async def _screen_for_link(self, link: ShareLink) -> Screen[None] | None:
         """Return the briefing, puzzle or week screen for a link; None if it names none or is invalid."""
         from capgame.game.puzzles.attempt import check_scored
         from capgame.tui.puzzles.screens import PuzzleScreen
@@ -322,7 +320,7 @@ class Navigator:
             if link.week:
                 from capgame.tui.week.screens import screen_for_week
 
-                return screen_for_week(link.week, self._progress)
+                return await screen_for_week(link.week, self._progress)
             level = self._find_linked_level(link.level or link.puzzle)
             offer = configure_run(level, offer=link.strategy, seed=link.seed).offer.name
             if level.is_puzzle:
@@ -333,7 +331,7 @@ class Navigator:
             return None
         self._placeholder, self._player_campaign.is_visiting = None, False
         self._player_campaign.request_level(level, offer if link.strategy else "", link.seed)
-        return self._make_briefing(self._player_campaign)
+        return await self._make_briefing(self._player_campaign)
 
     def _find_linked_level(self, name: str) -> Level:
         """Find a level or puzzle by key, or else by id. The error lists neither all levels nor files."""
@@ -413,10 +411,11 @@ class Navigator:
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
         self.campaign.save_plan()
         if not message.seed and self.campaign.has_unread_forecast:
-            await self._switch_to(self._make_briefing(self.campaign))
+            await self._switch_to(await self._make_briefing(self.campaign))
         elif self.campaign.backend:
             await self._start_on_servers(running=message.watch)
         else:
+            await self.campaign.check_best_run()
             shift = self._make_shift(
                 night=message.seed, watch=message.watch, lesson=message.lesson, from_best=message.from_best
             )
@@ -460,7 +459,7 @@ class Navigator:
         level, knobs = self.campaign.level, self.campaign.knobs(message.offer)
         campaign = RealCampaign(level, message.backend, self._progress, offer=message.offer, seed=message.seed)
         campaign.adopt_knobs(message.offer, knobs)
-        await self._switch_to(self._make_briefing(campaign))
+        await self._switch_to(await self._make_briefing(campaign))
 
     async def resume_run(self, message: ResumeRun) -> None:
         """Start a shift from a moment of an earlier run, with that run's night and plan."""
@@ -508,7 +507,7 @@ class Navigator:
 
     async def open_briefing(self, message: OpenBriefing) -> None:
         self.campaign.select_level(message.level)
-        await self._switch_to(self._make_briefing(self.campaign))
+        await self._switch_to(await self._make_briefing(self.campaign))
 
     async def open_ending(self, _: OpenEnding) -> None:
         from capgame.tui.home.ending_screen import EndingScreen
@@ -519,7 +518,7 @@ class Navigator:
         """Open the briefing of a daily shift, leaving the player's campaign unchanged."""
         from capgame.tui.progress.daily import DailyCampaign
 
-        await self._switch_to(self._make_briefing(DailyCampaign(message.day, self._progress)))
+        await self._switch_to(await self._make_briefing(DailyCampaign(message.day, self._progress)))
 
     async def open_level(self, message: OpenLevel) -> None:
         if (message.level.is_puzzle or message.against is not None) and self.has_unsaved_shift:
@@ -543,7 +542,7 @@ class Navigator:
                     campaign.level = own
                 campaign.request_level(campaign.level, "", message.against.result.seed)
                 campaign.mark_received(message.against, is_visiting=self.home_screen is None)
-            await self._switch_to(self._make_briefing(campaign))
+            await self._switch_to(await self._make_briefing(campaign))
 
     def _single_level_campaign(self, level: Level) -> Campaign:
         """Return a temporary campaign holding only this level, so that it replaces none of the player's."""
@@ -585,7 +584,7 @@ class Navigator:
         if self.campaign.level is self._placeholder or self.campaign.is_visiting:
             self.campaign.select_where_left_off()
         self._placeholder, self.campaign.is_visiting = None, False
-        await self._switch_to(self._make_tutorial() if self._owes_tutorial else HomeScreen(self.campaign))
+        await self._switch_to(await self._make_tutorial() if self._owes_tutorial else HomeScreen(self.campaign))
 
     async def open_editor(self, message: OpenEditor) -> None:
         previous_home, self.home_screen = self.home_screen, message.editor

@@ -402,7 +402,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def action_share(self) -> None:
         from capgame.tui.sharing.screens import share_best_run
 
-        share_best_run(self, self._campaign)
+        self.run_before_input(share_best_run(self, self._campaign))
 
     def action_offer(self, number: int) -> None:
         if number <= len(self._product.cards):

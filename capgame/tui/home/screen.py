@@ -215,9 +215,12 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self.app.push_screen(ManualScreen())
 
     def action_tutorial(self) -> None:
-        from capgame.tui.home.tutorial_screen import TutorialScreen
+        from capgame.tui.home.tutorial_screen import TutorialScreen, load_tutorial
 
-        self.app.switch_screen(TutorialScreen())
+        async def open_tutorial() -> None:
+            self.app.switch_screen(TutorialScreen(await load_tutorial()))
+
+        self.run_before_input(open_tutorial())
 
     def action_playground(self) -> None:
         from capgame.tui.playground.start import open_new_playground
@@ -242,7 +245,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
     def action_share(self) -> None:
         from capgame.tui.sharing.screens import share_best_run
 
-        share_best_run(self, self._campaign)
+        self.run_before_input(share_best_run(self, self._campaign))
 
     def action_ending(self) -> None:
         self.post_message(OpenEnding())

@@ -8,13 +8,18 @@ from capgame.i18n import NO_WORDS, tr, tr_lazy
 from capgame.render.actions import GO_ON
 from capgame.render.canvas import Canvas
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
-from capgame.tui.engine.in_process import run_at_once
+from capgame.tui.engine.in_process import run_in_thread
 from capgame.tui.messages import TutorialOver
 from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.animation_player import AnimationPlayer
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.views.playback.tutorial.steps import Tutorial
 from capgame.views.tutorial import TutorialAction
+
+
+async def load_tutorial() -> Tutorial:
+    """Play the tutorial's runs. They take far less time than a worker needs to start, so they are not a job."""
+    return await run_in_thread(Tutorial)
 
 
 class TutorialScreen(DrawingScreen, inherit_bindings=False):
@@ -34,11 +39,12 @@ class TutorialScreen(DrawingScreen, inherit_bindings=False):
         Binding("escape", "skip", tr_lazy("tutorial.key-skip"), id="tutorial.skip"),
     ]
 
-    def __init__(self) -> None:
+    def __init__(self, tutorial: Tutorial) -> None:
         super().__init__()
         self.use_words(NO_WORDS)
         self.animation = AnimationPlayer(self)
-        self.tutorial = run_at_once(Tutorial)
+        self.tutorial = tutorial
+        tutorial.rebuild()  # it may have been built in another language, or with a level's words
         self._action_label = ""  # of the action that led to this step
         self._marked: int | None = None  # the index of the action that Enter takes, where there is a choice
 

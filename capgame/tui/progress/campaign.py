@@ -26,7 +26,6 @@ from capgame.levels.packs import Pack
 from capgame.levels.placement import Placement
 from capgame.records.progress import Progress
 from capgame.strategies import STRATEGIES
-from capgame.tui.engine.in_process import run_at_once
 from capgame.tui.progress.courses import read_course, update_best_run, write_course
 from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
@@ -167,15 +166,17 @@ class Campaign:
 
     def next_night(self, wanted: str = "", *, watch: bool = False) -> str:
         """Return the seed for the next attempt at the selected level."""
-        self.check_best_run()
         return self._nights.next(self.level, wanted, watch=watch)
 
-    def check_best_run(self) -> None:
-        """Bring a best run from an older version up to date. That is done once for a text, as it may take a run."""
+    async def check_best_run(self) -> None:
+        """Bring a best run from an older version up to date. Await it before a briefing, a shift or sharing that run.
+
+        It is done once for a text, as it may take a run.
+        """
         text = self.key, self.level.hash
         if text not in self._checked_texts:
             self._checked_texts.add(text)
-            update_best_run(self.progress, self.level)
+            await update_best_run(self.progress, self.level)
 
     @property
     def selected_offer(self) -> str:
@@ -435,13 +436,12 @@ class Campaign:
     def chooser(self, picks: Mapping[str, str]) -> ChooserView:
         from capgame.views.playback.chooser import chooser_view
 
-        return run_at_once(chooser_view, self.level, picks, self.experience, self._nights.reserve(self.level))
+        return chooser_view(self.level, picks, self.experience, self._nights.reserve(self.level))
 
     def briefing(self) -> BriefingView:
         """Return the briefing's view for the current level and plan."""
         from capgame.views.briefing.details import briefing_view
 
-        self.check_best_run()
         view = briefing_view(
             self.level,
             offer=self.offer,

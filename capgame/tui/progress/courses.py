@@ -8,7 +8,7 @@ from capgame.game.results.schema import RULES_VERSION, RunResult
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.records.progress import Progress
-from capgame.tui.engine.in_process import run_at_once
+from capgame.tui.engine.in_process import run_in_thread
 
 if TYPE_CHECKING:
     from capgame.records.best_run import SavedRun
@@ -40,7 +40,7 @@ def write_course(progress: Progress, level: Level, course: dict[str, Any]) -> No
     progress.choose(**{TEXT_COURSES_SAVE_KEY: progress.table(TEXT_COURSES_SAVE_KEY) | {key: courses}})
 
 
-def update_best_run(progress: Progress, level: Level) -> None:
+async def update_best_run(progress: Progress, level: Level) -> None:
     """Play the best run of a user's level again if an older version saved it, and keep it with today's score."""
     if level.shipped:
         return
@@ -55,7 +55,7 @@ def update_best_run(progress: Progress, level: Level) -> None:
     is_up_to_date = names_text and _has_current_rules(course)
     if saved is None or saved.score != saved_score or is_up_to_date:
         return
-    replayed = _replay(saved, level)
+    replayed = await _replay(saved, level)
     if not names_text:
         progress.assign_old_results(key, replayed)
     if replayed is None or level.hash not in progress.played_texts(key):
@@ -72,8 +72,10 @@ def _has_current_rules(course: dict[str, Any]) -> bool:
     return isinstance(rules, int) and rules >= RULES_VERSION
 
 
-def _replay(saved: SavedRun, level: Level) -> RunResult | None:
+async def _replay(saved: SavedRun, level: Level) -> RunResult | None:
+    """Use a thread and not a job: a lost worker would look like a run that doesn't belong to this text."""
     try:
-        return run_at_once(saved.choices.run, level, traced=False).result
+        run = await run_in_thread(saved.choices.run, level, traced=False)
     except Exception:  # the level may no longer have its strategy or nodes, and a user's strategy may raise anything
         return None
+    return run.result

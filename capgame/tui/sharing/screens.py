@@ -90,9 +90,9 @@ async def _copy_code(
     screen.app.copy_to_clipboard(view.line)
 
 
-def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
+async def share_best_run(screen: GameScreen, campaign: Campaign) -> None:
     """Share the selected level's best run. It is replayed first, because saves hold no full result."""
-    campaign.check_best_run()
+    await campaign.check_best_run()
     level, best = campaign.level, campaign.best_run
     if campaign.progress.is_from_earlier_text(level):
         screen.notify(tr("saving.earlier-not-shared"), markup=False)

@@ -9,6 +9,7 @@ Rules:
 from __future__ import annotations
 
 import time
+from collections.abc import Awaitable
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import NamedTuple
@@ -31,7 +32,7 @@ from capgame.render.text import pad
 from capgame.render.week.night_chart import draw_night_chart
 from capgame.render.week.top_bar import draw_night_top_bar
 from capgame.tui.engine.extras import Extra, contain_errors
-from capgame.tui.engine.in_process import run_at_once
+from capgame.tui.engine.in_process import run_in_thread
 from capgame.tui.engine.projector import Projector
 from capgame.tui.messages import FollowLink
 from capgame.tui.preferences.keys import bind
@@ -92,8 +93,9 @@ class WeekAttempt:
     conflicting_record: WeekRecord | None = None  # saved by another window; once set, this attempt stops saving
 
     @classmethod
-    def resume(cls, progress: Progress, record: WeekRecord) -> WeekAttempt:
-        week, replayed = run_at_once(weeks.resume_week, record, watched=True)
+    async def resume(cls, progress: Progress, record: WeekRecord) -> WeekAttempt:
+        """Play the record again. The week holds a live session, which a job could not return."""
+        week, replayed = await run_in_thread(weeks.resume_week, record, watched=True)
         return cls(progress, week, replayed, {None, record}, (_describe_changes(record, replayed),))
 
     def save(self) -> None:
@@ -104,28 +106,21 @@ class WeekAttempt:
             self.seen_records.add(self.record)
             weeks.save_record(self.progress, self.record)
 
-    def with_coffee(self) -> WeekAttempt:
-        return replace(
-            WeekAttempt.resume(self.progress, self.record.after_coffee()), seen_records=self.seen_records, warnings=()
-        )
+    async def with_coffee(self) -> WeekAttempt:
+        attempt = await WeekAttempt.resume(self.progress, self.record.after_coffee())
+        return replace(attempt, seen_records=self.seen_records, warnings=())
 
     def show_warnings(self, screen: Screen[None]) -> None:
         for warning in filter(None, (*self.warnings, self.progress.warning)):
             screen.notify(warning, severity="warning", timeout=VERDICT_NOTIFICATION_S, markup=False)
         self.warnings = ()
 
-    @property
-    def dawn_screen(self) -> Screen[None]:
-        return self.next_screen if self.conflicting_record else DayScreen(self, fresh=True)
-
-    @property
-    def next_screen(self) -> Screen[None]:
-        """The screen on which the week continues."""
+    async def next_screen(self, *, at_dawn: bool = False) -> Screen[None]:
+        """Return the screen on which the week continues. `at_dawn` means that a night has just ended."""
         if self.conflicting_record is not None:
-            return replace(
-                WeekAttempt.resume(self.progress, self.conflicting_record), warnings=(tr("week.overtaken"),)
-            ).next_screen
-        return NightScreen(self) if self.week.is_night else DayScreen(self)
+            other = await WeekAttempt.resume(self.progress, self.conflicting_record)
+            return await replace(other, warnings=(tr("week.overtaken"),)).next_screen()
+        return NightScreen(self) if self.week.is_night else DayScreen(self, fresh=at_dawn)
 
 
 def _describe_changes(saved: WeekRecord, replayed: WeekRecord) -> str:
@@ -137,20 +132,22 @@ def _describe_changes(saved: WeekRecord, replayed: WeekRecord) -> str:
     return "\n".join((tr("week.changed"), *lines)) if lines else ""
 
 
-def opening_screen(name: str, game: GameContext, rival: WeekStanding | None = None, notice: str = "") -> Screen[None]:
+async def opening_screen(
+    name: str, game: GameContext, rival: WeekStanding | None = None, notice: str = ""
+) -> Screen[None]:
     """Return the screen for resuming the named week, or the list of weeks if `name` is empty."""
     if rival:
         save_rival(game.progress, name, rival)
-    return screen_for_week(name, game.progress, notice) if name else WeekListScreen(game.progress)
+    return await screen_for_week(name, game.progress, notice) if name else WeekListScreen(game.progress)
 
 
-def screen_for_week(text: str, progress: Progress, notice: str = "") -> Screen[None]:
+async def screen_for_week(text: str, progress: Progress, notice: str = "") -> Screen[None]:
     """Return the screen for resuming the week with this seed or date, which shows `notice`. Raises BadInput."""
     name = weeks.parse_week_name(text, "week")
     record = weeks.load_record(progress, name) if "/" in text else weeks.find_record_to_resume(progress, name)
-    attempt = WeekAttempt.resume(progress, record or WeekRecord(name))
+    attempt = await WeekAttempt.resume(progress, record or WeekRecord(name))
     unreadable = "" if record else weeks.describe_unreadable_records(progress)
-    return replace(attempt, warnings=(*attempt.warnings, unreadable, notice)).next_screen
+    return await replace(attempt, warnings=(*attempt.warnings, unreadable, notice)).next_screen()
 
 
 def week_verdict_screen(text: str) -> CodeScreen | None:
@@ -171,6 +168,15 @@ def week_verdict_screen(text: str) -> CodeScreen | None:
 
     title = tr("week.pasted")
     return CodeScreen(PASTED_SCREEN_NAME, CodeView(title, CodeState.PLAYING, ()), verify)
+
+
+def _switch_when_ready(origin: GameScreen, screen: Awaitable[Screen[None]]) -> None:
+    """Replace `origin` with a screen that may first have to replay a week. Input waits for the new screen."""
+
+    async def switch() -> None:
+        origin.app.switch_screen(await screen)
+
+    origin.run_before_input(switch())
 
 
 def _share_week(screen: GameScreen, attempt: WeekAttempt) -> None:
@@ -260,8 +266,12 @@ class WeekListScreen(WidgetScreen):
 
     def action_choose(self) -> None:
         row = self._rows[self.rows.index]
-        attempt = WeekAttempt.resume(self._progress, row.record or WeekRecord(row.name or _new_seed(self._progress)))
-        self.app.switch_screen(attempt.next_screen)
+        record = row.record or WeekRecord(row.name or _new_seed(self._progress))
+        _switch_when_ready(self, self._resume(record))
+
+    async def _resume(self, record: WeekRecord) -> Screen[None]:
+        attempt = await WeekAttempt.resume(self._progress, record)
+        return await attempt.next_screen()
 
     def action_practise(self) -> None:
         """Replay the selected week as practice, resuming an unfinished practice attempt."""
@@ -279,11 +289,14 @@ class WeekListScreen(WidgetScreen):
             if record and unfinished and len(record.nights) < weeks.count_open_nights(new_record, self._progress)
             else new_record
         )
-        self.app.switch_screen(WeekAttempt.resume(self._progress, to_play).next_screen)
+        _switch_when_ready(self, self._resume(to_play))
 
     def action_share(self) -> None:
         row = self._rows[self.rows.index]
-        attempt = WeekAttempt.resume(self._progress, replace(row.record or WeekRecord("A"), tonight=None))
+        self.run_before_input(self._share(row.record or WeekRecord("A")))
+
+    async def _share(self, record: WeekRecord) -> None:
+        attempt = await WeekAttempt.resume(self._progress, replace(record, tonight=None))
         _share_week(self, attempt)
         attempt.show_warnings(self)
 
@@ -472,7 +485,7 @@ class DayScreen(WidgetScreen):
         elif self._night_is_open:
             week.begin_night(week.choices[self._selected] if week.choices else "")
             self.week_attempt.save()
-            self.app.switch_screen(self.week_attempt.next_screen)
+            _switch_when_ready(self, self.week_attempt.next_screen())
         else:
             self.app.switch_screen(WeekListScreen(self.week_attempt.progress))
 
@@ -510,10 +523,13 @@ class DayScreen(WidgetScreen):
         self.app.push_screen(self._details)
 
     def action_coffee(self) -> None:
-        def drink() -> None:
-            attempt = self.week_attempt.with_coffee()
+        async def take_back_night() -> Screen[None]:
+            attempt = await self.week_attempt.with_coffee()
             attempt.save()
-            self.app.switch_screen(attempt.next_screen)
+            return await attempt.next_screen()
+
+        def drink() -> None:
+            _switch_when_ready(self, take_back_night())
 
         if self._shows_dawn and self.week_attempt.record.coffee is not None:
             self.notify(tr("week.coffee-drunk", day=day_name(self.week_attempt.record.coffee)), markup=False)
@@ -575,6 +591,7 @@ class NightScreen(ShiftScreen):
         super().__init__(attempt.week.session.level, seed=weeks.strip_edition(attempt.week.seed))
         self.week_attempt, self._tonight = attempt, attempt.week.tonight
         self._prompt: Headline | None = None  # the open prompt for a loan or kit
+        self._is_closed = False  # the night is over, or another window has taken the week further
 
     def compose(self) -> ComposeResult:
         game, options = self.game, self.game.options
@@ -588,24 +605,32 @@ class NightScreen(ShiftScreen):
         yield from self._compose_picture(options, picture)
 
     async def frame(self, real_us: int) -> None:
+        if self._is_closed:
+            return
         if self.week_attempt.conflicting_record is not None:
-            self.game.clock.stop(self)
-            self.app.switch_screen(self.week_attempt.next_screen)
+            self._is_closed = True
+            _switch_when_ready(self, self.week_attempt.next_screen())
             return
         await super().frame(real_us)
-        if self._state.settling and self.week_attempt.week.is_night:
-            self.game.clock.stop(self)
+        if self._state.settling:
+            self._is_closed = True
             self.playback.save_speed()
-            self.week_attempt.week.end_night()
             self.week_attempt.save()
-            self.app.switch_screen(self.week_attempt.dawn_screen)
-            self.game.ignore_late_keys()
+            self.run_before_input(self._open_dawn())
+
+    async def _open_dawn(self) -> None:
+        week = self.week_attempt.week
+        result = await run_in_thread(week.with_fair_par, week.play_day())
+        week.record_night(result)
+        self.week_attempt.save()
+        self.app.switch_screen(await self.week_attempt.next_screen(at_dawn=True))
+        self.game.ignore_late_keys()
 
     def on_mount(self) -> None:  # type: ignore[override]  # Textual calls the shift's own as well
         self.week_attempt.show_warnings(self)
 
     def on_unmount(self) -> None:
-        if self.week_attempt.week.is_night and self.week_attempt.week.tonight is self._tonight:
+        if not self._is_closed:
             self.week_attempt.save()
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:

@@ -1,4 +1,7 @@
-"""Builds the choice page's view. Its limits and its map come from sessions whose clock stays at 0:00."""
+"""Builds the choice page's view. Its limits and its map come from sessions whose clock stays at 0:00.
+
+No simulated time passes here, so a screen may call this directly.
+"""
 
 from __future__ import annotations
 
